@@ -82,7 +82,7 @@ public final class Main {
         if (!isNode && System.getProperty(LOG_LEVEL) == null) {
           System.setProperty(LOG_LEVEL, "warn");
         }
-        TrainingRun.ifRequested();
+        TrainingRun.runIfRequested();
         NodeProcess.run(
             () -> commandLine(CommandContext.ofProcess(System.getenv()), command), arguments);
       }

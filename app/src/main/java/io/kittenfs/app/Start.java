@@ -52,7 +52,7 @@ final class Start implements Callable<Integer> {
   private Integer replicas;
 
   @Option(names = FOREGROUND, description = "Run the node in this process until Ctrl-C.")
-  private boolean isHere;
+  private boolean runsInForeground;
 
   @Mixin private BackgroundOptions options = new BackgroundOptions();
 
@@ -69,7 +69,7 @@ final class Start implements Callable<Integer> {
     checkPort(port);
     options.checkReplicas(replicas);
     Background background = options.background(environment);
-    background.keepGivenSecret();
+    background.saveSecretFromEnvironment();
     background.requireProtection();
     BackgroundNode node = background.node(role == Role.MASTER ? "master" : "worker", port);
     if (role == Role.WORKER && master == null) {
@@ -84,14 +84,14 @@ final class Start implements Callable<Integer> {
     } else if (role == Role.WORKER) {
       String url = url(background);
       flags.add("--master=" + url);
-      isAwaited = isHere || background.isReady(url);
+      isAwaited = runsInForeground || background.isReady(url);
       if (!isAwaited) {
         background
             .out()
             .println("no master answers on " + url + " yet: the " + node + " joins it later");
       }
     }
-    if (isHere) {
+    if (runsInForeground) {
       background.refuseTakenPort(node);
       Main.main(background.arguments(node, flags.toArray(String[]::new)));
     } else {

@@ -47,7 +47,7 @@ import okhttp3.Response;
  */
 final class TrainingRun {
   /** The system property with the seconds of load; {@code archive.sh} sets it. */
-  private static final String SECONDS = "kittenfs.training";
+  private static final String SECONDS_PROPERTY = "kittenfs.training";
 
   private static final int MACHINES = 3;
   private static final int CLIENTS = 24;
@@ -61,7 +61,7 @@ final class TrainingRun {
 
   private final Path directory;
   private final String secret = UUID.randomUUID().toString();
-  private final LongAdder objects = new LongAdder();
+  private final LongAdder storedS3Objects = new LongAdder();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   private TrainingRun(Path directory) {
@@ -69,11 +69,11 @@ final class TrainingRun {
   }
 
   /** Runs the training if a system property asks for it. The machines stop with the process. */
-  static void ifRequested() {
+  static void runIfRequested() {
     if ("commands".equals(System.getProperty("kittenfs.rehearsal"))) {
       rehearseCommands();
     }
-    int seconds = Integer.getInteger(SECONDS, 0);
+    int seconds = Integer.getInteger(SECONDS_PROPERTY, 0);
     if (seconds > 0) {
       try {
         new TrainingRun(Files.createTempDirectory("training")).run(Duration.ofSeconds(seconds));
@@ -117,7 +117,7 @@ final class TrainingRun {
     for (int port : ports) {
       // On loopback, only a machine that has a certificate uses TLS.
       Home home = new Home(Files.createDirectory(home(port)));
-      Protection.keepSecret(home, secret);
+      Protection.saveSecret(home, secret);
       NodeFlags unused = NodeFlags.open(home, "127.0.0.1", "127.0.0.1", List.of());
     }
     List<CompletableFuture<Void>> starts = ports.stream().map(port -> serve(port, all)).toList();
@@ -134,13 +134,13 @@ final class TrainingRun {
                           if (client < S3_CLIENTS) {
                             useS3(http, port, new Random(client), end);
                           } else {
-                            use(http, port, new Random(client), end);
+                            useKvApi(http, port, new Random(client), end);
                           }
                         },
                         threads))
             .toList();
     clients.forEach(CompletableFuture::join);
-    System.err.println("The training has stored " + objects.sum() + " objects through S3.");
+    System.err.println("The training has stored " + storedS3Objects.sum() + " objects through S3.");
   }
 
   private static List<Integer> freePorts() throws IOException {
@@ -201,7 +201,7 @@ final class TrainingRun {
   }
 
   /** Sends requests as curl does: over HTTP/1.1, with the key in the path. */
-  private void use(OkHttpClient http, int port, Random random, long end) {
+  private void useKvApi(OkHttpClient http, int port, Random random, long end) {
     while (System.nanoTime() - end < 0) {
       Request.Builder request =
           new Request.Builder()
@@ -227,7 +227,7 @@ final class TrainingRun {
         new TrainingObjects(http, "127.0.0.1:" + port, S3_USER, secret, InstantSource.system());
     while (System.nanoTime() - end < 0) {
       try {
-        objects.add(s3.storeAndRead(random) ? 1 : 0);
+        storedS3Objects.add(s3.storeAndRead(random) ? 1 : 0);
       } catch (IOException e) {
         // A request may fail during an election on a slow machine. That code is worth training,
         // too.

@@ -36,7 +36,7 @@ class EmptyOrPaddedVariablesTest {
     Files.writeString(place.resolve("config"), "KITTEN_URL=https://a:1");
 
     assertThat(
-            UserConfig.with(
+            UserConfig.mergeWith(
                 Map.of("HOME", directory.toString(), "XDG_CONFIG_HOME", ""), warning -> {}))
         .containsEntry("KITTEN_URL", "https://a:1");
   }

@@ -135,7 +135,7 @@ class LockedBucketTest {
           .isEqualTo(403);
       assertThat(
               worker
-                  .sendText("POST", KvProtocol.MANY_VALUES, "[]", GuardedRoutes.bearer(admin))
+                  .sendText("POST", KvProtocol.MANY_VALUES_ROUTE, "[]", GuardedRoutes.bearer(admin))
                   .status())
           .isEqualTo(403);
       assertThat(owner.history("vault/a")).hasSize(1);

@@ -297,7 +297,7 @@ class OnePlanIT {
         "/kv:versions/papers/a?ended_at="
             + stored.plusSeconds(1)
             + "&version="
-            + new VersionId(stored.toEpochMilli() * Metadata.PER_MILLI),
+            + new VersionId(stored.toEpochMilli() * Metadata.VERSIONS_PER_MILLI),
         "draft");
     CommandRun person = new CommandRun(owner.machine);
     person.environment.putAll(owner.commands.environment);

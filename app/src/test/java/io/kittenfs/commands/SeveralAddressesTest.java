@@ -92,7 +92,7 @@ class SeveralAddressesTest {
   @Test
   void allAddressesThatFailAreNamed() {
     String other = "127.0.0.1:" + LeasedPorts.next();
-    assertThatThrownBy(() -> new RemoteKeys(Map.of("KITTEN_URL", dead + "," + other)).about())
+    assertThatThrownBy(() -> new RemoteKeys(Map.of("KITTEN_URL", dead + "," + other)).nodeInfo())
         .hasMessageContainingAll(dead, other);
   }
 }

@@ -97,12 +97,12 @@ public final class ClientBuilder {
         new Transport(
             Addresses.parse(urls, token, authorities.isPresent(), NAMES),
             http.build(),
-            (failed, closed) -> awaitNext(failed < max, closed),
+            (failed, closed) -> awaitNextAttempt(failed < max, closed),
             new TimeLimit(timeout, System::nanoTime),
             NAMES));
   }
 
-  private static boolean awaitNext(boolean hasNext, CountDownLatch closed)
+  private static boolean awaitNextAttempt(boolean hasNext, CountDownLatch closed)
       throws InterruptedException {
     if (hasNext) {
       // If the client is closed meanwhile, the next attempt reports that.

@@ -18,7 +18,7 @@ final class Durations {
   /**
    * Returns the time for which one request may wait: the given time, but at most {@code MAX_POLL}.
    */
-  static Duration ofOnePoll(Duration wait) {
+  static Duration limitToOnePoll(Duration wait) {
     return wait.compareTo(MAX_POLL) < 0 ? wait : MAX_POLL;
   }
 

@@ -42,11 +42,11 @@ import java.util.function.Supplier;
  * ClientBuilder#timeout timeout}, and at once if the thread is interrupted, whose flag stays set.
  */
 public final class KittenClient implements AutoCloseable {
-  private static final String VERSIONS = "/kv:versions";
+  private static final String VERSIONS_PATH = "/kv:versions";
   private static final int PAGE_KEYS = 1_000;
 
   /** Where the store keeps unfinished uploads and the marks of buckets. */
-  private static final String OWN_KEYS = ".s3/";
+  private static final String INTERNAL_KEY_PREFIX = ".s3/";
 
   private final Transport transport;
 
@@ -54,7 +54,7 @@ public final class KittenClient implements AutoCloseable {
    * The transports of this client's watches, weakly referenced, so that closing the client can
    * close them. Guarded by the set's own monitor.
    */
-  private final Set<Transport> watching = Collections.newSetFromMap(new WeakHashMap<>());
+  private final Set<Transport> watchTransports = Collections.newSetFromMap(new WeakHashMap<>());
 
   /**
    * For the command kittenfs. Other programs use {@link #at}.
@@ -73,7 +73,7 @@ public final class KittenClient implements AutoCloseable {
 
   /** Opens the value of a key; empty if there is none. */
   public Optional<Value> get(String key) {
-    return unlessMissing(() -> transport.open(Call.ofKey("GET", key)));
+    return emptyIfNotFound(() -> transport.open(Call.ofKey("GET", key)));
   }
 
   /**
@@ -81,7 +81,7 @@ public final class KittenClient implements AutoCloseable {
    * ETag.
    */
   public Optional<Value> get(String key, String ifMatch) {
-    return unlessMissing(
+    return emptyIfNotFound(
         () -> transport.open(Call.ofKey("GET", key).withHeaders(Map.of("If-Match", ifMatch))));
   }
 
@@ -97,7 +97,7 @@ public final class KittenClient implements AutoCloseable {
     }
     String last = length < Long.MAX_VALUE - offset ? Long.toString(offset + length - 1) : "";
     Call call = Call.ofKey("GET", key).withHeaders(Map.of("Range", "bytes=" + offset + "-" + last));
-    Optional<Value> part = unlessMissing(() -> transport.open(call));
+    Optional<Value> part = emptyIfNotFound(() -> transport.open(call));
     if (part.isPresent()
         && !part.get().header("Content-Range").orElse("").startsWith("bytes " + offset + "-")) {
       part.get().close();
@@ -111,7 +111,7 @@ public final class KittenClient implements AutoCloseable {
 
   /** Describes the value of a key. The result has no bytes, and need not be closed. */
   public Optional<Value> head(String key) {
-    Optional<Value> found = unlessMissing(() -> transport.open(Call.ofKey("HEAD", key)));
+    Optional<Value> found = emptyIfNotFound(() -> transport.open(Call.ofKey("HEAD", key)));
     found.ifPresent(Value::close);
     return found;
   }
@@ -147,7 +147,7 @@ public final class KittenClient implements AutoCloseable {
    * kept.
    */
   public Optional<PutResult> undo(String key) {
-    return unlessMissing(
+    return emptyIfNotFound(
         () -> transport.changeOnce(Call.ofKey("POST", "/kv:undo", key), PutResult.class));
   }
 
@@ -164,7 +164,7 @@ public final class KittenClient implements AutoCloseable {
   }
 
   private boolean delete(Call call) {
-    return unlessMissing(
+    return emptyIfNotFound(
             () -> {
               transport.changeOnce(call, Void.class);
               return true;
@@ -176,7 +176,7 @@ public final class KittenClient implements AutoCloseable {
    * Runs the request, and returns empty if a node answers 404. A 404 from a proxy is thrown,
    * because it does not show that the key is missing.
    */
-  private <T> Optional<T> unlessMissing(Supplier<T> request) {
+  private <T> Optional<T> emptyIfNotFound(Supplier<T> request) {
     try {
       return Optional.of(request.get());
     } catch (RequestFailure e) {
@@ -193,7 +193,9 @@ public final class KittenClient implements AutoCloseable {
    * .s3/}.
    */
   public Iterable<ListingEntry> list(String prefix) {
-    return keys(Map.of("prefix", prefix), page -> visible(prefix, page.keys(), ListingEntry::key));
+    return keys(
+        Map.of("prefix", prefix),
+        page -> withoutInternalKeys(prefix, page.keys(), ListingEntry::key));
   }
 
   /**
@@ -205,13 +207,16 @@ public final class KittenClient implements AutoCloseable {
   public Iterable<FolderEntry> listFolder(String prefix) {
     return keys(
         Map.of("prefix", prefix, "delimiter", "/"),
-        page -> visible(prefix, FolderEntry.allOf(page), FolderEntry::key));
+        page -> withoutInternalKeys(prefix, FolderEntry.allOf(page), FolderEntry::key));
   }
 
-  private static <T> List<T> visible(String prefix, List<T> entries, Function<T, String> keyOf) {
-    return prefix.startsWith(OWN_KEYS)
+  private static <T> List<T> withoutInternalKeys(
+      String prefix, List<T> entries, Function<T, String> keyOf) {
+    return prefix.startsWith(INTERNAL_KEY_PREFIX)
         ? entries
-        : entries.stream().filter(entry -> !keyOf.apply(entry).startsWith(OWN_KEYS)).toList();
+        : entries.stream()
+            .filter(entry -> !keyOf.apply(entry).startsWith(INTERNAL_KEY_PREFIX))
+            .toList();
   }
 
   private <T> Iterable<T> keys(Map<String, String> scope, Function<KeyPage, List<T>> itemsOf) {
@@ -232,11 +237,11 @@ public final class KittenClient implements AutoCloseable {
    * Without versioning, it has the present value and what undo keeps. Fetched as {@link #list} is.
    */
   public Iterable<VersionEntry> listVersions(String prefix) {
-    Call first = Call.of("GET", VERSIONS).with("prefix", prefix).with("limit", PAGE_KEYS);
+    Call first = Call.of("GET", VERSIONS_PATH).with("prefix", prefix).with("limit", PAGE_KEYS);
     return () ->
         new Pages<>(
             transport.askWithRetries(first, VersionPage.class),
-            page -> visible(prefix, page.versions(), VersionEntry::key),
+            page -> withoutInternalKeys(prefix, page.versions(), VersionEntry::key),
             page ->
                 page.following()
                     .map(
@@ -250,7 +255,7 @@ public final class KittenClient implements AutoCloseable {
    * @param version as in {@link VersionEntry#version} and {@link PutResult#version}
    */
   public Optional<Value> getVersion(String key, String version) {
-    return unlessMissing(() -> transport.open(Call.ofVersion("GET", key, version)));
+    return emptyIfNotFound(() -> transport.open(Call.ofVersion("GET", key, version)));
   }
 
   /**
@@ -269,8 +274,8 @@ public final class KittenClient implements AutoCloseable {
   public Watch watch(String prefix, String since) {
     ChangePage first = changes(prefix, since, Duration.ZERO);
     Transport own = transport.fork();
-    synchronized (watching) {
-      watching.add(own);
+    synchronized (watchTransports) {
+      watchTransports.add(own);
     }
     if (transport.isClosed()) {
       own.close();
@@ -374,8 +379,8 @@ public final class KittenClient implements AutoCloseable {
   @Override
   public void close() {
     transport.close();
-    synchronized (watching) {
-      watching.forEach(Transport::close);
+    synchronized (watchTransports) {
+      watchTransports.forEach(Transport::close);
     }
   }
 }

@@ -47,7 +47,7 @@ public final class Lock implements AutoCloseable {
         return Optional.of(take(transport, claim, key, ttl));
       } catch (RequestFailure e) {
         if (e.mayHaveWritten()) {
-          withdraw(transport.fork(), claim, key, ttl);
+          releaseInBackground(transport.fork(), claim, key, ttl);
         }
         if (e.code() != 412) {
           throw e;
@@ -56,7 +56,7 @@ public final class Lock implements AutoCloseable {
       if (left.get().isZero()) {
         return Optional.empty();
       }
-      awaitRelease(transport, key, Durations.ofOnePoll(left.get()));
+      awaitRelease(transport, key, Durations.limitToOnePoll(left.get()));
     }
   }
 
@@ -69,7 +69,7 @@ public final class Lock implements AutoCloseable {
    * Releases a lock that a failed call may have taken: the repeated claim returns its ETag. That
    * happens in the background, because the caller has been interrupted or is out of time.
    */
-  private static void withdraw(Transport own, Call claim, String key, Duration ttl) {
+  private static void releaseInBackground(Transport own, Call claim, String key, Duration ttl) {
     Thread thread =
         new Thread(
             () -> {

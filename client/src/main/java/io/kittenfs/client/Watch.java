@@ -125,7 +125,7 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
     }
     Supplier<Duration> left = transport.countDown(wait);
     while (unread.isEmpty()) {
-      ChangePage page = page(transport, prefix, endOfPage, Durations.ofOnePoll(left.get()));
+      ChangePage page = page(transport, prefix, endOfPage, Durations.limitToOnePoll(left.get()));
       add(page);
       if (unread.isEmpty() && !page.more() && left.get().isZero()) {
         requireComplete(page);

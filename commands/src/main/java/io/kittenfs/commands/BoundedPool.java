@@ -20,7 +20,7 @@ public final class BoundedPool implements AutoCloseable {
   }
 
   /** An executor whose tasks each have this weight until they end. */
-  public Executor taking(int weight) {
+  public Executor withWeight(int weight) {
     return task -> {
       room.acquireUninterruptibly(weight);
       threads.execute(

@@ -51,7 +51,7 @@ import picocli.CommandLine.TypeConversionException;
       "  KITTEN_TLS_CA   certificate file of its authority, if Java does not trust it"
     })
 public abstract class ClientCommand implements Callable<Integer> {
-  private static final String CLUSTER = "kv:";
+  private static final String REMOTE_PREFIX = "kv:";
 
   private final CommandContext context;
   private final BufferedReader answers;
@@ -75,7 +75,8 @@ public abstract class ClientCommand implements Callable<Integer> {
     try {
       keys =
           new RemoteKeys(
-              context.withEnvironment(UserConfig.with(context.environment(), messages()::println)));
+              context.withEnvironment(
+                  UserConfig.mergeWith(context.environment(), messages()::println)));
     } catch (IOException | UncheckedIOException e) {
       return report(e);
     }
@@ -87,7 +88,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     } catch (IOException | UncheckedIOException | KittenClientException e) {
       exitCode = report(e);
     }
-    return keys.hasWritten() ? CommandFailure.afterChanges(exitCode) : exitCode;
+    return keys.hasWritten() ? CommandFailure.exitCodeAfterChanges(exitCode) : exitCode;
   }
 
   /** Prints a failure, and returns its exit code. */
@@ -113,7 +114,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     try {
       return new LocalPath(context.files()).convert(argument);
     } catch (TypeConversionException e) {
-      throw wrong(e.getMessage());
+      throw usageError(e.getMessage());
     }
   }
 
@@ -136,12 +137,12 @@ public abstract class ClientCommand implements Callable<Integer> {
   protected abstract int run(RemoteKeys keys) throws IOException;
 
   public static boolean isRemote(String place) {
-    return place.startsWith(CLUSTER);
+    return place.startsWith(REMOTE_PREFIX);
   }
 
   /** The key or prefix in an argument, without {@code kv:}. */
   public static String key(String place) {
-    return isRemote(place) ? place.substring(CLUSTER.length()) : place;
+    return isRemote(place) ? place.substring(REMOTE_PREFIX.length()) : place;
   }
 
   /**
@@ -150,10 +151,10 @@ public abstract class ClientCommand implements Callable<Integer> {
    */
   public final String prefix(String place) {
     if (place.isEmpty()) {
-      throw wrong("An argument is empty. Name a key, such as kv:photos/cat.jpg.");
+      throw usageError("An argument is empty. Name a key, such as kv:photos/cat.jpg.");
     }
     if (!isRemote(place) && LocalPath.looksRemote(place)) {
-      throw wrong(
+      throw usageError(
           printable(place) + " is not a key. Write kv:KEY, and name the store in KITTEN_URL.");
     }
     return key(place);
@@ -167,7 +168,7 @@ public abstract class ClientCommand implements Callable<Integer> {
   public final String keyOrFolder(String place) {
     String key = prefix(place);
     if (key.isEmpty() || key.equals("/")) {
-      throw namesNothing(place);
+      throw emptyNameError(place);
     }
     return key;
   }
@@ -180,13 +181,13 @@ public abstract class ClientCommand implements Callable<Integer> {
     int end = ("/" + target).indexOf("//") + 1;
     try {
       if (end > 0 && keys.isEmpty(target.substring(0, end))) {
-        throw wrong(
+        throw usageError(
             printable("kv:" + target)
                 + " has a folder without a name; is a variable empty? If you mean it, add --yes.");
       }
     } catch (CommandFailure e) {
       // A write-only token cannot list the folder, so the check is skipped for it.
-      if (!e.is(ErrorCode.FORBIDDEN)) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw e;
       }
     }
@@ -205,7 +206,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         return;
       }
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.NOT_FOUND)) { // The command itself may still work.
+      if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) { // The command itself may still work.
         return;
       }
     }
@@ -215,12 +216,12 @@ public abstract class ClientCommand implements Callable<Integer> {
             printable(bucket), consequence);
   }
 
-  protected final ParameterException namesNothing(String place) {
-    return wrong(
+  protected final ParameterException emptyNameError(String place) {
+    return usageError(
         place + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");
   }
 
-  public ParameterException wrong(String message) {
+  public ParameterException usageError(String message) {
     return new ParameterException(command.commandLine(), message);
   }
 
@@ -253,14 +254,14 @@ public abstract class ClientCommand implements Callable<Integer> {
    * the first.
    */
   protected final RemoteKeys targetCluster() throws IOException {
-    Map<String, String> all = UserConfig.with(context.environment(), warning -> {});
+    Map<String, String> all = UserConfig.mergeWith(context.environment(), warning -> {});
     Map<String, String> own = new HashMap<>();
     for (String name : List.of("URL", "TOKEN", "TLS_CA")) {
       EnvironmentDefaults.read(all, "KITTEN_TO_" + name)
           .ifPresent(value -> own.put("KITTEN_" + name, value));
     }
     if (!own.containsKey("KITTEN_URL")) {
-      throw wrong(
+      throw usageError(
           "Set KITTEN_TO_URL to the second store, and KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA if it needs them.");
     }
     return new RemoteKeys(context.withEnvironment(own));

@@ -51,7 +51,7 @@ public final class CommandFailure extends IOException {
       if (request.isTransient()) {
         exitCode = UNAVAILABLE;
       } else if (request.isPartial()) {
-        exitCode = afterChanges(exitCode);
+        exitCode = exitCodeAfterChanges(exitCode);
       }
       if (request.kind() == RequestFailure.Kind.UNREACHABLE) {
         status = UNREACHABLE;
@@ -61,7 +61,7 @@ public final class CommandFailure extends IOException {
   }
 
   /** The exit code for a failure of a command that has stored something before. */
-  public static int afterChanges(int exitCode) {
+  public static int exitCodeAfterChanges(int exitCode) {
     return exitCode == UNAVAILABLE ? FAILED : exitCode;
   }
 
@@ -71,8 +71,8 @@ public final class CommandFailure extends IOException {
   }
 
   /** This failure, with a message that first says what the command had already done. */
-  public CommandFailure after(String done) {
-    return new CommandFailure(done + " " + getMessage(), afterChanges(exitCode), status);
+  public CommandFailure afterPartialWork(String done) {
+    return new CommandFailure(done + " " + getMessage(), exitCodeAfterChanges(exitCode), status);
   }
 
   /** A failure that has changed nothing, and may end by itself. */
@@ -97,7 +97,7 @@ public final class CommandFailure extends IOException {
               + ": "
               + (file instanceof NoSuchFileException
                   ? "no such file or folder"
-                  : Directories.why(file)));
+                  : Directories.describeFailure(file)));
     }
     return new CommandFailure(
         failure instanceof IOException && failure.getMessage() != null
@@ -111,27 +111,27 @@ public final class CommandFailure extends IOException {
    */
   public boolean isTransient() {
     return exitCode == UNAVAILABLE
-        || (exitCode == UNKNOWN && !is(ErrorCode.INTERNAL))
-        || is(ErrorCode.BAD_GATEWAY);
+        || (exitCode == UNKNOWN && !hasStatusOf(ErrorCode.INTERNAL))
+        || hasStatusOf(ErrorCode.BAD_GATEWAY);
   }
 
   /**
    * This failure, with a message that names the variables of the second cluster, such as {@code
    * KITTEN_TO_URL}.
    */
-  public CommandFailure ofTarget() {
+  public CommandFailure withTargetVariableNames() {
     return new CommandFailure(
         getMessage().replaceAll("KITTEN_(?=URL|TOKEN|TLS_CA)", "KITTEN_TO_"), exitCode, status);
   }
 
   /** Whether the cluster has answered with the status of this code. */
-  public boolean is(ErrorCode code) {
+  public boolean hasStatusOf(ErrorCode code) {
     return status == code.status();
   }
 
   /** Whether requests for other keys would fail, too. */
   public boolean concernsAllKeys() {
-    return status == UNREACHABLE || status / 100 == 3 || is(ErrorCode.UNAUTHENTICATED);
+    return status == UNREACHABLE || status / 100 == 3 || hasStatusOf(ErrorCode.UNAUTHENTICATED);
   }
 
   public int exitCode() {

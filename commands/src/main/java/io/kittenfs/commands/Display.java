@@ -22,7 +22,7 @@ public final class Display {
   }
 
   /** A time without fractions of a second. */
-  public static String seconds(Instant time) {
+  public static String timeInSeconds(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 }

@@ -21,7 +21,7 @@ public final class HumanSizes {
       description = "Print version information and exit.")
   private boolean unusedVersion;
 
-  public String of(long bytes) {
+  public String format(long bytes) {
     return isWanted ? Display.size(bytes) : "%,d".formatted(bytes);
   }
 }

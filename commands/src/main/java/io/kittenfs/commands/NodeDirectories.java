@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 /** Recognizes the files of nodes, running or not. No client command writes or deletes them. */
 public final class NodeDirectories {
   /** The name of a directory in {@code data}: the role and the port of its node. */
-  public static final Pattern NODE = Pattern.compile("(master|worker)-([0-9]{1,5})");
+  public static final Pattern NODE_DIRECTORY_NAME = Pattern.compile("(master|worker)-([0-9]{1,5})");
 
   /**
    * The names of the files and folders that {@code serve} or {@code up} keeps in its directory,
    * apart from the data directories of the master and the worker.
    */
-  private static final Set<String> OF_HOME =
+  private static final Set<String> HOME_ENTRIES =
       Set.of("cluster-secret", "tokens-required", "disks.json", "tls", "data", "run", "logs");
 
   private NodeDirectories() {}
@@ -35,7 +35,7 @@ public final class NodeDirectories {
    * Whether this path is, or lies within, a file or directory of a node. {@link #requireOutside}
    * fails for such a path.
    */
-  public static boolean contain(Path path) throws IOException {
+  public static boolean containsPath(Path path) throws IOException {
     return find(path).isPresent();
   }
 
@@ -62,7 +62,9 @@ public final class NodeDirectories {
   public static boolean isOfNode(Path path) throws IOException {
     Path parent = path.toAbsolutePath().getParent();
     return isDataOfNode(path)
-        || (parent != null && OF_HOME.contains(path.getFileName().toString()) && isHome(parent));
+        || (parent != null
+            && HOME_ENTRIES.contains(path.getFileName().toString())
+            && isHome(parent));
   }
 
   private static boolean isDataOfNode(Path directory) {
@@ -80,7 +82,9 @@ public final class NodeDirectories {
     }
     try (Stream<Path> nodes = Files.list(directory.resolve("data"))) {
       return nodes.anyMatch(
-          it -> NODE.matcher(it.getFileName().toString()).matches() && isDataOfNode(it));
+          it ->
+              NODE_DIRECTORY_NAME.matcher(it.getFileName().toString()).matches()
+                  && isDataOfNode(it));
     }
   }
 }

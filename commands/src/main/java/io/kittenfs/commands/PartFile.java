@@ -65,7 +65,7 @@ public final class PartFile implements Closeable {
   }
 
   /** Whether a file has the name of a part file, whose command may be running or killed. */
-  public static boolean isOne(Path file) {
+  public static boolean isPartFile(Path file) {
     return NAME.matcher(file.getFileName().toString()).matches();
   }
 
@@ -74,7 +74,7 @@ public final class PartFile implements Closeable {
    * process writes there.
    */
   public static void removeAbandoned(Path directory) {
-    try (DirectoryStream<Path> parts = Files.newDirectoryStream(directory, PartFile::isOne)) {
+    try (DirectoryStream<Path> parts = Files.newDirectoryStream(directory, PartFile::isPartFile)) {
       parts.forEach(PartFile::removeIfAbandoned);
     } catch (IOException | DirectoryIteratorException e) {
       // Leftovers only take space; a write to this directory reports what is wrong with it.

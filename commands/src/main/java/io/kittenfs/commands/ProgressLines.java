@@ -41,12 +41,12 @@ public final class ProgressLines {
     try {
       problem = WireJson.read(last, Problem.class);
     } catch (IOException e) {
-      return brokenOff();
+      return incompleteAnswerFailure();
     }
     return failure(problem.status(), String.valueOf(problem.detail()));
   }
 
-  public static CommandFailure brokenOff() {
+  public static CommandFailure incompleteAnswerFailure() {
     return new CommandFailure(
         "The answer broke off. Repeat the command for the remaining objects.",
         CommandFailure.UNKNOWN);

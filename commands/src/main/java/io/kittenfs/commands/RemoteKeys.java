@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 /** The client as commands use it: each failure is a {@link CommandFailure}. Thread-safe. */
 public final class RemoteKeys {
 
-  public static final int PAGE = 1_000;
+  public static final int PAGE_SIZE = 1_000;
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final ClusterVariables variables;
@@ -142,7 +142,7 @@ public final class RemoteKeys {
   }
 
   /** Runs an operation of the public client. */
-  public <T> T use(Function<KittenClient, T> operation) throws CommandFailure {
+  public <T> T withClient(Function<KittenClient, T> operation) throws CommandFailure {
     return checked(() -> operation.apply(client));
   }
 
@@ -166,7 +166,8 @@ public final class RemoteKeys {
    * Lists all keys with this prefix like {@link #list}, but does not fail at a damaged record in
    * the store. The entries of the keys next to such a record have only their name.
    */
-  public void salvage(String prefix, Sequence.Visitor<ListingEntry> reader) throws IOException {
+  public void listDespiteDamage(String prefix, Sequence.Visitor<ListingEntry> reader)
+      throws IOException {
     list(prefix, Map.of("salvage", "true"), reader);
   }
 
@@ -192,8 +193,8 @@ public final class RemoteKeys {
   public KeyPage page(String prefix, Optional<String> after, Map<String, String> parameters)
       throws IOException {
     Call first =
-        Call.of("GET", "/kv").with("prefix", prefix).with("limit", PAGE).withAll(parameters);
-    return read(after.map(key -> first.with("after", key)).orElse(first), KeyPage.class);
+        Call.of("GET", "/kv").with("prefix", prefix).with("limit", PAGE_SIZE).withAll(parameters);
+    return askWithRetries(after.map(key -> first.with("after", key)).orElse(first), KeyPage.class);
   }
 
   /** Stores a value with these headers. */
@@ -234,10 +235,10 @@ public final class RemoteKeys {
     try {
       put(key, Body.of(""), Map.of("If-Match", "\"none\""), any);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN) && !e.is(ErrorCode.PRECONDITION_FAILED)) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN) && !e.hasStatusOf(ErrorCode.PRECONDITION_FAILED)) {
         throw e;
       }
-      return !e.is(ErrorCode.FORBIDDEN);
+      return !e.hasStatusOf(ErrorCode.FORBIDDEN);
     }
     throw new CommandFailure(node.url("/") + " ignores If-Match. Check KITTEN_URL.");
   }
@@ -258,7 +259,7 @@ public final class RemoteKeys {
             Call.of("POST", "/kv:undo")
                 .with("key", key)
                 .withAll(version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of())))) {
-      return answer.header(KvProtocol.OLDER_HELD).filter("true"::equals).isPresent();
+      return answer.header(KvProtocol.OLDER_HELD_HEADER).filter("true"::equals).isPresent();
     }
   }
 
@@ -273,7 +274,7 @@ public final class RemoteKeys {
         }
       } catch (CommandFailure e) {
         // The token may have rights only for the folder, and none for the key of that name.
-        if (!e.is(ErrorCode.FORBIDDEN)) {
+        if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
           throw e;
         }
       }
@@ -400,12 +401,12 @@ public final class RemoteKeys {
    * Sends a request and returns the document in the answer. Unlike {@link #ask(Call, Class)}, it
    * retries while a group elects a leader or a standby master takes over.
    */
-  public <T> T read(Call call, Class<T> type) throws IOException {
+  public <T> T askWithRetries(Call call, Class<T> type) throws IOException {
     return checked(() -> node.askWithRetries(call, type));
   }
 
   /** The node's description of itself, from {@code GET /}. */
-  public NodeInfo about() throws IOException {
+  public NodeInfo nodeInfo() throws IOException {
     return ask("/", NodeInfo.class);
   }
 
@@ -440,6 +441,7 @@ public final class RemoteKeys {
   }
 
   private BucketInfo.Page bucketsAfter(String name) throws IOException {
-    return read(Call.of("GET", KvProtocol.BUCKETS).with("after", name), BucketInfo.Page.class);
+    return askWithRetries(
+        Call.of("GET", KvProtocol.BUCKETS).with("after", name), BucketInfo.Page.class);
   }
 }

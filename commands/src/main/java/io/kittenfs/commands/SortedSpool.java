@@ -34,10 +34,10 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
   private final Class<T> type;
   private final Comparator<T> order;
   private final int maxInMemory;
-  private final List<T> newest = new ArrayList<>();
+  private final List<T> inMemory = new ArrayList<>();
 
   /** Where each run begins in the file. */
-  private final List<Long> starts = new ArrayList<>();
+  private final List<Long> runOffsets = new ArrayList<>();
 
   /** This field and {@code lastWritten} are null until the first run is written. */
   private Path file;
@@ -60,25 +60,25 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
    * for the failure of one file that it copies.
    */
   public void add(T element) {
-    if (newest.size() == maxInMemory) {
+    if (inMemory.size() == maxInMemory) {
       spill();
     }
-    newest.add(element);
+    inMemory.add(element);
   }
 
   private void spill() {
-    newest.sort(order);
+    inMemory.sort(order);
     try {
       if (file == null) {
         file = Spool.create();
       }
       // Start a new run only if these records sort before the last one written, so that sorted
       // input stays a single run.
-      if (lastWritten == null || order.compare(lastWritten, newest.get(0)) > 0) {
-        starts.add(Files.size(file));
+      if (lastWritten == null || order.compare(lastWritten, inMemory.get(0)) > 0) {
+        runOffsets.add(Files.size(file));
       }
       try (Writer out = Files.newBufferedWriter(file, StandardOpenOption.APPEND)) {
-        for (T element : newest) {
+        for (T element : inMemory) {
           out.write(JSON.writeValueAsString(element) + "\n");
         }
       }
@@ -89,20 +89,21 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
                   .formatted(
                       System.getProperty("java.io.tmpdir"), CommandFailure.of(e).getMessage())));
     }
-    lastWritten = Iterables.getLast(newest);
-    newest.clear();
+    lastWritten = Iterables.getLast(inMemory);
+    inMemory.clear();
   }
 
   @Override
   public void forEach(Visitor<? super T> visitor) throws IOException {
-    newest.sort(order);
+    inMemory.sort(order);
     try (Closer closer = Closer.create()) {
       Queue<Run<T>> runs =
           new PriorityQueue<>(
               Comparator.comparing((Run<T> run) -> run.rest().peek(), order)
                   .thenComparing(Run::number));
-      for (int number = 0; number <= starts.size(); number++) {
-        Iterator<T> elements = number < starts.size() ? open(number, closer) : newest.iterator();
+      for (int number = 0; number <= runOffsets.size(); number++) {
+        Iterator<T> elements =
+            number < runOffsets.size() ? open(number, closer) : inMemory.iterator();
         if (elements.hasNext()) {
           runs.add(new Run<>(number, Iterators.peekingIterator(elements)));
         }
@@ -120,11 +121,11 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
   private record Run<T>(int number, PeekingIterator<T> rest) {}
 
   private Iterator<T> open(int run, Closer closer) throws IOException {
-    long end = run + 1 < starts.size() ? starts.get(run + 1) : Files.size(file);
+    long end = run + 1 < runOffsets.size() ? runOffsets.get(run + 1) : Files.size(file);
     InputStream lines =
         closer.register(
             MoreFiles.asByteSource(file)
-                .slice(starts.get(run), end - starts.get(run))
+                .slice(runOffsets.get(run), end - runOffsets.get(run))
                 .openStream());
     return JSON.readerFor(type).readValues(lines);
   }

@@ -20,7 +20,7 @@ public final class StoredFields {
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder()
           .addAll(RepresentationFields.NAMES)
-          .add(ValueHeaders.STORED)
+          .add(ValueHeaders.STORED_HEADER)
           .build();
 
   private StoredFields() {}
@@ -64,11 +64,11 @@ public final class StoredFields {
   }
 
   /** The headers of a PUT that stores a value of this size with these fields. */
-  public static Map<String, String> ofPut(Map<String, String> fields, long size) {
+  public static Map<String, String> putHeaders(Map<String, String> fields, long size) {
     Map<String, String> headers = new HashMap<>(fields);
     // Nodes send "Cache-Control: no-cache" for values that have no such field, so do not store it
     // unless the response marked it as stored.
-    if (headers.remove(ValueHeaders.STORED) == null) {
+    if (headers.remove(ValueHeaders.STORED_HEADER) == null) {
       headers.remove("Cache-Control", "no-cache");
     }
     headers.put("Kitten-Body", "raw");

@@ -53,7 +53,8 @@ public record TimeOption(String text, Optional<String> understood)
               .orElseGet(time::toString);
       boolean isPlain =
           typed.matches("[0-9]+|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)")
-              || (DurationText.parse(typed).isPresent() && DurationText.remark(typed).isEmpty());
+              || (DurationText.parse(typed).isPresent()
+                  && DurationText.interpretationNote(typed).isEmpty());
       String warning =
           DurationText.mayMeanMonths(typed) ? "Warning: M is minutes, not months. " : "";
       return new TimeOption(

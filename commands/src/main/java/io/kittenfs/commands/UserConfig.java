@@ -36,8 +36,8 @@ public final class UserConfig {
    * @param warn receives a message about each unknown variable in the file
    * @throws CommandFailure if a line of the file is not a variable
    */
-  public static Map<String, String> with(Map<String, String> environment, Consumer<String> warn)
-      throws IOException {
+  public static Map<String, String> mergeWith(
+      Map<String, String> environment, Consumer<String> warn) throws IOException {
     Path home = UserHome.of(environment);
     String directory =
         EnvironmentDefaults.read(environment, "XDG_CONFIG_HOME")

@@ -28,7 +28,7 @@ class UserConfigTest {
     Files.write(file, text.getBytes(StandardCharsets.UTF_8));
     Map<String, String> environment = new HashMap<>(more);
     environment.put("XDG_CONFIG_HOME", directory.toString());
-    return UserConfig.with(environment, warnings::add);
+    return UserConfig.mergeWith(environment, warnings::add);
   }
 
   @ParameterizedTest

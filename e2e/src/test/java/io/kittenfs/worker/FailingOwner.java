@@ -149,22 +149,24 @@ final class FailingOwner implements AutoCloseable {
 
   private void addTo(Routes routes) {
     routes
-        .getValue(KvProtocol.VALUES, this::answer)
-        .putKey(KvProtocol.VALUES, this::answer, KvProtocol.TTL, KvProtocol.JOINED)
-        .patchKey(KvProtocol.VALUES, this::answer, KvProtocol.UNDO)
-        .deleteKey(KvProtocol.VALUES, this::answer, KvProtocol.FOREVER)
-        .post(KvProtocol.MANY_VALUES, this::runAll, "key")
-        .getList(KvProtocol.VALUES, exchange -> list(exchange, ListQuery.of(exchange).scope()))
+        .getValue(KvProtocol.VALUES_ROUTE, this::answer)
+        .putKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.TTL, KvProtocol.JOINED_PARAMETER)
+        .patchKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.UNDO)
+        .deleteKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.FOREVER)
+        .post(KvProtocol.MANY_VALUES_ROUTE, this::runAll, "key")
+        .getList(
+            KvProtocol.VALUES_ROUTE, exchange -> list(exchange, ListQuery.of(exchange).scope()))
         .get(
-            KvProtocol.HISTORIES,
+            KvProtocol.HISTORIES_ROUTE,
             exchange ->
                 list(
                     exchange,
                     ListQuery.of(exchange)
                         .scope()
-                        .as(ListScope.Kind.valueOf(exchange.query().get("kind").orElseThrow()))))
+                        .withKind(
+                            ListScope.Kind.valueOf(exchange.query().get("kind").orElseThrow()))))
         .get(
-            KvProtocol.UPLOADS,
+            KvProtocol.UPLOADS_ROUTE,
             exchange -> {
               throw noIndex();
             });
@@ -190,7 +192,7 @@ final class FailingOwner implements AutoCloseable {
     exchange.header(NodeIdentity.CLUSTER, "any");
     String operation =
         switch (exchange.method()) {
-          case "PUT" -> exchange.query().flag(KvProtocol.JOINED) ? "join" : "put";
+          case "PUT" -> exchange.query().flag(KvProtocol.JOINED_PARAMETER) ? "join" : "put";
           case "PATCH" -> "undo";
           case "DELETE" -> "delete";
           default -> "get";

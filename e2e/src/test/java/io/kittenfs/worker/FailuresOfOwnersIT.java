@@ -104,7 +104,7 @@ class FailuresOfOwnersIT {
               clock,
               client.scheduler(),
               new SecureRandom());
-          routes.command(
+          routes.postWithoutBody(
               "/adopt",
               new Adoption(use -> use.use(nodeLocal), new RoutedKeys(client), clock)::adopt);
         });

@@ -58,7 +58,7 @@ final class BatchAnswers {
       throw new KittenException(
           ErrorCode.VALUE_TOO_LARGE,
           "The value has more than "
-              + BatchLine.VALUE_BYTES
+              + BatchLine.MAX_VALUE_BYTES
               + " bytes, too many for a batch. Read it with GET /kv/KEY.");
     }
     Map<String, Object> answer = answer(key, status(value));

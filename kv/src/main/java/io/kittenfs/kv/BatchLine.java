@@ -63,7 +63,7 @@ record BatchLine(
     boolean holds,
     Optional<VersionId> version) {
   /** The largest value that a line puts or gets. */
-  static final int VALUE_BYTES = 1 << 20;
+  static final int MAX_VALUE_BYTES = 1 << 20;
 
   /**
    * The most JSON tokens in a line, which is more than any valid line needs. It bounds memory,
@@ -71,18 +71,18 @@ record BatchLine(
    */
   private static final int MAX_TOKENS = 64;
 
-  private static final String ONE_OBJECT =
+  private static final String NOT_ONE_OBJECT_MESSAGE =
       "Each line must be one JSON object, such as {\"get\": \"KEY\"}. With curl, use --data-binary"
           + " @FILE, which keeps the lines of a file.";
 
   private static final List<String> REQUESTS = List.of("get", "put", "delete", "undo");
 
   /** Members of a line that become header fields of the request. */
-  private static final Map<String, String> FIELDS =
+  private static final Map<String, String> HEADERS_BY_MEMBER =
       Map.of(
           "content_type", "Content-Type", "if_match", "If-Match", "if_none_match", "If-None-Match");
 
-  private static final Map<String, List<String>> KNOWN =
+  private static final Map<String, List<String>> ALLOWED_MEMBERS_BY_REQUEST =
       Map.of(
           "get",
           List.of(),
@@ -121,18 +121,18 @@ record BatchLine(
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     Optional<String> ttl = Optional.empty();
     for (String name : (Iterable<String>) line::fieldNames) {
-      if (!name.equals(request) && !KNOWN.get(request).contains(name)) {
+      if (!name.equals(request) && !ALLOWED_MEMBERS_BY_REQUEST.get(request).contains(name)) {
         throw invalid(
             "A line with \""
                 + request
                 + "\" has no \""
                 + name
                 + "\"; allowed are "
-                + KNOWN.get(request)
+                + ALLOWED_MEMBERS_BY_REQUEST.get(request)
                 + ".");
       }
-      if (FIELDS.containsKey(name)) {
-        headers.put(FIELDS.get(name), field(line, name));
+      if (HEADERS_BY_MEMBER.containsKey(name)) {
+        headers.put(HEADERS_BY_MEMBER.get(name), field(line, name));
       } else if (name.equals("ttl")) {
         boolean isSeconds = line.get(name).isIntegralNumber();
         ttl = Optional.of(isSeconds ? line.get(name).asText() : text(line, name));
@@ -143,21 +143,21 @@ record BatchLine(
     Optional<VersionId> version = optional(line, KvProtocol.VERSION).map(VersionId::of);
     Removal removal = removal(line, version.filter(any -> request.equals("delete")));
     return new BatchLine(
-        method, key, ttl, headers, body, removal, flag(line, KvProtocol.HOLD), version);
+        method, key, ttl, headers, body, removal, flag(line, KvProtocol.HOLD_PARAMETER), version);
   }
 
   private static Removal removal(JsonNode line, Optional<VersionId> oldVersion) {
     Removal removal =
         TimeParameters.removal(
             flag(line, KvProtocol.FOREVER),
-            flag(line, KvProtocol.HELD),
+            flag(line, KvProtocol.HELD_PARAMETER),
             optional(line, PrefixOperations.SINCE));
     if (oldVersion.isPresent()) {
-      TimeParameters.requirePlain(removal, KvProtocol.VERSION);
+      TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.VERSION);
       removal = Removal.ofOldVersion(oldVersion.get());
     }
-    if (flag(line, KvProtocol.HOLD)) {
-      TimeParameters.requirePlain(removal, KvProtocol.HOLD);
+    if (flag(line, KvProtocol.HOLD_PARAMETER)) {
+      TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.HOLD_PARAMETER);
     }
     return removal;
   }
@@ -202,7 +202,7 @@ record BatchLine(
       case "DELETE" ->
           new KeyCall.Delete(
               key,
-              (holds ? StepCalls.holding(change, key, rules) : change)
+              (holds ? StepCalls.optionsKeepingValue(change, key, rules) : change)
                   .when(Conditions.ofChange(fields)),
               removal);
       default -> new KeyCall.Undo(key, change.when(Conditions.ofPut(fields)), version);
@@ -226,9 +226,9 @@ record BatchLine(
         return line;
       }
     } catch (IOException e) {
-      throw invalid(WireJson.explain(e, ONE_OBJECT));
+      throw invalid(WireJson.explain(e, NOT_ONE_OBJECT_MESSAGE));
     }
-    throw invalid(ONE_OBJECT);
+    throw invalid(NOT_ONE_OBJECT_MESSAGE);
   }
 
   private static Optional<String> optional(JsonNode line, String name) {
@@ -263,11 +263,11 @@ record BatchLine(
       throw invalid("\"content_type\" must not be that of a form.");
     }
     byte[] value = line.has("value") ? utf8(text(line, "value")) : bytes(text(line, "base64"));
-    if (value.length > VALUE_BYTES) {
+    if (value.length > MAX_VALUE_BYTES) {
       throw new KittenException(
           ErrorCode.VALUE_TOO_LARGE,
           "A value in a batch has at most "
-              + VALUE_BYTES
+              + MAX_VALUE_BYTES
               + " bytes. Send larger ones with PUT /kv/KEY.");
     }
     if (line.has("value")) {

@@ -88,7 +88,7 @@ final class BatchRun {
               change,
               exchange
                   .notes()
-                  .list(
+                  .noteListedKey(
                       line.method(),
                       line.key().text(),
                       line.version().map(VersionId::text).orElse(""),
@@ -142,16 +142,17 @@ final class BatchRun {
         fail(next, e);
       }
     }
-    Streams.forEachPair(allowed.stream(), keys.runAll(calls).stream(), this::take);
+    Streams.forEachPair(allowed.stream(), keys.runAll(calls).stream(), this::recordOutcome);
   }
 
-  private void take(Pending done, KeyOutcome outcome) {
+  private void recordOutcome(Pending done, KeyOutcome outcome) {
     if (outcome instanceof KeyOutcome.Found found
         && found.bytes().isEmpty()
-        && found.info().size() <= BatchLine.VALUE_BYTES) {
+        && found.info().size() <= BatchLine.MAX_VALUE_BYTES) {
       // The first retry reserves the value's size. If the value has outgrown that reservation, it
       // may grow again, so the maximum is reserved.
-      done.largeBytes = done.largeBytes == 0 ? (int) found.info().size() : BatchLine.VALUE_BYTES;
+      done.largeBytes =
+          done.largeBytes == 0 ? (int) found.info().size() : BatchLine.MAX_VALUE_BYTES;
       return;
     }
     try {

@@ -46,46 +46,66 @@ import java.util.stream.Stream;
  */
 record BucketRoutes(
     BucketDirectory buckets, AccessControl control, Bulkhead lists, InstantSource clock) {
-  private static final String ONE = KvProtocol.BUCKETS + "/{name}";
-  private static final String BYTES = "quota_bytes";
-  private static final String OBJECTS = "quota_objects";
+  private static final String BUCKET_PATH = KvProtocol.BUCKETS + "/{name}";
+  private static final String QUOTA_BYTES_PARAMETER = "quota_bytes";
+  private static final String QUOTA_OBJECTS_PARAMETER = "quota_objects";
   private static final String VERSIONING = "versioning";
-  private static final String DAYS = "keep_versions";
-  private static final String LOCK = "lock_days";
-  private static final String LIKE = "like";
+  private static final String KEEP_VERSIONS_PARAMETER = "keep_versions";
+  private static final String LOCK_DAYS_PARAMETER = "lock_days";
+  private static final String LIKE_PARAMETER = "like";
   private static final int MAX_DAYS = 999_999;
 
   void addTo(Routes routes) {
     routes
         .openTo(Access.KNOWN)
-        .get(KvProtocol.BUCKETS, limited(this::list))
-        .get(ONE, limited(this::describe))
-        .command(ONE, limited(this::create), BYTES, OBJECTS, VERSIONING, DAYS, LOCK, LIKE)
-        .delete(ONE, limited(this::delete));
+        .get(KvProtocol.BUCKETS, withListLimit(this::list))
+        .get(BUCKET_PATH, withListLimit(this::describe))
+        .postWithoutBody(
+            BUCKET_PATH,
+            withListLimit(this::create),
+            QUOTA_BYTES_PARAMETER,
+            QUOTA_OBJECTS_PARAMETER,
+            VERSIONING,
+            KEEP_VERSIONS_PARAMETER,
+            LOCK_DAYS_PARAMETER,
+            LIKE_PARAMETER)
+        .delete(BUCKET_PATH, withListLimit(this::delete));
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .get(ONE + "/due", limited(this::countDue))
-        .set(
-            ONE + "/quota",
-            limited(
+        .get(BUCKET_PATH + "/due", withListLimit(this::countDueRemovals))
+        .putWithoutBody(
+            BUCKET_PATH + "/quota",
+            withListLimit(
                 exchange ->
                     set(
                         exchange,
-                        "?" + BYTES + "=, ?" + OBJECTS + "= or both, each a number or none")),
-            BYTES,
-            OBJECTS)
-        .set(
-            ONE + "/versions",
-            limited(
+                        "?"
+                            + QUOTA_BYTES_PARAMETER
+                            + "=, ?"
+                            + QUOTA_OBJECTS_PARAMETER
+                            + "= or both, each a number or none")),
+            QUOTA_BYTES_PARAMETER,
+            QUOTA_OBJECTS_PARAMETER)
+        .putWithoutBody(
+            BUCKET_PATH + "/versions",
+            withListLimit(
                 exchange ->
-                    set(exchange, "?" + VERSIONING + "=, ?" + DAYS + "= or ?" + LOCK + "=")),
+                    set(
+                        exchange,
+                        "?"
+                            + VERSIONING
+                            + "=, ?"
+                            + KEEP_VERSIONS_PARAMETER
+                            + "= or ?"
+                            + LOCK_DAYS_PARAMETER
+                            + "=")),
             VERSIONING,
-            DAYS,
-            LOCK);
+            KEEP_VERSIONS_PARAMETER,
+            LOCK_DAYS_PARAMETER);
   }
 
   /** Runs a route under the limit for listings, because each of these routes asks all groups. */
-  private Route limited(Route route) {
+  private Route withListLimit(Route route) {
     return exchange -> lists.run(() -> route.handle(exchange));
   }
 
@@ -96,7 +116,7 @@ record BucketRoutes(
     NavigableMap<String, Instant> dates =
         buckets.list(
             token.map(it -> it.prefixesFor(action -> action.verb().reads())).orElse(List.of()),
-            name -> token.map(it -> shows(it, name + "/")).orElse(true),
+            name -> token.map(it -> isVisibleTo(it, name + "/")).orElse(true),
             "",
             exchange.query().get("after").orElse(""),
             limit + 1);
@@ -114,11 +134,11 @@ record BucketRoutes(
    * Whether the list of buckets includes this bucket for the token. A grant with a pattern such as
    * {@code *.jpg} matches keys in any bucket, but does not by itself make a bucket visible.
    */
-  private static boolean shows(Credential token, String bucket) {
+  private static boolean isVisibleTo(Credential token, String bucket) {
     Predicate<Action> reading = action -> action.verb().reads();
     return token.grants().allowAny(reading, bucket)
         && (token.grants().allowAny(Action::isList, bucket)
-            || token.mayForAll(Action.GET_OBJECT, bucket)
+            || token.isAllowedForAllKeys(Action.GET_OBJECT, bucket)
             || token.grants().prefixes(reading).stream()
                 .anyMatch(prefix -> prefix.startsWith(bucket)));
   }
@@ -149,13 +169,15 @@ record BucketRoutes(
     for (Map.Entry<String, Instant> bucket : dates.entrySet()) {
       String name = bucket.getKey();
       Instant created =
-          bucket.getValue().equals(BucketDirectory.NO_DATE) ? null : bucket.getValue();
-      if (token.filter(it -> !it.mayForAll(Action.LIST_BUCKET, name + "/")).isPresent()) {
+          bucket.getValue().equals(BucketDirectory.UNKNOWN_CREATION_TIME)
+              ? null
+              : bucket.getValue();
+      if (token.filter(it -> !it.isAllowedForAllKeys(Action.LIST_BUCKET, name + "/")).isPresent()) {
         all.add(new BucketInfo(name, created, null, false, null));
         continue;
       }
       if (usage == null || !usage.reaches(name)) {
-        usage = buckets.keys().usage(name, dates.size() - all.size()).whole();
+        usage = buckets.keys().usage(name, dates.size() - all.size()).requireAllSlots();
       }
       all.add(
           new BucketInfo(
@@ -175,7 +197,7 @@ record BucketRoutes(
     Optional<Credential> token = control.tokenOf(exchange);
     if (settings.needsBucket()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
-      exchange.notes().administers();
+      exchange.notes().markAsAdministrative();
     }
     if (!BucketName.canBeCreated(name)) {
       throw KittenException.invalid(
@@ -207,22 +229,22 @@ record BucketRoutes(
 
   private SettingsChange settingsOfNew(Exchange exchange, String name) {
     SettingsChange settings = settings(exchange, name);
-    Optional<String> model = exchange.query().get(LIKE).map(BucketName::require);
+    Optional<String> model = exchange.query().get(LIKE_PARAMETER).map(BucketName::require);
     if (model.isEmpty()) {
       // By default, old versions are kept as long as the lock lasts. This is safe because a new
       // bucket has no old versions that the rule could remove unexpectedly.
       settings
           .newLock()
-          .filter(any -> exchange.query().get(DAYS).isEmpty())
+          .filter(any -> exchange.query().get(KEEP_VERSIONS_PARAMETER).isEmpty())
           .ifPresent(lock -> settings.versionDays(lock.days()));
       return settings;
     }
     if (settings.needsBucket()) {
       throw KittenException.invalid(
-          "Give ?" + LIKE + "= without other settings. Nothing was changed.");
+          "Give ?" + LIKE_PARAMETER + "= without other settings. Nothing was changed.");
     }
     control.requireForKey(exchange, KeyActions.forAll(Action.LIST_BUCKET), model.get() + "/");
-    if (!buckets.isReal(model.get())) {
+    if (!buckets.existsLiterally(model.get())) {
       throw missing(model.get());
     }
     return SettingsChange.copying(model.get(), buckets.settings(model.get()), name);
@@ -232,7 +254,7 @@ record BucketRoutes(
    * Counts what a lifecycle rule would remove. Held versions are included, since they are removed
    * when their hold ends.
    */
-  private void countDue(Exchange exchange) throws IOException {
+  private void countDueRemovals(Exchange exchange) throws IOException {
     String name = name(exchange);
     Query query = exchange.query();
     LifecycleRule rule =
@@ -275,25 +297,29 @@ record BucketRoutes(
     Query query = exchange.query();
     SettingsChange change =
         SettingsChange.of(name)
-            .quota(limit(exchange, BYTES), limit(exchange, OBJECTS))
+            .quota(limit(exchange, QUOTA_BYTES_PARAMETER), limit(exchange, QUOTA_OBJECTS_PARAMETER))
             .set(
                 Setting.VERSIONING,
                 query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null))
             .versionDays(
                 query
-                    .get(DAYS)
-                    .map(text -> text.equals("forever") ? 0 : query.number(DAYS, 0, 1, MAX_DAYS))
+                    .get(KEEP_VERSIONS_PARAMETER)
+                    .map(
+                        text ->
+                            text.equals("forever")
+                                ? 0
+                                : query.number(KEEP_VERSIONS_PARAMETER, 0, 1, MAX_DAYS))
                     .orElse(null));
-    if (query.get(LOCK).filter("none"::equals).isPresent()) {
+    if (query.get(LOCK_DAYS_PARAMETER).filter("none"::equals).isPresent()) {
       if (!buckets.settings(name).lock().enabled()) {
         throw new KittenException(
             ErrorCode.CONFLICT, "The bucket " + name + " has no lock. Nothing was changed.");
       }
       return change.lock(LockRule.ON);
     }
-    return query.get(LOCK).isEmpty()
+    return query.get(LOCK_DAYS_PARAMETER).isEmpty()
         ? change
-        : change.lock(LockRule.renewing(query.number(LOCK, 0, 1, MAX_DAYS)));
+        : change.lock(LockRule.renewing(query.number(LOCK_DAYS_PARAMETER, 0, 1, MAX_DAYS)));
   }
 
   private static Versioning versioning(String text) {
@@ -326,7 +352,7 @@ record BucketRoutes(
       throw missing(name);
     }
     Optional<Credential> token = control.tokenOf(exchange);
-    exchange.notes().administers();
+    exchange.notes().markAsAdministrative();
     Optional<BucketDirectory.Obstacle> obstacle =
         buckets.forRequest(exchange.requestId()).delete(name, token);
     if (obstacle.isPresent()) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 record ClusterLists(ClusterKeys keys, ListScope scope) implements FolderLists {
   @Override
   public Iterator<ListingEntry> values(ListScope.Kind kind) {
-    return keys.list(scope.as(kind), Optional.empty(), Integer.MAX_VALUE).stream()
+    return keys.list(scope.withKind(kind), Optional.empty(), Integer.MAX_VALUE).stream()
         .map(ClusterLists::entry)
         .iterator();
   }
@@ -33,7 +33,7 @@ record ClusterLists(ClusterKeys keys, ListScope scope) implements FolderLists {
 
   @Override
   public Iterator<VersionEntry> history(ListScope.Kind kind) {
-    return entries(scope.isForOneKey() ? scope : scope.as(kind));
+    return entries(scope.isForOneKey() ? scope : scope.withKind(kind));
   }
 
   @Override

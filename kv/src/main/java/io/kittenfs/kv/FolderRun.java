@@ -48,7 +48,7 @@ final class FolderRun {
   private final Supplier<List<Gap>> gaps;
   private final Multiset<Note> notes = EnumMultiset.create(Note.class);
   private final Multiset<Kind> changes = EnumMultiset.create(Kind.class);
-  private long found;
+  private long keysToChange;
   private long bytes;
 
   /**
@@ -65,11 +65,11 @@ final class FolderRun {
     this(kind, plan, List::of);
   }
 
-  private List<FolderStep> nextStep() {
+  private List<FolderStep> nextBatch() {
     List<FolderStep> step = new ArrayList<>();
-    while (step.size() < ClusterKeys.KEYS_PER_STEP && plan.hasNext()) {
+    while (step.size() < ClusterKeys.KEYS_PER_BATCH && plan.hasNext()) {
       FolderStep next = plan.next();
-      note(next);
+      addToTotals(next);
       if (next.changes()) {
         step.add(next);
       }
@@ -77,8 +77,8 @@ final class FolderRun {
     return step;
   }
 
-  private void note(FolderStep step) {
-    found += step.changes() ? 1 : 0;
+  private void addToTotals(FolderStep step) {
+    keysToChange += step.changes() ? 1 : 0;
     // For an undo, only the restored bytes are counted, not those of the newer values that it
     // deletes.
     bytes += step.action() == FolderStep.Action.DELETE_AND_HOLD ? 0 : step.bytes();
@@ -97,12 +97,12 @@ final class FolderRun {
       String key, String version, long bytes, String note, Map<String, Object> line) {}
 
   /** Changes nothing, and writes a line for each step, and then the totals. */
-  void show(Exchange exchange) throws IOException {
+  void writeDryRun(Exchange exchange) throws IOException {
     boolean unused = plan.hasNext();
-    exchange.begin(200, KvList.LINES);
+    exchange.begin(200, KvList.NDJSON_TYPE);
     while (plan.hasNext()) {
       FolderStep step = plan.next();
-      note(step);
+      addToTotals(step);
       Note why =
           step.action() == FolderStep.Action.DESTROY_VERSION ? step.ifUnchanged() : step.note();
       exchange
@@ -114,21 +114,21 @@ final class FolderRun {
                       step.version(),
                       step.bytes(),
                       why == Note.NONE ? null : WireName.of(why),
-                      step.changes() ? step.line(true) : null)));
+                      step.changes() ? step.toBatchLine(true) : null)));
       exchange.output().write('\n');
     }
-    line(exchange, totals(any -> null));
+    writeLine(exchange, totals(any -> null));
   }
 
   /** The totals of a dry run. */
   FolderTotals count() {
-    plan.forEachRemaining(this::note);
+    plan.forEachRemaining(this::addToTotals);
     return totals(any -> null);
   }
 
   private FolderTotals totals(Function<Kind, Long> done) {
     return new FolderTotals(
-        found,
+        keysToChange,
         bytes,
         notes.count(Note.NOT_OLDER),
         (long) notes.count(Note.LOST) + notes.count(Note.UNKNOWN),
@@ -147,10 +147,10 @@ final class FolderRun {
       throws IOException {
     try {
       do {
-        if (found > 0) {
+        if (keysToChange > 0) {
           exchange.notes().flush(exchange.requestId());
         }
-        change(keys, callOf, nextStep(), exchange.notes());
+        change(keys, callOf, nextBatch(), exchange.notes());
         writeProgress(exchange);
       } while (plan.hasNext());
     } catch (KittenException e) {
@@ -165,7 +165,7 @@ final class FolderRun {
                   + ".",
               e);
       if (exchange.committed()) {
-        line(exchange, Problem.of(told).document(exchange.requestId()));
+        writeLine(exchange, Problem.of(told).document(exchange.requestId()));
       }
       throw told;
     }
@@ -177,13 +177,13 @@ final class FolderRun {
       List<FolderStep> step,
       RequestNotes log) {
     List<KeyCall> calls = step.stream().map(callOf).toList();
-    List<IntConsumer> statuses = calls.stream().map(call -> list(call, log)).toList();
+    List<IntConsumer> statuses = calls.stream().map(call -> addToAccessLog(call, log)).toList();
     List<KeyOutcome> outcomes = keys.runAll(calls);
     List<KittenException> failures = new ArrayList<>();
     for (int i = 0; i < calls.size(); i++) {
       try {
         // Only an undo has conditions that may fail.
-        if ((kind == Kind.RESTORED ? outcomes.get(i).ignoringUnmet() : outcomes.get(i))
+        if ((kind == Kind.RESTORED ? outcomes.get(i).ignoringFailedPrecondition() : outcomes.get(i))
             .hasChanged()) {
           changes.add(calls.get(i) instanceof KeyCall.Delete ? Kind.DELETED : kind);
           statuses.get(i).accept(calls.get(i) instanceof KeyCall.Delete ? 204 : 200);
@@ -193,7 +193,7 @@ final class FolderRun {
         }
       } catch (KittenException e) {
         statuses.get(i).accept(e.code().status());
-        failures.add(naming(calls.get(i).key(), e));
+        failures.add(withKeyInMessage(calls.get(i).key(), e));
       }
     }
     if (!failures.isEmpty()) {
@@ -203,19 +203,19 @@ final class FolderRun {
     }
   }
 
-  private static IntConsumer list(KeyCall call, RequestNotes log) {
+  private static IntConsumer addToAccessLog(KeyCall call, RequestNotes log) {
     Optional<VersionId> version =
         call instanceof KeyCall.Delete delete
             ? Optional.of(delete.removal().version()).filter(id -> !id.isNull())
             : call instanceof KeyCall.Undo undo ? undo.id() : Optional.empty();
-    return log.list(
+    return log.noteListedKey(
         call instanceof KeyCall.Delete ? "DELETE" : "POST",
         call.key().text(),
         version.map(VersionId::text).orElse(""),
         call instanceof KeyCall.Delete deletion ? deletion.removal().kind() : Removal.Kind.PRESENT);
   }
 
-  private static KittenException naming(Key key, KittenException failure) {
+  private static KittenException withKeyInMessage(Key key, KittenException failure) {
     return new KittenException(
         failure.code(),
         "The key "
@@ -233,12 +233,12 @@ final class FolderRun {
             each ->
                 each == kind || changes.contains(each) ? Long.valueOf(changes.count(each)) : null);
     if (!exchange.committed()) {
-      exchange.begin(200, KvList.LINES);
+      exchange.begin(200, KvList.NDJSON_TYPE);
     }
-    line(exchange, totals);
+    writeLine(exchange, totals);
   }
 
-  private static void line(Exchange exchange, Object document) throws IOException {
+  private static void writeLine(Exchange exchange, Object document) throws IOException {
     exchange.output().write(WireJson.write(document));
     exchange.output().write('\n');
     exchange.output().flush();

@@ -36,7 +36,7 @@ public record ForwardedPuts(KeyOperations keys) {
    * other values of the same slot, which are concatenated.
    */
   public void put(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvProtocol.JOINED)) {
+    if (exchange.query().flag(KvProtocol.JOINED_PARAMETER)) {
       PutOptions options = PutHead.ofRaw(exchange);
       ValuePart[] parts =
           JsonBodies.read(
@@ -44,14 +44,15 @@ public record ForwardedPuts(KeyOperations keys) {
       KvResponses.written(exchange, key, keys.join(key, options, List.of(parts)));
     } else {
       ClientBody body =
-          new ClientBody(exchange, exchange.header(KvProtocol.RELAYED).map(ForwardedPuts::relayed));
+          new ClientBody(
+              exchange, exchange.header(KvProtocol.RELAYED_HEADER).map(ForwardedPuts::relayed));
       KvResponses.written(exchange, key, keys.put(key, PutHead.of(exchange), body));
     }
   }
 
   private static ValueSource relayed(String field) {
     if (!field.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[0-9a-f]{32}")) {
-      throw KittenException.invalid("Only nodes send " + KvProtocol.RELAYED + ".");
+      throw KittenException.invalid("Only nodes send " + KvProtocol.RELAYED_HEADER + ".");
     }
     List<String> halves = Splitter.on('/').splitToList(field);
     return new ValueSource.Relayed(UUID.fromString(halves.get(0)), halves.get(1));

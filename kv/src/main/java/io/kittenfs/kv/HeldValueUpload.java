@@ -26,8 +26,8 @@ import java.util.Optional;
  */
 record HeldValueUpload(ClusterKeys keys, Bulkhead bulkhead) {
   void put(Exchange exchange, Key key) throws IOException {
-    Conditions.refuse(exchange);
-    if (InternalKeys.isOfUpload(key) || InternalKeys.isMirrorState(key)) {
+    Conditions.requireNoConditions(exchange);
+    if (InternalKeys.isUploadOrWebhookKey(key) || InternalKeys.isMirrorState(key)) {
       throw KittenException.invalid("Such a key holds no value. Nothing was stored.");
     }
     PutOptions head = PutHead.ofRaw(exchange);

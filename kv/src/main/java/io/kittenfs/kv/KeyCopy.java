@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * Kitten-Copy-From}. Safe for use by many threads.
  */
 final class KeyCopy {
-  static final String FROM = KeyPath.COPY_FROM;
+  static final String COPY_FROM_HEADER = KeyPath.COPY_FROM;
 
   /** Header field with the ETag that the source must have. */
   private static final String IF_MATCH = "Kitten-Copy-If-Match";
@@ -64,14 +64,14 @@ final class KeyCopy {
   }
 
   static boolean isAskedFor(Exchange exchange) {
-    return exchange.header(FROM).isPresent();
+    return exchange.header(COPY_FROM_HEADER).isPresent();
   }
 
   /** Answers the request as if the client had sent the value. */
   void copy(Exchange exchange, Key to, AccessControl control) throws IOException {
     requireOnlyCopy(exchange);
-    Key from = KeyPath.ofCopy(exchange.header(FROM).orElseThrow());
-    exchange.notes().copies(from.text(), exchange.header(VERSION).orElse(""));
+    Key from = KeyPath.ofCopy(exchange.header(COPY_FROM_HEADER).orElseThrow());
+    exchange.notes().noteCopySource(from.text(), exchange.header(VERSION).orElse(""));
     exchange
         .header(VERSION)
         .ifPresent(any -> control.requireForKey(exchange, KeyActions.READ, from.text()));
@@ -124,12 +124,13 @@ final class KeyCopy {
         from + exchange.header(VERSION).orElse(""),
         exchange.headers(IF_MATCH),
         conditions,
-        TimeParameters.sent(exchange));
+        TimeParameters.rawValues(exchange));
   }
 
   private static void requireOnlyCopy(Exchange exchange) {
-    Iterable<String> ofBodies = Iterables.concat(RepresentationFields.NAMES, DigestClaims.NAMES);
-    if (exchange.headers(FROM).size() > 1
+    Iterable<String> ofBodies =
+        Iterables.concat(RepresentationFields.NAMES, DigestClaims.HEADER_NAMES);
+    if (exchange.headers(COPY_FROM_HEADER).size() > 1
         || exchange.contentLength() > 0
         || exchange.header("Transfer-Encoding").isPresent()
         || Iterables.any(
@@ -137,7 +138,7 @@ final class KeyCopy {
             name -> exchange.header(name).isPresent() && !isFromBrowser(exchange, name))) {
       throw invalid(
           "A request with "
-              + FROM
+              + COPY_FROM_HEADER
               + " takes one key, no body and no content headers: the copy keeps those of the"
               + " source. Nothing was stored.");
     }

@@ -16,7 +16,7 @@ final class KeyLinks {
 
   private final String prefix;
   private final String route;
-  private final boolean isAtItsPath;
+  private final boolean pathMatchesPrefix;
 
   /**
    * @param path of the page, as the client sent it
@@ -28,7 +28,7 @@ final class KeyLinks {
     this.route = "../".repeat(levels) + "kv";
     // The page's path does not match its prefix if the key was in the query, or if one of its
     // slashes was percent-encoded.
-    this.isAtItsPath = path.endsWith("/") && levels == SLASH.countIn(prefix) + 1;
+    this.pathMatchesPrefix = path.endsWith("/") && levels == SLASH.countIn(prefix) + 1;
   }
 
   /**
@@ -40,7 +40,7 @@ final class KeyLinks {
     if (!KeyPath.isSafeFor(key)) {
       return route + "?key=" + QUERY.escape(key);
     }
-    if (!isAtItsPath) {
+    if (!pathMatchesPrefix) {
       return route + "/" + path(key);
     }
     // The leading dot keeps a name such as a:b from being read as a URL with a scheme or host.

@@ -35,8 +35,8 @@ final class KeyLocks {
 
   private static final String SUFFIX = ".lock";
   private static final int MAX_BYTES = 64 << 10;
-  private static final int ATTEMPTS = 5;
-  private static final String EXPECTED =
+  private static final int MAX_ATTEMPTS = 5;
+  private static final String INVALID_BODY_MESSAGE =
       "The body of LOCK and UNLOCK must be a JSON object with the \"ID\" of the lock, such as"
           + " {\"ID\": \"…\", \"Who\": \"…\"}. Nothing was changed.";
 
@@ -59,11 +59,11 @@ final class KeyLocks {
    * another holder.
    */
   void lock(Exchange exchange, Key key, AccessControl control) throws IOException {
-    byte[] document = JsonBodies.body(exchange, MAX_BYTES, EXPECTED);
+    byte[] document = JsonBodies.body(exchange, MAX_BYTES, INVALID_BODY_MESSAGE);
     String id = requiredId(document);
     bulkhead.run(
         () -> {
-          for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+          for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             if (create(exchange, key, document)) {
               return;
             }
@@ -81,12 +81,12 @@ final class KeyLocks {
 
   /** Unlocks a key if the body names its lock. An empty body always unlocks it. */
   void unlock(Exchange exchange, Key key, AccessControl control) throws IOException {
-    byte[] document = JsonBodies.body(exchange, MAX_BYTES, EXPECTED);
+    byte[] document = JsonBodies.body(exchange, MAX_BYTES, INVALID_BODY_MESSAGE);
     Optional<String> id =
         document.length == 0 ? Optional.empty() : Optional.of(requiredId(document));
     bulkhead.run(
         () -> {
-          for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+          for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<Held> held = find(exchange, key);
             if (held.isPresent() && id.filter(other -> !other.equals(held.get().id)).isPresent()) {
               refuse(exchange, key, held.get(), control);
@@ -105,7 +105,7 @@ final class KeyLocks {
    *
    * @throws KittenException LOCKED when the key has another lock, or none
    */
-  void requireNamed(Exchange exchange, Key key) throws IOException {
+  void requireNamedLock(Exchange exchange, Key key) throws IOException {
     Optional<String> id = exchange.query().get(ID);
     if (id.isEmpty()) {
       return;
@@ -141,9 +141,9 @@ final class KeyLocks {
   }
 
   private String requiredId(byte[] document) {
-    String id = id(WireJson.parse(document, JsonNode.class, EXPECTED));
+    String id = id(WireJson.parse(document, JsonNode.class, INVALID_BODY_MESSAGE));
     if (id.isEmpty()) {
-      throw invalid(EXPECTED);
+      throw invalid(INVALID_BODY_MESSAGE);
     }
     return id;
   }
@@ -177,13 +177,15 @@ final class KeyLocks {
   }
 
   private Optional<Held> find(Exchange exchange, Key key) {
-    return keys.forRequest(exchange.requestId()).get(lockOf(key), ReadOptions.NONE).map(this::held);
+    return keys.forRequest(exchange.requestId())
+        .get(lockOf(key), ReadOptions.NONE)
+        .map(this::readLock);
   }
 
-  private Held held(Value lock) {
+  private Held readLock(Value lock) {
     try (lock) {
       byte[] document = lock.read(MAX_BYTES);
-      return new Held(document, idOfAny(document), lock.info().etag());
+      return new Held(document, idOrEmpty(document), lock.info().etag());
     }
   }
 
@@ -191,9 +193,9 @@ final class KeyLocks {
    * The id in a lock. A value that was stored there by other means is a lock, too, with an empty
    * id.
    */
-  private String idOfAny(byte[] document) {
+  private String idOrEmpty(byte[] document) {
     try {
-      return id(WireJson.parse(document, JsonNode.class, EXPECTED));
+      return id(WireJson.parse(document, JsonNode.class, INVALID_BODY_MESSAGE));
     } catch (KittenException e) {
       return "";
     }

@@ -29,8 +29,8 @@ import java.util.concurrent.atomic.AtomicReference;
 final class KeyPages {
   private static final String HTML = "text/html";
   static final String INDEX = "index.html";
-  private static final String ALL = "All keys";
-  private static final Escaper TEXT = HtmlEscapers.htmlEscaper();
+  private static final String ROOT_TITLE = "All keys";
+  private static final Escaper HTML_ESCAPER = HtmlEscapers.htmlEscaper();
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -79,7 +79,7 @@ final class KeyPages {
    */
   static boolean areAskedFor(Exchange exchange, Key key) {
     return key.text().endsWith("/")
-        && !UrlSignature.isWhatIsAskedFor(exchange.query())
+        && !UrlSignature.hasSignature(exchange.query())
         && areAskedFor(exchange);
   }
 
@@ -156,8 +156,9 @@ final class KeyPages {
         new BufferedWriter(new OutputStreamWriter(exchange.output(), StandardCharsets.UTF_8));
     out.write("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n");
     out.write("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>");
-    out.write(TEXT.escape(prefix.isEmpty() ? ALL : prefix));
-    out.write("</title>\n<style>\n" + STYLE + "</style>\n<h1>" + way(links, prefix) + "</h1>\n");
+    out.write(HTML_ESCAPER.escape(prefix.isEmpty() ? ROOT_TITLE : prefix));
+    out.write(
+        "</title>\n<style>\n" + STYLE + "</style>\n<h1>" + breadcrumbs(links, prefix) + "</h1>\n");
     if (entry.isEmpty()) {
       out.write("<p>There are no keys yet.</p>\n");
     } else {
@@ -172,18 +173,18 @@ final class KeyPages {
   }
 
   /** The levels above a prefix, as links, and the last level as text. */
-  private static String way(KeyLinks links, String prefix) {
+  private static String breadcrumbs(KeyLinks links, String prefix) {
     if (prefix.isEmpty()) {
-      return ALL;
+      return ROOT_TITLE;
     }
-    StringBuilder way = new StringBuilder(link(links.to(""), ALL)).append(" / ");
+    StringBuilder way = new StringBuilder(link(links.to(""), ROOT_TITLE)).append(" / ");
     int begin = 0;
     for (int end = prefix.indexOf('/') + 1; end < prefix.length(); ) {
       way.append(link(links.to(prefix.substring(0, end)), prefix.substring(begin, end)));
       begin = end;
       end = prefix.indexOf('/', begin) + 1;
     }
-    return way + "<bdi>" + TEXT.escape(prefix.substring(begin)) + "</bdi>";
+    return way + "<bdi>" + HTML_ESCAPER.escape(prefix.substring(begin)) + "</bdi>";
   }
 
   private static String row(KeyLinks links, ListedKey listed, String prefix) throws IOException {
@@ -203,6 +204,6 @@ final class KeyPages {
   }
 
   private static String link(String url, String name) {
-    return "<a href=\"" + TEXT.escape(url) + "\">" + TEXT.escape(name) + "</a>";
+    return "<a href=\"" + HTML_ESCAPER.escape(url) + "\">" + HTML_ESCAPER.escape(name) + "</a>";
   }
 }

@@ -56,7 +56,7 @@ public record KeyProtocols(
     PastNames names =
         new PastNames(
             new BucketDirectory(real, s3.buckets(), routes.control()::rules, rules), scheduler);
-    routes.control().history().findPastWith(names::of);
+    routes.control().history().setPastBucketFinder(names::of);
     ClusterKeys keys = new KeysWithPast(real, names, routes.control()::rules, clock);
     RuleChanges changes = names.guarding(rules);
     Subscriptions subscriptions = new Subscriptions(client.feeds(), limits.waiters(), scheduler);

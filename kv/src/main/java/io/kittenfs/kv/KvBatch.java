@@ -20,8 +20,8 @@ import java.util.List;
  * many threads.
  */
 final class KvBatch {
-  private static final int BODY_BYTES = 4 << 20;
-  private static final int LINES = 1000;
+  private static final int MAX_BODY_BYTES = 4 << 20;
+  private static final int MAX_LINES = 1000;
 
   private final ClusterKeys keys;
   private final AccessControl control;
@@ -49,18 +49,20 @@ final class KvBatch {
                   // Reads the whole body first, because many clients read no response before they
                   // have sent everything.
                   List<BatchLine> lines = lines(exchange);
-                  exchange.begin(200, KvList.LINES);
+                  exchange.begin(200, KvList.NDJSON_TYPE);
                   new BatchRun(exchange, keys.forRequest(exchange.requestId()), control, lines)
                       .answer();
                 }));
   }
 
   private static List<BatchLine> lines(Exchange exchange) throws IOException {
-    byte[] body = Documents.read(exchange, BODY_BYTES).orElse(null);
+    byte[] body = Documents.read(exchange, MAX_BODY_BYTES).orElse(null);
     if (body == null) {
       throw new KittenException(
           ErrorCode.VALUE_TOO_LARGE,
-          "A batch has at most " + BODY_BYTES + " bytes. Nothing was done; split it into several.");
+          "A batch has at most "
+              + MAX_BODY_BYTES
+              + " bytes. Nothing was done; split it into several.");
     }
     List<BatchLine> lines = new ArrayList<>();
     int number = 0;
@@ -72,25 +74,25 @@ final class KvBatch {
       byte[] line = Arrays.copyOfRange(body, start, end);
       if (!isBlank(line)) {
         lines.add(parse(line, number + 1));
-        requireFewEnough(lines);
+        requireWithinLineLimit(lines);
       }
       start = end + 1;
     }
     if (lines.isEmpty()) {
-      throw wrongNumber();
+      throw wrongLineCount();
     }
     return lines;
   }
 
-  private static void requireFewEnough(List<BatchLine> lines) {
-    if (lines.size() > LINES) {
-      throw wrongNumber();
+  private static void requireWithinLineLimit(List<BatchLine> lines) {
+    if (lines.size() > MAX_LINES) {
+      throw wrongLineCount();
     }
   }
 
-  private static KittenException wrongNumber() {
+  private static KittenException wrongLineCount() {
     return invalid(
-        "A batch has 1 to " + LINES + " lines, such as {\"get\": \"KEY\"}. Nothing was done.");
+        "A batch has 1 to " + MAX_LINES + " lines, such as {\"get\": \"KEY\"}. Nothing was done.");
   }
 
   private static boolean isBlank(byte[] line) {

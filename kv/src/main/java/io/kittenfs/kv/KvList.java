@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /** Lists the keys of the cluster: {@code GET /kv}. Safe for use by many threads. */
 final class KvList {
-  static final String LINES = "application/x-ndjson";
+  static final String NDJSON_TYPE = "application/x-ndjson";
   private static final int DEFAULT_LIMIT = 100;
 
   /**
@@ -29,7 +29,7 @@ final class KvList {
   private static final int CHUNK_CHARS = 16 << 10;
 
   /** A page ends early when its prefixes have this many characters. */
-  private static final int MAX_PREFIXES = 256 << 10;
+  private static final int MAX_PREFIX_CHARS = 256 << 10;
 
   private final ClusterKeys keys;
   private final Bulkhead bulkhead;
@@ -50,7 +50,7 @@ final class KvList {
   }
 
   private void write(Exchange exchange, ListQuery query, AccessControl control) throws IOException {
-    if (Accept.of(exchange).asksFor(LINES)) {
+    if (Accept.of(exchange).asksFor(NDJSON_TYPE)) {
       // No limit unless the request has one.
       int limit = query.limit(Integer.MAX_VALUE);
       writeLines(
@@ -80,7 +80,9 @@ final class KvList {
     // Prefixes are collected, because they follow the keys in a separate array.
     List<String> prefixes = new ArrayList<>();
     int prefixChars = 0;
-    for (int told = 0; entry.isPresent() && told < limit && prefixChars < MAX_PREFIXES; told++) {
+    for (int told = 0;
+        entry.isPresent() && told < limit && prefixChars < MAX_PREFIX_CHARS;
+        told++) {
       last = entry.get().key().text();
       if (entry.get().isPrefix()) {
         prefixes.add(last);
@@ -102,7 +104,7 @@ final class KvList {
   private void writeLines(Exchange exchange, KeyListing listing, int limit, Runnable requireAccess)
       throws IOException {
     Optional<ListedKey> entry = listing.next();
-    exchange.begin(200, LINES);
+    exchange.begin(200, NDJSON_TYPE);
     StringBuilder lines = new StringBuilder();
     for (int written = 0; entry.isPresent(); written++) {
       lines.append(entry.get().json()).append('\n');

@@ -84,7 +84,7 @@ public final class KvRoutes {
     PrefixOperations prefixes = new PrefixOperations(keys, limits.lists(), clock, routes.control());
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .command(KvProtocol.PROTECT, prefixes::protect, "prefix", "exact", "dry_run");
+        .postWithoutBody(KvProtocol.PROTECT_ROUTE, prefixes::protect, "prefix", "exact", "dry_run");
 
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
@@ -92,7 +92,7 @@ public final class KvRoutes {
             "/kv",
             watch.waiting((exchange, key, none) -> tryGet(exchange, key, sites, routes.control())),
             (exchange, key) -> get(exchange, key, sites, routes.control()))
-        .readValue(
+        .getValueFromMemory(
             "/kv", (exchange, key) -> tryGet(exchange, key, sites, routes.control()).getNow(false))
         .putKey(
             "/kv",
@@ -106,8 +106,8 @@ public final class KvRoutes {
             "/kv",
             (exchange, key) -> delete(exchange, key, routes.control()),
             KvProtocol.FOREVER,
-            KvProtocol.HELD,
-            KvProtocol.HOLD,
+            KvProtocol.HELD_PARAMETER,
+            KvProtocol.HOLD_PARAMETER,
             PrefixOperations.SINCE);
     routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
     routes
@@ -127,7 +127,7 @@ public final class KvRoutes {
             "dry_run",
             PrefixOperations.STEPS,
             KvProtocol.FOREVER,
-            KvProtocol.HELD,
+            KvProtocol.HELD_PARAMETER,
             PrefixOperations.SINCE);
     addHistoryRoutes(routes, prefixes);
     routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
@@ -241,7 +241,7 @@ public final class KvRoutes {
   }
 
   private void put(Exchange exchange, Key key, AccessControl control) throws IOException {
-    locks.requireNamed(exchange, key);
+    locks.requireNamedLock(exchange, key);
     if (KeyCopy.isAskedFor(exchange)) {
       copy.copy(exchange, key, control);
     } else {
@@ -254,11 +254,11 @@ public final class KvRoutes {
     Removal removal =
         TimeParameters.removal(
             query.flag(KvProtocol.FOREVER),
-            query.flag(KvProtocol.HELD),
+            query.flag(KvProtocol.HELD_PARAMETER),
             query.get(PrefixOperations.SINCE));
-    boolean holds = query.flag(KvProtocol.HOLD) && exchange.mayDestroy();
+    boolean holds = query.flag(KvProtocol.HOLD_PARAMETER) && exchange.mayDestroy();
     if (holds) {
-      TimeParameters.requirePlain(removal, KvProtocol.HOLD);
+      TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.HOLD_PARAMETER);
       control.requireForKey(exchange, KeyActions.WRITE, key.text());
     }
     ChangeOptions options = WriteHeaders.ofChange(exchange);
@@ -268,7 +268,7 @@ public final class KvRoutes {
             values.remove(
                 exchange,
                 key,
-                holds ? StepCalls.holding(options, key, control.rules()) : options,
+                holds ? StepCalls.optionsKeepingValue(options, key, control.rules()) : options,
                 removal));
   }
 

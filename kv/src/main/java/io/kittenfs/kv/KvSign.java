@@ -27,7 +27,7 @@ final class KvSign {
 
   private static final Set<String> FIELDS = Set.of("key", "method", "ttl");
   private static final Set<String> METHODS = Set.of("GET", "PUT", "DELETE", UrlSignature.ZIP);
-  private static final String EXPLANATION =
+  private static final String INVALID_BODY_MESSAGE =
       "Send a JSON object such as {\"key\": \"photos/cat.jpg\", \"method\": \"GET\", \"ttl\":"
           + " \"1h\"}. The method is GET, PUT, DELETE or, for a folder, ZIP.";
 
@@ -41,8 +41,8 @@ final class KvSign {
 
   /** Answers with the URL that the body describes, and with the time at which it expires. */
   void answer(Exchange exchange) throws IOException {
-    byte[] body = JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION);
-    Wanted wanted = JsonBodies.parseOnly(body, Wanted.class, FIELDS, EXPLANATION);
+    byte[] body = JsonBodies.body(exchange, BODY_LIMIT, INVALID_BODY_MESSAGE);
+    Wanted wanted = JsonBodies.parseStrictly(body, Wanted.class, FIELDS, INVALID_BODY_MESSAGE);
     if (wanted.key() == null || wanted.method() == null || !METHODS.contains(wanted.method())) {
       throw invalid();
     }
@@ -61,6 +61,6 @@ final class KvSign {
   }
 
   private static KittenException invalid() {
-    return KittenException.invalid(EXPLANATION);
+    return KittenException.invalid(INVALID_BODY_MESSAGE);
   }
 }

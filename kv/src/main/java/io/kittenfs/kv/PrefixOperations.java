@@ -71,8 +71,8 @@ final class PrefixOperations {
             scope(
                 exchange,
                 "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/."));
-    Instant since = TimeParameters.past(exchange, SINCE, clock).orElse(Instant.EPOCH);
-    boolean isOnlyHeld = exchange.query().flag(KvProtocol.HELD);
+    Instant since = TimeParameters.parseTimeOrAge(exchange, SINCE, clock).orElse(Instant.EPOCH);
+    boolean isOnlyHeld = exchange.query().flag(KvProtocol.HELD_PARAMETER);
     boolean isForever = isOnlyHeld || exchange.query().flag(KvProtocol.FOREVER);
     boolean countsHeld =
         !isOnlyHeld
@@ -85,7 +85,8 @@ final class PrefixOperations {
         () -> {
           Iterator<FolderStep> plan =
               isForever ? plans.destroy(isOnlyHeld, since, clock.instant()) : plans.delete(since);
-          return new FolderRun(FolderRun.Kind.DELETED, countsHeld ? plans.notingHeld(plan) : plan);
+          return new FolderRun(
+              FolderRun.Kind.DELETED, countsHeld ? plans.withNotesOnHeldValues(plan) : plan);
         });
   }
 
@@ -103,7 +104,7 @@ final class PrefixOperations {
   /** Answers a request that removes the old versions of one key, or one of them. */
   void removeOldVersionsOf(Exchange exchange, Key key) throws IOException {
     FolderPlans plans =
-        plans(ListScope.of("").as(ListScope.Kind.VERSIONS).below(key, Long.MAX_VALUE));
+        plans(ListScope.of("").withKind(ListScope.Kind.VERSIONS).below(key, Long.MAX_VALUE));
     Optional<VersionId> only = ValueHandler.version(exchange);
     answer(
         exchange,
@@ -130,7 +131,7 @@ final class PrefixOperations {
     Instant now = clock.instant().minus(Duration.ofMinutes(rule.renews() ? 1 : 0));
     answer(
         exchange,
-        () -> new FolderRun(FolderRun.Kind.LOCKED, plans(scope).protect(rule, now)),
+        () -> new FolderRun(FolderRun.Kind.LOCKED, plans(scope).applyDefaultLock(rule, now)),
         step -> new KeyCall.Lock(Key.of(step.key()), rule.lockUntil(now.plus(rule.length()))));
   }
 
@@ -143,8 +144,8 @@ final class PrefixOperations {
         scope(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
     FolderUndo undo =
         new FolderUndo(
-            TimeParameters.past(exchange, SINCE, clock), exchange.query().flag(REPLACED));
-    Optional<Instant> at = TimeParameters.past(exchange, VersionRoutes.AT, clock);
+            TimeParameters.parseTimeOrAge(exchange, SINCE, clock), exchange.query().flag(REPLACED));
+    Optional<Instant> at = TimeParameters.parseTimeOrAge(exchange, VersionRoutes.AT, clock);
     if (at.isPresent() && (undo.since().isPresent() || undo.withReplaced())) {
       throw invalid("Give ?at= without ?since= and ?replaced=.");
     }
@@ -160,12 +161,12 @@ final class PrefixOperations {
             new FolderRun(
                 FolderRun.Kind.RESTORED,
                 at.isPresent()
-                    ? plans(scope).restoreTo(at.get(), anyOf(gaps.get()))
+                    ? plans(scope).restoreTo(at.get(), isInAnyGap(gaps.get()))
                     : plans(scope).undo(undo),
                 gaps));
   }
 
-  private static Predicate<String> anyOf(List<Gap> gaps) {
+  private static Predicate<String> isInAnyGap(List<Gap> gaps) {
     return key -> gaps.stream().anyMatch(gap -> gap.concerns(key));
   }
 
@@ -181,7 +182,7 @@ final class PrefixOperations {
     if (exchange.query().flag(STEPS)) {
       String prefix = exchange.query().get("prefix").orElse("");
       control.requireForKey(exchange, KeyActions.READ, prefix);
-      control.requireOwnNames(exchange, prefix);
+      control.requireOwnHistoryForListing(exchange, prefix);
     }
   }
 
@@ -193,7 +194,7 @@ final class PrefixOperations {
   private void answer(
       Exchange exchange, Supplier<FolderRun> run, Function<FolderStep, KeyCall> callOf)
       throws IOException {
-    Conditions.refuse(exchange);
+    Conditions.requireNoConditions(exchange);
     boolean isDryRun = exchange.query().flag(DRY_RUN);
     boolean showsSteps = exchange.query().flag(STEPS);
     if (showsSteps && !isDryRun) {
@@ -202,7 +203,7 @@ final class PrefixOperations {
     bulkhead.run(
         () -> {
           if (showsSteps) {
-            run.get().show(exchange);
+            run.get().writeDryRun(exchange);
           } else if (isDryRun) {
             Json.write(exchange, 200, run.get().count());
           } else {

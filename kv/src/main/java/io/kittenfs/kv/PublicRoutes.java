@@ -36,7 +36,7 @@ public final class PublicRoutes {
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .get(PATH, exchange -> Json.write(exchange, 200, routes.control().rules().publicPrefixes()))
-        .set(PATH, own::open, "prefix", "list")
+        .putWithoutBody(PATH, own::open, "prefix", "list")
         .delete(PATH, own::close, "prefix");
   }
 

@@ -25,7 +25,7 @@ import java.util.Set;
  */
 final class PutHead {
   /** Several lines of these fields form one list (RFC 9110, section 5.3). */
-  private static final Set<String> LISTS =
+  private static final Set<String> LIST_VALUED_HEADERS =
       Set.of("Content-Encoding", "Content-Language", "Cache-Control");
 
   private PutHead() {}
@@ -74,7 +74,8 @@ final class PutHead {
   private static void requireWholeBody(Exchange exchange) {
     if (KeyCopy.isAskedFor(exchange)) {
       throw invalid(
-          KeyCopy.FROM + " works only for cluster keys: PUT /kv/KEY. Nothing was stored.");
+          KeyCopy.COPY_FROM_HEADER
+              + " works only for cluster keys: PUT /kv/KEY. Nothing was stored.");
     }
     if (exchange.header("Content-Range").isPresent()) {
       throw invalid(
@@ -91,7 +92,7 @@ final class PutHead {
     for (String name : RepresentationFields.NAMES) {
       List<String> lines = new ArrayList<>(exchange.headers(name));
       lines.removeIf(String::isBlank);
-      if (lines.size() > 1 && !LISTS.contains(name)) {
+      if (lines.size() > 1 && !LIST_VALUED_HEADERS.contains(name)) {
         throw invalid("There is more than one " + name + ". Send one; nothing was stored.");
       }
       if (!lines.isEmpty()) {

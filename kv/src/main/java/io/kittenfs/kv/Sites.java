@@ -40,7 +40,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
   Optional<String> folderOf(Exchange exchange, Key key) {
     if (exchange.header("Accept").filter(types -> types.contains("html")).isEmpty()
         || !KeyPages.areAskedFor(exchange)
-        || UrlSignature.isWhatIsAskedFor(exchange.query())
+        || UrlSignature.hasSignature(exchange.query())
         || exchange.query().get("key").isPresent()
         || exchange.query().get(KvProtocol.CONSISTENCY).isPresent()) {
       return Optional.empty();

@@ -22,7 +22,7 @@ record StepCalls(ChangeOptions options, ClusterSettings rules) {
    * The options of a deletion whose value must be kept even on a full disk. The value is held,
    * unless versioning is enabled and keeps it anyway.
    */
-  static ChangeOptions holding(ChangeOptions options, Key key, ClusterSettings rules) {
+  static ChangeOptions optionsKeepingValue(ChangeOptions options, Key key, ClusterSettings rules) {
     return new ChangeOptions(
         options.condition(),
         options.idempotencyKey(),
@@ -35,14 +35,15 @@ record StepCalls(ChangeOptions options, ClusterSettings rules) {
     return switch (step.action()) {
       case DELETE -> new KeyCall.Delete(key, options, Removal.PRESENT);
       case DELETE_AND_HOLD ->
-          new KeyCall.Delete(key, holding(unchanged(step), key, rules), Removal.PRESENT);
+          new KeyCall.Delete(
+              key, optionsKeepingValue(onlyIfUnchanged(step), key, rules), Removal.PRESENT);
       case DESTROY -> new KeyCall.Delete(key, options, Removal.FOREVER.onlySince(step.since()));
       case DESTROY_HELD -> new KeyCall.Delete(key, options, Removal.HELD.onlySince(step.since()));
       case DESTROY_VERSION ->
           new KeyCall.Delete(key, options, Removal.ofOldVersion(VersionId.of(step.version())));
       case RESTORE ->
           new KeyCall.Undo(
-              key, unchanged(step), Optional.ofNullable(step.version()).map(VersionId::of));
+              key, onlyIfUnchanged(step), Optional.ofNullable(step.version()).map(VersionId::of));
       case STAY, LOCK -> throw new IllegalArgumentException("no call for " + step.action());
     };
   }
@@ -50,7 +51,7 @@ record StepCalls(ChangeOptions options, ClusterSettings rules) {
   /**
    * Returns the options with a precondition that fails if the key has changed since it was listed.
    */
-  private ChangeOptions unchanged(FolderStep step) {
+  private ChangeOptions onlyIfUnchanged(FolderStep step) {
     return options.when(
         step.etag() == null ? new Precondition.Absent() : Precondition.matching(step.etag()));
   }

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 /** Reads the parameters of a PUT that set the times of its value. */
 public final class TimeParameters {
 
-  private static final List<String> ALL =
+  private static final List<String> PARAMETER_NAMES =
       List.of(KvProtocol.TTL, KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT);
 
   /** HTTP dates have four digits for the year. */
-  private static final Instant MAX = Instant.parse("9999-12-31T23:59:59Z");
+  private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
   private TimeParameters() {}
 
@@ -43,10 +43,10 @@ public final class TimeParameters {
     return new GivenTimes(
         query.get(KvProtocol.MODIFIED_AT).map(text -> parse(KvProtocol.MODIFIED_AT, text)),
         query.get(KvProtocol.EXPIRES_AT).map(text -> parse(KvProtocol.EXPIRES_AT, text)),
-        ValueHandler.version(exchange).map(id -> place(query, id)));
+        ValueHandler.version(exchange).map(id -> givenVersion(query, id)));
   }
 
-  private static GivenVersion place(Query query, VersionId id) {
+  private static GivenVersion givenVersion(Query query, VersionId id) {
     String kind = query.get("kind").orElse(GivenVersion.Kind.VERSION.wireName());
     return new GivenVersion(
         id,
@@ -89,7 +89,7 @@ public final class TimeParameters {
    * Refuses the named parameter if the removal is anything but an ordinary deletion of the present
    * value.
    */
-  static void requirePlain(Removal removal, String name) {
+  static void requireOrdinaryDeletion(Removal removal, String name) {
     if (!removal.equals(Removal.PRESENT)) {
       throw KittenException.invalid(
           "Give " + name + " without another kind of deletion. Nothing was changed.");
@@ -100,7 +100,7 @@ public final class TimeParameters {
    * Reads a point in time from a parameter, which has either a time such as 2026-03-01T12:00:00Z,
    * or a duration that is subtracted from now. Empty if the parameter is missing.
    */
-  static Optional<Instant> past(Exchange exchange, String name, InstantSource clock) {
+  static Optional<Instant> parseTimeOrAge(Exchange exchange, String name, InstantSource clock) {
     return exchange
         .query()
         .get(name)
@@ -110,16 +110,17 @@ public final class TimeParameters {
   }
 
   /** The parameters for the times of a value, including its time to live, as they were sent. */
-  static Map<String, String> sent(Exchange exchange) {
+  static Map<String, String> rawValues(Exchange exchange) {
     Map<String, String> sent = new TreeMap<>();
-    ALL.forEach(name -> exchange.query().get(name).ifPresent(text -> sent.put(name, text)));
+    PARAMETER_NAMES.forEach(
+        name -> exchange.query().get(name).ifPresent(text -> sent.put(name, text)));
     return sent;
   }
 
   static Instant parse(String name, String text) {
     try {
       Instant time = Instant.parse(text);
-      if (!time.isBefore(Instant.EPOCH) && !time.isAfter(MAX)) {
+      if (!time.isBefore(Instant.EPOCH) && !time.isAfter(MAX_TIME)) {
         return time;
       }
     } catch (DateTimeParseException e) {

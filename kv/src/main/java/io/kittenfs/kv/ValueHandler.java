@@ -56,7 +56,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
         response.sendMissing();
       }
     } catch (NotModifiedException | KittenException e) {
-      if (!response.sendUnmet(e)) {
+      if (!response.sendIfConditionUnmet(e)) {
         throw e;
       }
     }
@@ -93,7 +93,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
         .exceptionally(
             failure -> {
               try {
-                if (response.sendUnmet(cause(failure))) {
+                if (response.sendIfConditionUnmet(cause(failure))) {
                   return true;
                 }
               } catch (IOException e) {
@@ -208,12 +208,12 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
     try {
       if (version(exchange).isEmpty()
           && keys.head(key, ReadOptions.NONE.withSource(ReadSource.HELD)).isPresent()) {
-        exchange.header(KvProtocol.OLDER_HELD, "true");
+        exchange.header(KvProtocol.OLDER_HELD_HEADER, "true");
       }
     } catch (KittenException e) {
       // The undo itself has succeeded, so this failure is not reported: the client might repeat
       // the undo, and a second undo would revert the first.
-      exchange.header(KvProtocol.OLDER_HELD, "unknown");
+      exchange.header(KvProtocol.OLDER_HELD_HEADER, "unknown");
     }
     KvResponses.written(exchange, key, restored);
   }

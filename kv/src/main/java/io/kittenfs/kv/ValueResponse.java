@@ -44,7 +44,7 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
         && value.info().size() > ReplayableBody.SMALL_BYTES) {
       value.close();
       begin(value.info(), value.range());
-      exchange.header(KvProtocol.OMITTED, Long.toString(value.length()));
+      exchange.header(KvProtocol.OMITTED_BYTES_HEADER, Long.toString(value.length()));
       exchange.header("Content-Length", "0");
     } else {
       value.sendTo(exchange, () -> begin(value.info(), value.range()));
@@ -125,7 +125,7 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
    * Answers with 304, 412 or 416 if the failure of a read stands for one of them. Returns whether
    * it has answered.
    */
-  boolean sendUnmet(Throwable failure) throws IOException {
+  boolean sendIfConditionUnmet(Throwable failure) throws IOException {
     if (failure instanceof NotModifiedException known) {
       exchange.status(304);
       ValueHeaders.write(known.validators(), exchange::header);

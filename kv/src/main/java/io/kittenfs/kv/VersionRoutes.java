@@ -78,8 +78,9 @@ record VersionRoutes(
     ListScope all =
         query
             .scope()
-            .as(exchange.query().flag("former") ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY);
-    Optional<Instant> at = TimeParameters.past(exchange, AT, clock);
+            .withKind(
+                exchange.query().flag("former") ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY);
+    Optional<Instant> at = TimeParameters.parseTimeOrAge(exchange, AT, clock);
     ListScope scope = at.map(all::at).orElse(all);
     HistoryGaps gaps = new HistoryGaps(keys, control::rules);
     list(
@@ -99,7 +100,7 @@ record VersionRoutes(
     if (id.isEmpty()) {
       ListScope scope =
           ListScope.of("")
-              .as(ListScope.Kind.HISTORY)
+              .withKind(ListScope.Kind.HISTORY)
               .below(key, afterVersion(exchange).map(VersionId::value).orElse(Long.MAX_VALUE));
       list(
           exchange,
@@ -172,7 +173,7 @@ record VersionRoutes(
 
   private void put(Exchange exchange, Key key) throws IOException {
     PutOptions options = PutHead.ofRaw(exchange);
-    if (options.times().version().isEmpty() || InternalKeys.isOfUpload(key)) {
+    if (options.times().version().isEmpty() || InternalKeys.isUploadOrWebhookKey(key)) {
       throw KittenException.invalid(
           "This route restores an entry of a backup, and needs its ?version=. Nothing was stored.");
     }

@@ -39,7 +39,7 @@ class BodiesThatNobodyReadsTest {
   private void addRoutes(Routes routes) {
     routes
         .get("/list", BodiesThatNobodyReadsTest::answer)
-        .command("/list", BodiesThatNobodyReadsTest::answer)
+        .postWithoutBody("/list", BodiesThatNobodyReadsTest::answer)
         .delete("/list", BodiesThatNobodyReadsTest::answer)
         .changingGet("/change", BodiesThatNobodyReadsTest::answer)
         .changingGetOrBody("/add", BodiesThatNobodyReadsTest::answer)

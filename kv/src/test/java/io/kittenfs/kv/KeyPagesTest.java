@@ -31,7 +31,7 @@ class KeyPagesTest {
         new KeyPages(null, forwarding, Bulkhead.forLists(1 << 30, new SystemScheduler()));
     whileTaken(
         forwarding,
-        ThreadBudget.FORWARDING,
+        ThreadBudget.THREADS_FOR_FORWARDING,
         () ->
             assertThatThrownBy(() -> pages.open(null, "photos/"))
                 .isInstanceOfSatisfying(

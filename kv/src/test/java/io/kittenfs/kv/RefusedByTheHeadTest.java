@@ -30,7 +30,7 @@ class RefusedByTheHeadTest {
         TestNode.start(
             directory,
             BodyRules.withImports(100_000, Optional.empty()),
-            routes -> routes.command("/change", exchange -> exchange.status(204)));
+            routes -> routes.postWithoutBody("/change", exchange -> exchange.status(204)));
     node.client().sendText("PUT", "/put/key", "old");
   }
 

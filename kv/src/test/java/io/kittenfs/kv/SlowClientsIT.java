@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the others did not wait until the node gave them up.
  */
 class SlowClientsIT {
-  private static final int MANY = ThreadBudget.REQUESTS + 10;
+  private static final int MANY = ThreadBudget.ALL_REQUEST_THREADS + 10;
 
   /** More than the operating systems of both sides buffer for a client that does not read. */
   private static final int LARGE = 12 << 20;

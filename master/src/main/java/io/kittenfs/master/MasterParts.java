@@ -50,10 +50,10 @@ final class MasterParts {
   final NodeTls tls;
   final Engine engine;
   final NodeClient client;
-  final Executor calls;
+  final Executor callExecutor;
   final EventHistory history;
-  final StatsHistory figures;
-  final ConnectionFaults connections;
+  final StatsHistory statsHistory;
+  final ConnectionFaults connectionFaults;
   final MasterNode node;
   final MasterProxy proxy;
 
@@ -93,10 +93,10 @@ final class MasterParts {
         opened.register(
             new NodeClient(
                 this::cluster, settings.http().secret(), machine.connect(tls), scheduler));
-    calls = new ThreadShare(scheduler.threads("master-call"), MAX_CONCURRENT_CALLS);
+    callExecutor = new ThreadShare(scheduler.threads("master-call"), MAX_CONCURRENT_CALLS);
     history = new EventHistory(clock);
-    figures = new StatsHistory(clock, () -> traffic.get());
-    connections =
+    statsHistory = new StatsHistory(clock, () -> traffic.get());
+    connectionFaults =
         new ConnectionFaults(
             worker -> client.askHealth(worker, HEALTH_DEADLINE),
             () -> tls.endingSoon(clock.instant()),
@@ -120,11 +120,11 @@ final class MasterParts {
         clock,
         machine::newUuid,
         history,
-        figures,
+        statsHistory,
         settings.join().at(port.url()),
         client,
         () -> proxy.abortAll(),
-        connections,
+        connectionFaults,
         scheduler);
   }
 

@@ -108,7 +108,7 @@ public final class MasterServer implements Closeable {
   public Optional<String> whyNotReady() {
     Role role = role();
     if (role.answersItself()) {
-      return node.use(store -> Readiness.problem(store.facts()));
+      return node.withStore(store -> Readiness.problem(store.facts()));
     }
     if (role.target() == null) {
       return Optional.of(role.reason());
@@ -129,7 +129,7 @@ public final class MasterServer implements Closeable {
 
   /** The role of this master. */
   public Role role() {
-    return node.use(MasterStore::election).role();
+    return node.withStore(MasterStore::election).role();
   }
 
   /** All routes of this master; see {@link Port.Service#routes}. */

@@ -70,13 +70,13 @@ final class MasterServices {
   private final BucketWatch buckets;
   private final ProblemWatch problems;
   private final AdmittedTokens tokens;
-  private final TokenUseRoutes useRoutes;
-  private final TokenUses uses;
+  private final TokenUseRoutes tokenUseRoutes;
+  private final TokenUses tokenUses;
 
   // Event streams and rebalance streams have separate limits. Event streams stay open for a long
   // time, and would otherwise leave no room for clients that watch a rebalance.
-  private final LiveFeeds ofEvents;
-  private final LiveFeeds ofRebalances;
+  private final LiveFeeds eventFeeds;
+  private final LiveFeeds rebalanceFeeds;
 
   /**
    * Starts the jobs.
@@ -90,8 +90,9 @@ final class MasterServices {
     node = parts.node;
     Machine machine = parts.machine;
     Scheduler scheduler = parts.scheduler;
-    ofEvents = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
-    ofRebalances = new LiveFeeds(ThreadBudget.FEEDS / 2, node::answersItself, scheduler);
+    eventFeeds = new LiveFeeds(ThreadBudget.THREADS_FOR_FEEDS / 2, node::answersItself, scheduler);
+    rebalanceFeeds =
+        new LiveFeeds(ThreadBudget.THREADS_FOR_FEEDS / 2, node::answersItself, scheduler);
     // This client uses the last known map while the store is closed.
     keys =
         new ClusterClient(
@@ -130,9 +131,9 @@ final class MasterServices {
             scheduler);
     tokens = new AdmittedTokens(node::tokens, settings.http().s3().openId());
     opened.register(
-        new PeopleSweep(node, propagation, tokens::leaves, machine.random(), scheduler));
-    useRoutes = new TokenUseRoutes(node, parts.client.http());
-    uses = opened.register(new TokenUses(useRoutes::report, parts.clock, scheduler));
+        new PeopleSweep(node, propagation, tokens::admitsUnchanged, machine.random(), scheduler));
+    tokenUseRoutes = new TokenUseRoutes(node, parts.client.http());
+    tokenUses = opened.register(new TokenUses(tokenUseRoutes::report, parts.clock, scheduler));
   }
 
   /** Begins to answer requests, and to watch for problems. */
@@ -140,7 +141,7 @@ final class MasterServices {
     HttpSettings http = settings.http();
     AccessControl control =
         new AccessControl(
-            http.secret(), http.s3().root(), tokens, node::rules, uses::add, parts.clock);
+            http.secret(), http.s3().root(), tokens, node::rules, tokenUses::add, parts.clock);
     Port.Service service =
         opened.register(parts.port.serve(parts.tls, node::self, control, this::addTo));
     if (!settings.newCluster()) {
@@ -148,16 +149,17 @@ final class MasterServices {
     }
     // These three are closed before the HTTP service, which would wait for open feeds.
     opened.register(parts.proxy);
-    opened.register(ofEvents);
-    opened.register(ofRebalances);
+    opened.register(eventFeeds);
+    opened.register(rebalanceFeeds);
     opened.register(problems).start();
     return service;
   }
 
   private void addTo(Routes routes) {
     parts.traffic = routes.traffic();
-    Routes forwarded = routes.wrappedBy(parts.proxy::toActing);
-    routes.onMisdirected(exchange -> parts.connections.misdirected(exchange, routes.control()));
+    Routes forwarded = routes.wrappedBy(parts.proxy::forwardingToActing);
+    routes.onMisdirected(
+        exchange -> parts.connectionFaults.recordMisdirectedRequest(exchange, routes.control()));
     ApiDescription.addTo(routes);
     Console.addTo(routes, parts.clock);
     new CredentialRoutes(routes.control(), parts.tls, settings.http().s3()).addTo(routes);
@@ -167,12 +169,12 @@ final class MasterServices {
 
   private void addClusterRoutes(Routes routes, Routes forwarded) {
     NodeClient client = parts.client;
-    new StandbyRoutes(node, parts.figures, problems).addTo(routes, forwarded);
+    new StandbyRoutes(node, parts.statsHistory, problems).addTo(routes, forwarded);
     new AdminRoutes(
             node,
             parts.proxy,
             routes.control(),
-            parts.figures,
+            parts.statsHistory,
             buckets,
             problems,
             settings.http().importing(),
@@ -185,23 +187,24 @@ final class MasterServices {
         .getReadyHere(
             () -> {
               node.requireRegistry();
-              keys.serving().require();
+              keys.servingCheck().requireServing();
             });
     Heartbeats heartbeats = new Heartbeats(node, new WorkerProbe(client));
-    WorkerListRoutes workerList = new WorkerListRoutes(node, heartbeats, parts.figures, client);
+    WorkerListRoutes workerList =
+        new WorkerListRoutes(node, heartbeats, parts.statsHistory, client);
     local.setMaster(workerList::answerLocally);
-    workerList.addTo(forwarded, routes.wrappedBy(parts.proxy::atOnce));
+    workerList.addTo(forwarded, routes.wrappedBy(parts.proxy::forwardingWithoutWait));
     new MembershipRoutes(node, client).addTo(forwarded);
     new GroupRoutes(node, client).addTo(forwarded);
-    new RebalanceRoutes(node, client, ofRebalances).addTo(forwarded);
+    new RebalanceRoutes(node, client, rebalanceFeeds).addTo(forwarded);
   }
 
   private void addStoreRoutes(Routes routes, Routes forwarded) {
     Machine machine = parts.machine;
     NewTokens newTokens = new NewTokens(machine.random(), Bulkhead.forLogins(parts.scheduler));
     new TokenRoutes(node, tokens, newTokens, propagation, settings).addTo(forwarded);
-    useRoutes.addTo(forwarded.openTo(Access.NODES));
-    new EventRoutes(parts.history, ofEvents).addTo(forwarded);
+    tokenUseRoutes.addTo(forwarded.openTo(Access.NODES));
+    new EventRoutes(parts.history, eventFeeds).addTo(forwarded);
     new BacklogRoutes(notifier).addTo(forwarded);
     RuleRoutes rules =
         new RuleRoutes(
@@ -220,6 +223,7 @@ final class MasterServices {
     new KeyProtocols(
             keys, rules, settings.http().s3(), parts::directory, parts.clock, machine.random())
         .addTo(routes, S3Routes::addTo);
-    new NodeLocalKeyRoutes(node, new WorkerFanOut(parts.client, parts.calls)).addTo(forwarded);
+    new NodeLocalKeyRoutes(node, new WorkerFanOut(parts.client, parts.callExecutor))
+        .addTo(forwarded);
   }
 }

@@ -171,7 +171,7 @@ class HeartbeatsTest {
     ProcessProbe clearing =
         (url, worker, process) -> {
           boolean cleared =
-              node.use(
+              node.withStore(
                   store -> {
                     store.registrar().clear();
                     return true;
@@ -182,7 +182,8 @@ class HeartbeatsTest {
     assertThat(register(clearing, "first", 1).index()).isZero();
     HeartbeatReply reply = register(clearing, "second", 2);
     assertThat(reply.index()).isEqualTo(1);
-    assertThat(reply.session()).isEqualTo(node.<String>use(store -> store.directory().session()));
+    assertThat(reply.session())
+        .isEqualTo(node.<String>withStore(store -> store.directory().session()));
   }
 
   @Test
@@ -190,7 +191,7 @@ class HeartbeatsTest {
     node.close();
     data = data.resolve("empty");
     open(Duration.ofSeconds(3));
-    assertThat(node.<Optional<Integer>>use(store -> store.registrar().reserve("http://b:1")))
+    assertThat(node.<Optional<Integer>>withStore(store -> store.registrar().reserve("http://b:1")))
         .isEmpty();
   }
 }

@@ -75,7 +75,7 @@ class ViewChangesTest {
         if (choice % 11 == 0) {
           worker.heard = Optional.empty();
         }
-        worker.hear(changes.news(worker.heard, now));
+        worker.hear(changes.changesFor(worker.heard, now));
 
         assertThat(worker.view).isEqualTo(now);
       }
@@ -152,12 +152,12 @@ class ViewChangesTest {
     Map<Integer, Member> members = Map.of(0, member(0, 0), 1, member(1, 0));
     SlotTable slots = SlotTable.EMPTY.change().set(5, 0, 1).set(6, 1, 1).build();
     ViewChanges changes = new ViewChanges();
-    changes.news(Optional.empty(), view(1, members, slots, Map.of(), List.of()));
+    changes.changesFor(Optional.empty(), view(1, members, slots, Map.of(), List.of()));
     SlotTable moved = slots.change().set(6, 0, 2).build();
 
     ClusterView news =
         changes
-            .news(
+            .changesFor(
                 Optional.of(new Heartbeat.AcknowledgedView("s", 1)),
                 view(2, members, moved, Map.of(), List.of()))
             .view();

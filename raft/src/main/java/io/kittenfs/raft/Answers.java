@@ -31,7 +31,7 @@ final class Answers {
     }
   }
 
-  void give() {
+  void deliver() {
     answers.forEach(Runnable::run);
   }
 }

@@ -11,9 +11,9 @@ import java.time.Duration;
  * under the lock of its {@link Proposer}.
  */
 final class BatchDelay {
-  private int expected;
-  private long end;
-  private boolean isTimed;
+  private int expectedCommands;
+  private long waitEndNanos;
+  private boolean isWakeUpScheduled;
 
   /**
    * Starts a new wait for more commands, because an entry with commands was committed.
@@ -22,9 +22,9 @@ final class BatchDelay {
    * @param proposed when the entry was proposed, on the same clock as {@code now}
    */
   void committed(int unanswered, long proposed, long now) {
-    expected = unanswered;
-    end = now + Math.min(now - proposed, RaftLimits.GATHERING_NANOS);
-    isTimed = false;
+    expectedCommands = unanswered;
+    waitEndNanos = now + Math.min(now - proposed, RaftLimits.MAX_BATCH_DELAY_NANOS);
+    isWakeUpScheduled = false;
   }
 
   /**
@@ -33,11 +33,11 @@ final class BatchDelay {
    * @param unanswered the number of commands without a result
    * @param scheduler runs {@code then} at the end of the wait; used once after each commit
    */
-  boolean holds(int unanswered, long now, Scheduler scheduler, Runnable then) {
-    boolean holds = unanswered < expected && now < end;
-    if (holds && !isTimed) {
-      isTimed = true;
-      scheduler.after(Duration.ofNanos(end - now), then);
+  boolean shouldHoldBack(int unanswered, long now, Scheduler scheduler, Runnable then) {
+    boolean holds = unanswered < expectedCommands && now < waitEndNanos;
+    if (holds && !isWakeUpScheduled) {
+      isWakeUpScheduled = true;
+      scheduler.after(Duration.ofNanos(waitEndNanos - now), then);
     }
     return holds;
   }

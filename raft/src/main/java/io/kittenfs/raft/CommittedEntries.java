@@ -22,11 +22,11 @@ final class CommittedEntries implements Consensus.Events {
   private final Proposer proposer;
   private final CatchUp catchUp;
   private final DivergenceMark divergence;
-  private volatile LogPosition heard;
+  private volatile LogPosition lastApplied;
 
   /**
    * The latest term of any entry in the database. It is set before the database changes, because
-   * readers may see an entry before {@link #heard} records it.
+   * readers may see an entry before {@link #lastApplied} records it.
    */
   private volatile long latestTerm;
 
@@ -43,8 +43,8 @@ final class CommittedEntries implements Consensus.Events {
     this.applier = applier;
     this.proposer = proposer;
     this.catchUp = catchUp;
-    this.heard = applier.position();
-    this.latestTerm = heard.term();
+    this.lastApplied = applier.position();
+    this.latestTerm = lastApplied.term();
   }
 
   /** The latest term of any entry in the database. */
@@ -52,13 +52,13 @@ final class CommittedEntries implements Consensus.Events {
     return latestTerm;
   }
 
-  private void expect(LogPosition position) {
+  private void raiseLatestTerm(LogPosition position) {
     latestTerm = Math.max(latestTerm, position.term());
   }
 
   /** The last entry that was committed here and is applied. */
-  LogPosition heard() {
-    return heard;
+  LogPosition lastApplied() {
+    return lastApplied;
   }
 
   @Override
@@ -68,17 +68,17 @@ final class CommittedEntries implements Consensus.Events {
 
   @Override
   public synchronized void committed(LogPosition position, byte[] bytes) {
-    requireSound();
+    requireNotBroken();
     Entry entry;
     List<BatchApplier.Outcome> outcomes;
     try {
       entry = Entry.decode(bytes);
-      expect(position);
+      raiseLatestTerm(position);
       noticeReplacement();
       outcomes =
           entry.term() == position.term() ? applier.apply(position, entry.commands()) : List.of();
     } catch (IOException | RuntimeException | Error e) {
-      throw failed("Applying entry " + position.index(), e);
+      throw stopAfterFailure("Applying entry " + position.index(), e);
     }
     notePosition(position);
     proposer.committed(position, entry, outcomes);
@@ -86,11 +86,11 @@ final class CommittedEntries implements Consensus.Events {
 
   @Override
   public synchronized void committed(LogPosition position) {
-    requireSound();
+    requireNotBroken();
     try {
       noticeReplacement();
     } catch (RuntimeException | Error e) {
-      throw failed("Reading the database", e);
+      throw stopAfterFailure("Reading the database", e);
     }
     notePosition(position);
     proposer.committed(position, null, List.of());
@@ -101,15 +101,15 @@ final class CommittedEntries implements Consensus.Events {
    * database has entries that were never delivered to this object.
    */
   private void noticeReplacement() {
-    if (applier.position().index() > heard.index()) {
+    if (applier.position().index() > lastApplied.index()) {
       proposer.replaced();
     }
   }
 
   private void notePosition(LogPosition position) {
-    if (position.index() > heard.index()) {
-      expect(position);
-      heard = position;
+    if (position.index() > lastApplied.index()) {
+      raiseLatestTerm(position);
+      lastApplied = position;
       divergence.applied(position.term());
     }
   }
@@ -121,7 +121,7 @@ final class CommittedEntries implements Consensus.Events {
    */
   @Override
   public boolean isContradictedBy(long leaderTerm, LogPosition entry) {
-    LogPosition own = heard;
+    LogPosition own = lastApplied;
     boolean isContradicted =
         leaderTerm >= own.term()
             && ((entry.index() <= own.index() && entry.term() > own.term())
@@ -134,11 +134,11 @@ final class CommittedEntries implements Consensus.Events {
 
   @Override
   public synchronized LogPosition makeDurable() {
-    requireSound();
+    requireNotBroken();
     try {
-      return applier.makeDurable(heard);
+      return applier.makeDurable(lastApplied);
     } catch (IOException | RuntimeException | Error e) {
-      throw failed("Syncing", e);
+      throw stopAfterFailure("Syncing", e);
     }
   }
 
@@ -150,32 +150,35 @@ final class CommittedEntries implements Consensus.Events {
   }
 
   private synchronized void replace(LogPosition copied, IoAction replacement) throws IOException {
-    requireSound();
+    requireNotBroken();
     if (divergence.isSet()) {
       throw new IOException("this copy has changes that its group lacks");
     }
-    if (copied.index() < heard.index()) {
+    if (copied.index() < lastApplied.index()) {
       // The log has continued with another leader, or the copy came from a member that was behind.
       throw new IOException(
-          "the copy ends with entry " + copied.index() + ", but this one with " + heard.index());
+          "the copy ends with entry "
+              + copied.index()
+              + ", but this one with "
+              + lastApplied.index());
     }
-    expect(copied);
+    raiseLatestTerm(copied);
     replacement.run();
     try {
       noticeReplacement();
       notePosition(position());
     } catch (RuntimeException | Error e) {
-      throw failed("Reading the database", e);
+      throw stopAfterFailure("Reading the database", e);
     }
   }
 
-  private void requireSound() {
+  private void requireNotBroken() {
     if (broken) {
       throw RaftFailures.stopped();
     }
   }
 
-  private KittenException failed(String what, Throwable cause) {
+  private KittenException stopAfterFailure(String what, Throwable cause) {
     broken = true;
     LOGGER.error("{} failed; the copy of group {} stops", what, group, cause);
     proposer.stop();

@@ -34,7 +34,7 @@ public interface ConsensusNode extends Closeable {
    *
    * @throws IOException when the disk fails
    */
-  void forget(UUID group) throws IOException;
+  void removeLog(UUID group) throws IOException;
 
   /**
    * Lets this node vote, from this term on, in a group in which it has never voted.

@@ -25,7 +25,7 @@ final class LeadershipCalls {
   private Leadership listener;
 
   /** The term in which this node leads. */
-  private long led = NONE;
+  private long ledTerm = NONE;
 
   /**
    * The term for which the listener was last notified that this node leads; {@code NONE} once it
@@ -45,26 +45,27 @@ final class LeadershipCalls {
   /** Notifies this listener from now on. */
   synchronized void listen(Leadership one) {
     listener = one;
-    proceed();
+    startNotifyingIfNeeded();
   }
 
   /** Records that this node leads in the given term; the listener is notified on another thread. */
   synchronized void lead(long term) {
-    led = term;
-    proceed();
+    ledTerm = term;
+    startNotifyingIfNeeded();
   }
 
   /** Records that this node has stopped leading; the listener is notified on another thread. */
   synchronized void follow() {
-    led = NONE;
-    proceed();
+    ledTerm = NONE;
+    startNotifyingIfNeeded();
   }
 
   private boolean isUpToDate() {
-    return listener == null || (led == announcedTerm && (led == NONE || succeeded || paused));
+    return listener == null
+        || (ledTerm == announcedTerm && (ledTerm == NONE || succeeded || paused));
   }
 
-  private void proceed() {
+  private void startNotifyingIfNeeded() {
     if (!running && !isUpToDate()) {
       running = true;
       scheduler.threads("leadership-calls-" + group).execute(this::run);
@@ -86,8 +87,8 @@ final class LeadershipCalls {
         running = false;
         return false;
       }
-      ends = announcedTerm != NONE && announcedTerm != led;
-      term = ends ? announcedTerm : led;
+      ends = announcedTerm != NONE && announcedTerm != ledTerm;
+      term = ends ? announcedTerm : ledTerm;
     }
     if (ends) {
       end();
@@ -120,7 +121,7 @@ final class LeadershipCalls {
       listener.leading();
       done = true;
     } catch (RuntimeException | Error e) {
-      notifyListener(again, e);
+      logListenerFailure(again, e);
     }
     synchronized (this) {
       succeeded = done;
@@ -133,10 +134,10 @@ final class LeadershipCalls {
 
   private synchronized void retry() {
     paused = false;
-    proceed();
+    startNotifyingIfNeeded();
   }
 
-  private static boolean isLost(Throwable failure) {
+  private static boolean isLossOfLeadership(Throwable failure) {
     return failure instanceof KittenException refusal
         && EnumSet.of(ErrorCode.NOT_LEADER, ErrorCode.UNAVAILABLE, ErrorCode.OUTCOME_UNKNOWN)
             .contains(refusal.code());
@@ -146,8 +147,8 @@ final class LeadershipCalls {
    * Logs a failure as an error once for each leadership. A leadership or a majority that was lost
    * meanwhile is not an error.
    */
-  private void notifyListener(boolean again, Throwable failure) {
-    if (again || isLost(failure)) {
+  private void logListenerFailure(boolean again, Throwable failure) {
+    if (again || isLossOfLeadership(failure)) {
       LOGGER.debug("Beginning the leadership of group {} failed", group, failure);
     } else {
       LOGGER.error(

@@ -15,7 +15,7 @@ class LogLease {
   private final long length;
   private final long leaderWait;
   private volatile long end;
-  private volatile long renewable;
+  private volatile long nextRenewalNanos;
 
   /**
    * @param length the length of the lease
@@ -46,22 +46,22 @@ class LogLease {
   }
 
   /** Whether a read may be answered now. */
-  final boolean covers(long now) {
+  final boolean isValidAt(long now) {
     return now < end;
   }
 
   /** How long reads may still be answered. */
-  final long left(long now) {
+  final long remainingNanos(long now) {
     return Math.max(0, end - now);
   }
 
   /** Whether the lease ends soon, and its last renewal was some time ago. */
-  final boolean isToBeRenewed(long now) {
-    return now >= renewable && end - now < length / 2;
+  final boolean needsRenewal(long now) {
+    return now >= nextRenewalNanos && end - now < length / 2;
   }
 
   /** Records that an entry is proposed to renew the lease. */
   final void renewing(long now) {
-    renewable = now + RaftLimits.RENEWAL_NANOS;
+    nextRenewalNanos = now + RaftLimits.RENEWAL_NANOS;
   }
 }

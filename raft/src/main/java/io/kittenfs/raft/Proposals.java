@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 final class Proposals {
   private final Deque<PendingCommand<?>> commands = new ArrayDeque<>();
   private final List<WaitingCaller<Void>> readers = new ArrayList<>();
-  private final List<InFlightEntry> flights = new ArrayList<>();
+  private final List<InFlightEntry> inFlightEntries = new ArrayList<>();
   private long waitingBytes;
-  private boolean renewal;
+  private boolean isRenewalRequested;
 
   /**
    * Queues a command. An empty queue accepts a command of any size.
@@ -24,8 +24,9 @@ final class Proposals {
    */
   boolean add(PendingCommand<?> command) {
     boolean isFull =
-        commands.size() >= RaftLimits.WAITING
-            || (!commands.isEmpty() && waitingBytes + command.weight > RaftLimits.WAITING_BYTES);
+        commands.size() >= RaftLimits.MAX_WAITING_CALLERS
+            || (!commands.isEmpty()
+                && waitingBytes + command.weight > RaftLimits.MAX_WAITING_BYTES);
     if (!isFull) {
       commands.add(command);
       waitingBytes += command.weight;
@@ -39,48 +40,49 @@ final class Proposals {
    * @return false when the queue is full
    */
   boolean add(WaitingCaller<Void> reader) {
-    return readers.size() < RaftLimits.WAITING && readers.add(reader);
+    return readers.size() < RaftLimits.MAX_WAITING_CALLERS && readers.add(reader);
   }
 
   /** Requests an entry that renews the lease, even if no command or read waits for an entry. */
   void addRenewal() {
-    renewal = true;
+    isRenewalRequested = true;
   }
 
-  boolean hasFlights() {
-    return !flights.isEmpty();
+  boolean hasEntriesInFlight() {
+    return !inFlightEntries.isEmpty();
   }
 
   boolean isEmpty() {
-    return commands.isEmpty() && readers.isEmpty() && flights.isEmpty();
+    return commands.isEmpty() && readers.isEmpty() && inFlightEntries.isEmpty();
   }
 
   /** Whether there is something to propose, and room for it. */
   boolean canSendEntry() {
-    return flights.size() < RaftLimits.ENTRIES_IN_FLIGHT
-        && (renewal || !commands.isEmpty() || !readers.isEmpty());
+    return inFlightEntries.size() < RaftLimits.ENTRIES_IN_FLIGHT
+        && (isRenewalRequested || !commands.isEmpty() || !readers.isEmpty());
   }
 
   /** Whether only commands wait, and the next entry has room for more. */
   boolean hasRoomForMore() {
-    return !renewal
+    return !isRenewalRequested
         && readers.isEmpty()
-        && commands.size() < RaftLimits.ENTRY_COMMANDS
-        && waitingBytes < RaftLimits.ENTRY_BYTES;
+        && commands.size() < RaftLimits.MAX_COMMANDS_PER_ENTRY
+        && waitingBytes < RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY;
   }
 
   /** The number of commands that wait or are in flight. */
   int unanswered() {
-    return commands.size() + flights.stream().mapToInt(flight -> flight.commands().size()).sum();
+    return commands.size()
+        + inFlightEntries.stream().mapToInt(flight -> flight.commands().size()).sum();
   }
 
   /** Creates an entry from the commands that have waited longest. */
   InFlightEntry nextEntry(long term, long writer, long number, long now) {
     List<PendingCommand<?>> batch = new ArrayList<>();
     long bytes = 0;
-    while (!commands.isEmpty() && batch.size() < RaftLimits.ENTRY_COMMANDS) {
+    while (!commands.isEmpty() && batch.size() < RaftLimits.MAX_COMMANDS_PER_ENTRY) {
       bytes += commands.peek().weight;
-      if (bytes > RaftLimits.ENTRY_BYTES && !batch.isEmpty()) {
+      if (bytes > RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY && !batch.isEmpty()) {
         break;
       }
       waitingBytes -= commands.peek().weight;
@@ -90,8 +92,8 @@ final class Proposals {
         new Entry(term, writer, number, batch.stream().map(command -> command.bytes).toList());
     InFlightEntry flight = new InFlightEntry(entry, now, batch, List.copyOf(readers));
     readers.clear();
-    renewal = false;
-    flights.add(flight);
+    isRenewalRequested = false;
+    inFlightEntries.add(flight);
     return flight;
   }
 
@@ -100,14 +102,14 @@ final class Proposals {
    *
    * @param number the number that the proposer gave the entry
    */
-  List<InFlightEntry> land(long number) {
-    return removeFlights(flight -> flight.entry().number() == number);
+  List<InFlightEntry> removeInFlightEntry(long number) {
+    return removeInFlightEntries(flight -> flight.entry().number() == number);
   }
 
   /** Removes and returns the in-flight entries that match this condition. */
-  List<InFlightEntry> removeFlights(Predicate<InFlightEntry> which) {
-    List<InFlightEntry> removed = flights.stream().filter(which).toList();
-    flights.removeAll(removed);
+  List<InFlightEntry> removeInFlightEntries(Predicate<InFlightEntry> which) {
+    List<InFlightEntry> removed = inFlightEntries.stream().filter(which).toList();
+    inFlightEntries.removeAll(removed);
     return removed;
   }
 
@@ -148,7 +150,7 @@ final class Proposals {
     return callers.stream().filter(caller -> caller.deadline <= deadline).toList();
   }
 
-  List<InFlightEntry> flights() {
-    return List.copyOf(flights);
+  List<InFlightEntry> inFlightEntries() {
+    return List.copyOf(inFlightEntries);
   }
 }

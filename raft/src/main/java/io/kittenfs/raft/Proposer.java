@@ -67,7 +67,7 @@ final class Proposer {
   private int submitters;
 
   /** Whether the next check for overdue callers is scheduled. */
-  private boolean watching;
+  private boolean isTimeoutCheckScheduled;
 
   private volatile Role role = Role.FOLLOWER;
 
@@ -110,10 +110,10 @@ final class Proposer {
 
   /** Proposes a command as soon as this node may, or fails it. */
   void submit(PendingCommand<?> command) {
-    act(
+    runStep(
         answers -> {
           if (admits(command, answers) && !proposals.add(command)) {
-            answers.fail(List.of(command), RaftFailures::tooMany);
+            answers.fail(List.of(command), RaftFailures::tooManyWaiting);
           }
         });
   }
@@ -130,7 +130,7 @@ final class Proposer {
     try {
       return submitting.get();
     } finally {
-      act(answers -> submitters--);
+      runStep(answers -> submitters--);
     }
   }
 
@@ -139,10 +139,10 @@ final class Proposer {
    * which proves that this node still leads. The read fails if that does not happen.
    */
   void read(WaitingCaller<Void> reader) {
-    act(
+    runStep(
         answers -> {
           if (admits(reader, answers) && !proposals.add(reader)) {
-            answers.fail(List.of(reader), RaftFailures::tooMany);
+            answers.fail(List.of(reader), RaftFailures::tooManyWaiting);
           }
         });
   }
@@ -161,10 +161,10 @@ final class Proposer {
 
   /** Proposes an entry only to renew the lease, unless another entry will do that. */
   void renewLease() {
-    act(
+    runStep(
         answers -> {
           long now = clock.getAsLong();
-          if (role == Role.LEADER && !proposals.hasFlights() && lease.isToBeRenewed(now)) {
+          if (role == Role.LEADER && !proposals.hasEntriesInFlight() && lease.needsRenewal(now)) {
             lease.renewing(now);
             proposals.addRenewal();
           }
@@ -176,24 +176,25 @@ final class Proposer {
    * of earlier terms. It serves requests only after the previous leader's lease is over.
    */
   void leading(long newTerm) {
-    act(
+    runStep(
         answers -> {
           if (role != Role.STOPPED) {
             loseLeadership(Role.WAITING, answers);
             term = newTerm;
             servingFromNanos = clock.getAsLong() + lease.leaderWait();
-            scheduler.after(Duration.ofNanos(lease.leaderWait()), () -> serve(newTerm));
+            scheduler.after(
+                Duration.ofNanos(lease.leaderWait()), () -> startServingAfterWait(newTerm));
           }
         });
   }
 
-  private void serve(long inTerm) {
-    act(
+  private void startServingAfterWait(long inTerm) {
+    runStep(
         answers -> {
           long left = servingFromNanos - clock.getAsLong();
           if (role == Role.WAITING && term == inTerm) {
             if (left > 0) {
-              scheduler.after(Duration.ofNanos(left), () -> serve(inTerm));
+              scheduler.after(Duration.ofNanos(left), () -> startServingAfterWait(inTerm));
             } else {
               role = Role.LEADER;
               leadership.lead(inTerm);
@@ -204,7 +205,7 @@ final class Proposer {
 
   /** Called when this node loses its leadership. */
   void following() {
-    act(
+    runStep(
         answers -> {
           if (role != Role.STOPPED) {
             loseLeadership(Role.FOLLOWER, answers);
@@ -218,7 +219,7 @@ final class Proposer {
     leadership.follow();
     answers.fail(proposals.removeCommands(), notLeader);
     answers.fail(proposals.removeReaders(), notLeader);
-    proposals.flights().forEach(flight -> answers.fail(flight.readers(), notLeader));
+    proposals.inFlightEntries().forEach(flight -> answers.fail(flight.readers(), notLeader));
   }
 
   /**
@@ -229,23 +230,26 @@ final class Proposer {
    * @param outcomes the outcomes of its commands
    */
   void committed(LogPosition position, Entry entry, List<BatchApplier.Outcome> outcomes) {
-    act(
+    runStep(
         answers -> {
           proposals
-              .removeFlights(flight -> flight.entry().term() < position.term())
-              .forEach(flight -> fail(flight, RaftFailures::lost, answers));
+              .removeInFlightEntries(flight -> flight.entry().term() < position.term())
+              .forEach(flight -> fail(flight, RaftFailures::entryLost, answers));
           if (entry != null && entry.writer() == writer) {
             // Entries are committed in the order of their proposals, so an earlier one that is
             // missing is lost.
             proposals
-                .removeFlights(flight -> flight.entry().number() < entry.number())
-                .forEach(flight -> fail(flight, RaftFailures::lost, answers));
-            proposals.land(entry.number()).forEach(flight -> land(flight, outcomes, answers));
+                .removeInFlightEntries(flight -> flight.entry().number() < entry.number())
+                .forEach(flight -> fail(flight, RaftFailures::entryLost, answers));
+            proposals
+                .removeInFlightEntry(entry.number())
+                .forEach(flight -> completeCommitted(flight, outcomes, answers));
           }
         });
   }
 
-  private void land(InFlightEntry flight, List<BatchApplier.Outcome> outcomes, Answers answers) {
+  private void completeCommitted(
+      InFlightEntry flight, List<BatchApplier.Outcome> outcomes, Answers answers) {
     if (role == Role.LEADER && flight.entry().term() == term) {
       lease.committed(flight.proposed());
     }
@@ -269,32 +273,32 @@ final class Proposer {
    * to this member. The commands of all in-flight entries fail with an unknown outcome.
    */
   void replaced() {
-    act(
+    runStep(
         answers ->
             proposals
-                .removeFlights(flight -> true)
-                .forEach(flight -> fail(flight, RaftFailures::unknown, answers)));
+                .removeInFlightEntries(flight -> true)
+                .forEach(flight -> fail(flight, RaftFailures::outcomeUnknown, answers)));
   }
 
   private void rejected(InFlightEntry flight) {
-    act(
+    runStep(
         answers ->
             proposals
-                .land(flight.entry().number())
+                .removeInFlightEntry(flight.entry().number())
                 .forEach(removed -> fail(removed, notLeader, answers)));
   }
 
   /** Refuses all requests from now on, and fails those that wait. */
   void stop() {
-    act(
+    runStep(
         answers -> {
           role = Role.STOPPED;
           lease.drop();
           leadership.follow();
           answers.fail(proposals.removeCommands(), RaftFailures::stopped);
           answers.fail(proposals.removeReaders(), RaftFailures::stopped);
-          for (InFlightEntry flight : proposals.removeFlights(each -> true)) {
-            answers.fail(flight.commands(), RaftFailures::failedMeanwhile);
+          for (InFlightEntry flight : proposals.removeInFlightEntries(each -> true)) {
+            answers.fail(flight.commands(), RaftFailures::copyFailedInFlight);
             answers.fail(flight.readers(), RaftFailures::stopped);
           }
         });
@@ -306,7 +310,7 @@ final class Proposer {
    * @return completes when all earlier ones have their results
    */
   CompletableFuture<Void> drain() {
-    act(
+    runStep(
         answers -> {
           draining = true;
           lease.drop();
@@ -315,15 +319,15 @@ final class Proposer {
   }
 
   /** Runs a step under the lock, then delivers the results and proposes entries. */
-  private void act(Consumer<Answers> step) {
+  private void runStep(Consumer<Answers> step) {
     Answers answers = new Answers();
     boolean isDrained;
     synchronized (lock) {
       step.accept(answers);
       isDrained = draining && proposals.isEmpty();
-      watch();
+      scheduleTimeoutCheck();
     }
-    answers.give();
+    answers.deliver();
     if (isDrained) {
       drained.complete(null);
     }
@@ -334,7 +338,10 @@ final class Proposer {
     while (true) {
       InFlightEntry next;
       synchronized (lock) {
-        if (proposing || role != Role.LEADER || !proposals.canSendEntry() || isGathering()) {
+        if (proposing
+            || role != Role.LEADER
+            || !proposals.canSendEntry()
+            || isWaitingForMoreCommands()) {
           return;
         }
         proposing = true;
@@ -354,35 +361,37 @@ final class Proposer {
     }
   }
 
-  private boolean isGathering() {
+  private boolean isWaitingForMoreCommands() {
     return proposals.hasRoomForMore()
         && (submitters > 0
-            || batchDelay.holds(
+            || batchDelay.shouldHoldBack(
                 proposals.unanswered(), clock.getAsLong(), scheduler, this::propose));
   }
 
   /** Schedules a check for overdue callers while any caller waits. */
-  private void watch() {
-    if (!watching && !proposals.isEmpty()) {
-      watching = true;
-      scheduler.after(Duration.ofNanos(RaftLimits.CHECK_NANOS), this::endLongWaits);
+  private void scheduleTimeoutCheck() {
+    if (!isTimeoutCheckScheduled && !proposals.isEmpty()) {
+      isTimeoutCheckScheduled = true;
+      scheduler.after(
+          Duration.ofNanos(RaftLimits.TIMEOUT_CHECK_INTERVAL_NANOS), this::failOverdueCallers);
     }
   }
 
-  private void endLongWaits() {
-    act(
+  private void failOverdueCallers() {
+    runStep(
         answers -> {
-          watching = false;
+          isTimeoutCheckScheduled = false;
           long now = clock.getAsLong();
           answers.fail(proposals.removeCommands(now), RaftFailures::noMajority);
           answers.fail(proposals.removeReaders(now), RaftFailures::noMajority);
-          for (InFlightEntry flight : proposals.flights()) {
-            answers.fail(Proposals.overdue(flight.commands(), now), RaftFailures::unknown);
+          for (InFlightEntry flight : proposals.inFlightEntries()) {
+            answers.fail(Proposals.overdue(flight.commands(), now), RaftFailures::outcomeUnknown);
             answers.fail(Proposals.overdue(flight.readers(), now), RaftFailures::noMajority);
           }
           // An entry that has been in flight for this long can be forgotten: all its callers have
           // timed out.
-          proposals.removeFlights(flight -> flight.proposed() + RaftLimits.ANSWER_NANOS <= now);
+          proposals.removeInFlightEntries(
+              flight -> flight.proposed() + RaftLimits.ANSWER_TIMEOUT_NANOS <= now);
         });
   }
 }

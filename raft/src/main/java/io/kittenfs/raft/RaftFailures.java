@@ -18,7 +18,7 @@ final class RaftFailures {
         "This node's copy failed earlier; nothing was stored. Try again: another node takes over.");
   }
 
-  static KittenException tooMany() {
+  static KittenException tooManyWaiting() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
         "Too many requests are waiting for this node. Nothing was stored; try again later.");
@@ -33,7 +33,7 @@ final class RaftFailures {
    * The error for a command whose entry will never be committed, because a later entry was
    * committed in its place, such as one of a higher term.
    */
-  static KittenException lost() {
+  static KittenException entryLost() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
         "Another node took over before this was stored, so nothing was stored. Try again.");
@@ -45,7 +45,7 @@ final class RaftFailures {
         "No majority of the copies responded in time. Nothing was stored; try again.");
   }
 
-  static KittenException unknown() {
+  static KittenException outcomeUnknown() {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,
         "No majority of the copies confirmed this write in time. It may or may not have been stored.");
@@ -55,7 +55,7 @@ final class RaftFailures {
    * The error for a command that was in flight when this node's copy failed. Other copies may still
    * commit its entry, so the outcome is unknown.
    */
-  static KittenException failedMeanwhile() {
+  static KittenException copyFailedInFlight() {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,
         "This node's copy failed; this write may or may not have been stored.");

@@ -5,13 +5,13 @@ import java.time.Duration;
 /** The limits of a replicated log. Members may have different values, unless noted otherwise. */
 final class RaftLimits {
   /** The maximum number of commands in an entry. */
-  static final int ENTRY_COMMANDS = 1024;
+  static final int MAX_COMMANDS_PER_ENTRY = 1024;
 
   /**
    * The maximum total size of the commands in an entry, in bytes. The 16 KiB that remain of an
    * entry are for the commands' lengths and the header.
    */
-  static final int ENTRY_BYTES = Consensus.MAX_ENTRY_BYTES - (16 << 10);
+  static final int MAX_COMMAND_BYTES_PER_ENTRY = Consensus.MAX_ENTRY_BYTES - (16 << 10);
 
   /**
    * The number of entries that may be in flight at a time. Later commands wait, and share the next
@@ -20,19 +20,19 @@ final class RaftLimits {
   static final int ENTRIES_IN_FLIGHT = 2;
 
   /** The longest time for which commands wait for others, to share an entry with them. */
-  static final long GATHERING_NANOS = Duration.ofMillis(20).toNanos();
+  static final long MAX_BATCH_DELAY_NANOS = Duration.ofMillis(20).toNanos();
 
   /** The maximum number of waiting commands, and of waiting reads. */
-  static final int WAITING = 1 << 16;
+  static final int MAX_WAITING_CALLERS = 1 << 16;
 
   /** The maximum total size of the commands that wait to be proposed, in bytes. */
-  static final long WAITING_BYTES = 64 << 20;
+  static final long MAX_WAITING_BYTES = 64 << 20;
 
   /** The time after which a caller learns that the outcome is unknown. */
-  static final long ANSWER_NANOS = Duration.ofSeconds(5).toNanos();
+  static final long ANSWER_TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The time between two checks for callers that have waited too long. */
-  static final long CHECK_NANOS = Duration.ofMillis(250).toNanos();
+  static final long TIMEOUT_CHECK_INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
    * How long a leader may answer reads after it proposed an entry that was committed. The same on

@@ -121,7 +121,7 @@ public final class RaftLog implements CommandLog {
   public <R> CompletableFuture<R> submit(Command<R> command) {
     int weight = command.weight();
     PendingCommand<R> pending = new PendingCommand<>(deadline(), codec.encode(command), weight);
-    if (pending.bytes.remaining() > RaftLimits.ENTRY_BYTES) {
+    if (pending.bytes.remaining() > RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY) {
       pending.fail(RaftFailures.tooLarge());
     } else {
       proposer.submit(pending);
@@ -140,19 +140,19 @@ public final class RaftLog implements CommandLog {
   }
 
   private long deadline() {
-    return clock.getAsLong() + RaftLimits.ANSWER_NANOS;
+    return clock.getAsLong() + RaftLimits.ANSWER_TIMEOUT_NANOS;
   }
 
   @Override
   public void awaitReadable() {
     if (!isCoveredByLease()) {
-      CommandLog.await(scheduler, afterBarrier());
+      CommandLog.await(scheduler, confirmLeadership());
     }
   }
 
   @Override
   public CompletableFuture<Void> readable() {
-    return isCoveredByLease() ? CompletableFuture.completedFuture(null) : afterBarrier();
+    return isCoveredByLease() ? CompletableFuture.completedFuture(null) : confirmLeadership();
   }
 
   /**
@@ -194,16 +194,16 @@ public final class RaftLog implements CommandLog {
 
   private boolean isCoveredByLease() {
     long now = clock.getAsLong();
-    if (!lease.covers(now)) {
+    if (!lease.isValidAt(now)) {
       return false;
     }
-    if (lease.isToBeRenewed(now)) {
+    if (lease.needsRenewal(now)) {
       proposer.renewLease();
     }
     return true;
   }
 
-  private CompletableFuture<Void> afterBarrier() {
+  private CompletableFuture<Void> confirmLeadership() {
     WaitingCaller<Void> reader = new WaitingCaller<>(deadline());
     proposer.read(reader);
     return reader.future;
@@ -244,9 +244,9 @@ public final class RaftLog implements CommandLog {
         role,
         Math.max(state.term(), leads ? ledTerm : 0),
         state.leader(),
-        entries.heard().index(),
+        entries.lastApplied().index(),
         state.committed(),
-        lease.left(clock.getAsLong()) / 1_000_000);
+        lease.remainingNanos(clock.getAsLong()) / 1_000_000);
   }
 
   @Override

@@ -96,7 +96,7 @@ class BatchDelayTest {
     write(2);
     for (int client = 0; client < 3; client++) {
       CompletableFuture<Long> unused =
-          script.log.submit(new Add(1, End.DONE, RaftLimits.ENTRY_BYTES / 2));
+          script.log.submit(new Add(1, End.DONE, RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY / 2));
     }
     script.pass(COMMIT);
     script.commit(3);

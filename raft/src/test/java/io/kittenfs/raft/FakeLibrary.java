@@ -147,7 +147,7 @@ public final class FakeLibrary {
     }
 
     @Override
-    public void forget(UUID group) {
+    public void removeLog(UUID group) {
       if (open.containsKey(group)) {
         throw new IllegalStateException("the log " + group + " is open");
       }

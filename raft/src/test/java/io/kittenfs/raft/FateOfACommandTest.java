@@ -170,15 +170,16 @@ class FateOfACommandTest {
     ScriptedLog large = new ScriptedLog(directory.resolve("large"), sized);
     large.lead(3);
     CompletableFuture<Long> refused =
-        large.log.submit(new Add(1, End.DONE, RaftLimits.ENTRY_BYTES + 1));
+        large.log.submit(new Add(1, End.DONE, RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY + 1));
     assertThat(failureOf(refused)).isEqualTo(ErrorCode.INTERNAL);
     assertThat(large.proposals).isEmpty();
 
-    CompletableFuture<Long> taken = large.log.submit(new Add(1, End.DONE, RaftLimits.ENTRY_BYTES));
+    CompletableFuture<Long> taken =
+        large.log.submit(new Add(1, End.DONE, RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY));
     assertThat(taken).isNotDone();
     assertThat(large.proposals).hasSize(1);
     assertThat(large.proposals.remove().entry())
-        .hasSizeBetween(RaftLimits.ENTRY_BYTES, Consensus.MAX_ENTRY_BYTES);
+        .hasSizeBetween(RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY, Consensus.MAX_ENTRY_BYTES);
   }
 
   @Test

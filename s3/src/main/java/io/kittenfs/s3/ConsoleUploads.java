@@ -29,13 +29,13 @@ record ConsoleUploads(
   private static final String PATH = KvProtocol.CONSOLE_UPLOADS;
   private static final String UPLOAD = "uploadId";
   private static final String PART = "partNumber";
-  private static final String SIZE = "x-amz-mp-object-size";
+  private static final String OBJECT_SIZE_HEADER = "x-amz-mp-object-size";
 
   /**
    * The allowed {@code x-amz-} headers. A header for a copy or a lock would bypass the checks of
    * the S3 routes.
    */
-  private static final Set<String> AWS_HEADERS = Set.of("x-amz-content-sha256", SIZE);
+  private static final Set<String> AWS_HEADERS = Set.of("x-amz-content-sha256", OBJECT_SIZE_HEADER);
 
   void addTo(Routes routes) {
     routes
@@ -58,17 +58,17 @@ record ConsoleUploads(
   }
 
   private void answer(Exchange exchange, Key key, Operation operation) throws IOException {
-    requirePlain(exchange, key);
+    requireAllowedKeyAndHeaders(exchange, key);
     S3Request request = new S3Request(exchange);
     request.setSigner(control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY));
-    Target target = Target.ofAny(key);
+    Target target = Target.ofClusterKey(key);
     try {
       permissions.require(request, operation, target);
       forwarding.run(
           () -> {
             if (operation == Operation.CREATE_MULTIPART_UPLOAD) {
               exchange
-                  .header(SIZE)
+                  .header(OBJECT_SIZE_HEADER)
                   .map(Longs::tryParse)
                   .filter(size -> size > 0)
                   .ifPresent(size -> handlers.uploads.requireQuotaFor(request, target, size));
@@ -80,7 +80,7 @@ record ConsoleUploads(
     }
   }
 
-  private static void requirePlain(Exchange exchange, Key key) {
+  private static void requireAllowedKeyAndHeaders(Exchange exchange, Key key) {
     if (key.text().startsWith(PartKey.PREFIX)) {
       throw KittenException.invalid(
           "The folder " + PartKey.PREFIX + " belongs to the store. Choose another one.");

@@ -32,7 +32,7 @@ record Cors(AccessControl control, HostNames names) {
   void admit(Exchange exchange) {
     List<CorsRule> rules = rules(exchange);
     if (rules.isEmpty() && !control.isOpen()) {
-      CrossOrigin.share(exchange, rules);
+      CrossOrigin.allowCrossOriginReads(exchange, rules);
       return;
     }
     boolean isAllowed = !rules.isEmpty() && apply(exchange, rules);

@@ -67,10 +67,19 @@ public enum Operation {
       on -> on.rules::lock),
   PUT_OBJECT_LOCK_CONFIGURATION("PUT", BUCKET, "object-lock", Need.ADMIN, on -> on.rules::lock),
   GET_PUBLIC_ACCESS_BLOCK(
-      "GET", BUCKET, "publicAccessBlock", Action.GET_BUCKET_POLICY, on -> on.rules::block),
-  PUT_PUBLIC_ACCESS_BLOCK("PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::block),
+      "GET",
+      BUCKET,
+      "publicAccessBlock",
+      Action.GET_BUCKET_POLICY,
+      on -> on.rules::publicAccessBlock),
+  PUT_PUBLIC_ACCESS_BLOCK(
+      "PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::publicAccessBlock),
   DELETE_PUBLIC_ACCESS_BLOCK(
-      "DELETE", BUCKET, "publicAccessBlock", Action.DELETE_BUCKET, on -> on.rules::block),
+      "DELETE",
+      BUCKET,
+      "publicAccessBlock",
+      Action.DELETE_BUCKET,
+      on -> on.rules::publicAccessBlock),
   GET_BUCKET_NOTIFICATION(
       "GET", BUCKET, "notification", Action.GET_BUCKET_NOTIFICATION, on -> on.rules::events),
   PUT_BUCKET_NOTIFICATION(
@@ -90,13 +99,13 @@ public enum Operation {
       BUCKET,
       "encryption",
       Action.GET_ENCRYPTION_CONFIGURATION,
-      on -> on.encryption::ofBucket),
+      on -> on.encryption::answerBucketSetting),
   PUT_BUCKET_ENCRYPTION(
       "PUT",
       BUCKET,
       "encryption",
       Action.PUT_ENCRYPTION_CONFIGURATION,
-      on -> on.encryption::ofBucket),
+      on -> on.encryption::answerBucketSetting),
 
   DELETE_BUCKET_ENCRYPTION("DELETE", "encryption", Action.PUT_ENCRYPTION_CONFIGURATION),
   GET_BUCKET_ACCELERATE_CONFIGURATION("GET", "accelerate", Action.GET_BUCKET_POLICY),
@@ -256,11 +265,11 @@ public enum Operation {
   }
 
   static Operation of(S3Request request, Target target) {
-    Operation nearest = nearest(request, target);
-    return nearest.foreignParameter(request, target).isPresent() ? UNSUPPORTED : nearest;
+    Operation nearest = closestMatch(request, target);
+    return nearest.unsupportedParameter(request, target).isPresent() ? UNSUPPORTED : nearest;
   }
 
-  private static Operation nearest(S3Request request, Target target) {
+  private static Operation closestMatch(S3Request request, Target target) {
     boolean isLikeGet =
         request.method().equals("HEAD")
             && (target.level() == SERVICE
@@ -282,10 +291,10 @@ public enum Operation {
    * Returns a query parameter of the request that asks for a different operation or an unsupported
    * feature, if there is one.
    */
-  private Optional<String> foreignParameter(S3Request request, Target target) {
+  private Optional<String> unsupportedParameter(S3Request request, Target target) {
     for (String name : request.parameters().values().keySet()) {
       if (!name.equals(parameter)
-          && (Unsupported.isDemand(name, PARAMETERS, request, target)
+          && (Unsupported.isUnsupportedParameter(name, PARAMETERS, request, target)
               || (this == LIST_PARTS && name.equals("part")))) {
         return Optional.of(name);
       }
@@ -298,8 +307,8 @@ public enum Operation {
       throw new S3Error(405, "MethodNotAllowed", Target.USE_PATH_STYLE);
     }
     throw S3Error.notImplemented(
-        nearest(request, target)
-            .foreignParameter(request, target)
+        closestMatch(request, target)
+            .unsupportedParameter(request, target)
             .map(name -> "?" + name)
             .orElse("this " + request.method()));
   }

@@ -43,20 +43,21 @@ final class Permissions {
     Optional<PastBucket> past =
         request.signer().equals(Signer.NOBODY) ? Optional.empty() : control.history().pastOf(start);
     if (past.isPresent() && operation == Operation.CREATE_BUCKET) {
-      throw new S3Error(400, "InvalidBucketName", past.get().readOnly().getMessage());
+      throw new S3Error(400, "InvalidBucketName", past.get().readOnlyError().getMessage());
     }
     if (past.isPresent()
         && (request.isChange() || operation == Operation.LISTEN_BUCKET_NOTIFICATION)) {
-      throw past.get().readOnly();
+      throw past.get().readOnlyError();
     }
     // Permission to list objects does not include their metadata, which also needs permission to
     // read them.
     if (isPublic(operation, target, start)
         && !isDenied(request, operation, start)
-        && (!Listings.wantsMetadata(parameters) || open(target).mayReadAll(start))) {
-      CrossOrigin.share(request, control.rules().ofBucket(target.bucket()).get(Setting.CORS));
+        && (!Listings.wantsMetadata(parameters) || publicPrefixesOf(target).mayReadAll(start))) {
+      CrossOrigin.allowCrossOriginReads(
+          request, control.rules().ofBucket(target.bucket()).get(Setting.CORS));
       if (operation.isDownload() && request.signer().equals(Signer.NOBODY)) {
-        refuseChosenFields(parameters);
+        refuseResponseOverrides(parameters);
       }
     } else if (request.signer().equals(Signer.NOBODY) && !operation.isOnObject()) {
       throw S3Error.denied("This is not public. Sign the request.");
@@ -74,8 +75,8 @@ final class Permissions {
             .ifPresent(
                 token -> require(request, forRequest(token, request, operation), operation, start));
       }
-      if (request.signer().holds() && request.isChange()) {
-        requireSafe(request.signer().token().orElseThrow(), operation, parameters);
+      if (request.signer().mustHoldOldValues() && request.isChange()) {
+        requireAllowedForSafeWrite(request.signer().token().orElseThrow(), operation, parameters);
       }
     }
   }
@@ -84,7 +85,8 @@ final class Permissions {
    * Runs the check that {@link #require} leaves out because it may block: whether the signer may
    * read the requested version. It may ask the owner of the key which version is the present one.
    */
-  void requireOfOwner(S3Request request, Operation operation, Target target, ClusterKeys keys) {
+  void requireVersionAccess(
+      S3Request request, Operation operation, Target target, ClusterKeys keys) {
     if (operation.takesVersion() && operation.isOnObject() && operation.action().verb().reads()) {
       objects.requireForRead(
           request.signer(),
@@ -98,8 +100,8 @@ final class Permissions {
    * Refuses the parameters {@code response-*} in an unsigned request, except in MinIO mode, since
    * MinIO allows them. With them, anybody could present a public picture as a page or a program.
    */
-  private void refuseChosenFields(Parameters parameters) {
-    if (!settings.likeMinio() && ObjectFields.areReplacedBy(parameters)) {
+  private void refuseResponseOverrides(Parameters parameters) {
+    if (!settings.likeMinio() && ObjectFields.hasResponseOverrides(parameters)) {
       throw new S3Error(
           400,
           "InvalidRequest",
@@ -109,11 +111,11 @@ final class Permissions {
 
   private boolean isPublic(Operation operation, Target target, String start) {
     return switch (operation) {
-      case GET_OBJECT, HEAD_OBJECT -> open(target).mayRead(start);
-      case LIST_OBJECTS -> open(target).mayList(start);
-      case HEAD_BUCKET -> open(target).mayList(target.text());
-      case GET_BUCKET_LOCATION -> !open(target).equals(PublicPrefixes.NONE);
-      case DELETE_OBJECTS -> settings.likeMinio() && !open(target).delete().isEmpty();
+      case GET_OBJECT, HEAD_OBJECT -> publicPrefixesOf(target).mayRead(start);
+      case LIST_OBJECTS -> publicPrefixesOf(target).mayList(start);
+      case HEAD_BUCKET -> publicPrefixesOf(target).mayList(target.text());
+      case GET_BUCKET_LOCATION -> !publicPrefixesOf(target).equals(PublicPrefixes.NONE);
+      case DELETE_OBJECTS -> settings.likeMinio() && !publicPrefixesOf(target).delete().isEmpty();
       default -> false;
     };
   }
@@ -143,7 +145,7 @@ final class Permissions {
         : token;
   }
 
-  private PublicPrefixes open(Target target) {
+  private PublicPrefixes publicPrefixesOf(Target target) {
     return control.rules().ofBucket(target.bucket()).publicPrefixes();
   }
 
@@ -151,7 +153,7 @@ final class Permissions {
     switch (operation.need()) {
       case TOKEN -> {}
       case ANY_READ -> {
-        if (BucketList.shownTo(token).isEmpty()) {
+        if (BucketList.prefixesVisibleTo(token).isEmpty()) {
           control.require(token, Action.LIST_ALL_MY_BUCKETS, "");
         }
       }
@@ -163,8 +165,8 @@ final class Permissions {
               // The asterisk stands for any key, so a grant for only the top level of the bucket
               // is not enough.
               start + "*");
-        } else if (!token.isForAnyOf(
-            control.history().pastOf(start).map(past -> past.source(start)).orElse(start))) {
+        } else if (!token.mayUseAnyKeyUnder(
+            control.history().pastOf(start).map(past -> past.toRealKey(start)).orElse(start))) {
           throw S3Error.denied("The token is for other buckets.");
         }
       }
@@ -182,7 +184,8 @@ final class Permissions {
    * Refuses the changes that a token with the right safe_write must not make, because their former
    * state is not kept and they cannot be undone.
    */
-  private static void requireSafe(Credential token, Operation operation, Parameters parameters) {
+  private static void requireAllowedForSafeWrite(
+      Credential token, Operation operation, Parameters parameters) {
     if (Set.of("tagging", "cors").contains(operation.parameter())) {
       throw S3Error.denied(
           "The right safe_write changes no tags and no settings, because that cannot be undone.");

@@ -39,7 +39,7 @@ import java.util.random.RandomGenerator;
 
 /** Answers the requests of S3 clients. Safe for use by many threads. */
 public final class S3Routes {
-  private static final Target UNKNOWN = new Target("", "", false);
+  private static final Target UNKNOWN_TARGET = new Target("", "", false);
 
   private final HostNames names;
   private final Handlers handlers;
@@ -114,7 +114,7 @@ public final class S3Routes {
                   .addTo(routes);
             });
     routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
-    routes.awsLater(
+    routes.awsAsync(
         BucketListener::isAskedFor,
         exchange -> s3.listen(exchange, subscriptions, routes.control()));
     new ConsoleUploads(handlers, routes.control(), s3.permissions, limits.forwarding())
@@ -129,11 +129,11 @@ public final class S3Routes {
       throws IOException {
     boolean isPut = exchange.method().equals("PUT");
     S3Request request = new S3Request(exchange);
-    exchange.notes().keep(request);
+    exchange.notes().keepParsedRequest(request);
     Admitted admitted;
-    Target target = UNKNOWN;
+    Target target = UNKNOWN_TARGET;
     try {
-      if (!request.parameters().arePlain()
+      if (!request.parameters().allKeepOperation()
           || (isPut
               ? ObjectRoutes.isCopy(request) || handlers.buckets.mustExist(request)
               : body.length > 0)) {
@@ -143,7 +143,7 @@ public final class S3Routes {
       target = Target.of(exchange, names);
       if (handlers.names.isAmbiguous(target)
           || PastBucket.namedIn(target.text()).isPresent()
-          || handlers.admin.callIn(request, target).isPresent()) {
+          || handlers.admin.callNameOf(request, target).isPresent()) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
       admitted = admit(request, target);
@@ -184,7 +184,7 @@ public final class S3Routes {
   private CompletableFuture<?> listen(
       AsyncExchange exchange, Subscriptions subscriptions, AccessControl control)
       throws IOException {
-    Target target = UNKNOWN;
+    Target target = UNKNOWN_TARGET;
     try {
       begin(exchange);
       target = Target.of(exchange, names);
@@ -224,7 +224,9 @@ public final class S3Routes {
       target = handlers.names.resolve(named);
     }
     Operation operation = Operation.of(request, target);
-    request.notes().about(operation.name(), target.bucket().isEmpty() ? "" : target.text());
+    request
+        .notes()
+        .noteS3Operation(operation.name(), target.bucket().isEmpty() ? "" : target.text());
     permissions.require(request, operation, target);
     return new Admitted(operation, target);
   }
@@ -245,7 +247,7 @@ public final class S3Routes {
   }
 
   private void answer(Exchange exchange) throws IOException {
-    Target target = UNKNOWN;
+    Target target = UNKNOWN_TARGET;
     try {
       begin(exchange);
       if (exchange.method().equals("OPTIONS")) {
@@ -256,11 +258,11 @@ public final class S3Routes {
       S3Request request =
           exchange
               .notes()
-              .kept(S3Request.class)
+              .parsedRequest(S3Request.class)
               .map(first -> new S3Request(exchange, first))
               .orElseGet(() -> new S3Request(exchange));
       Target bucket = target;
-      Optional<String> call = handlers.admin.callIn(request, target);
+      Optional<String> call = handlers.admin.callNameOf(request, target);
       if (call.isPresent()) {
         limits
             .forwarding()
@@ -293,7 +295,7 @@ public final class S3Routes {
             || request
                 .signer()
                 .token()
-                .map(token -> token.isForAnyOf(target.bucket() + "/"))
+                .map(token -> token.mayUseAnyKeyUnder(target.bucket() + "/"))
                 .orElse(true);
     if (mayKnow
         && !target.bucket().isEmpty()
@@ -303,10 +305,10 @@ public final class S3Routes {
     }
     requireSupported(request, admitted);
     String version = request.parameters().text(Versions.PARAMETER);
-    if (operation.takesVersion() && ObjectNames.isOfMinio(version)) {
+    if (operation.takesVersion() && ObjectNames.isMinioVersionId(version)) {
       request.setImportedVersion(handlers.names.version(target, version));
     }
-    permissions.requireOfOwner(request, operation, target, handlers.names.keys());
+    permissions.requireVersionAccess(request, operation, target, handlers.names.keys());
     operation.handlerIn(handlers).answer(request, target);
   }
 }

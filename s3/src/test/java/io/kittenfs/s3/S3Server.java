@@ -82,7 +82,7 @@ public final class S3Server implements BeforeAllCallback, AfterAllCallback {
             List.of(),
             Optional.empty(),
             true,
-            LockRule.DEFAULT_MAX,
+            LockRule.DEFAULT_MAX_RETENTION,
             false,
             Optional.empty(),
             Map.of()));

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /** Compares the counters of the buckets of a cluster at rest with a list of its keys. */
 record BucketCounters(SimulatedCluster cluster) {
   /** Enough for broken moves and writes without an answer to end, and to sweep their slots. */
-  private static final long MAX_SECONDS = ImportSilence.MAX.plusSeconds(30).toSeconds();
+  private static final long MAX_SECONDS = ImportSilence.MAX_SILENCE.plusSeconds(30).toSeconds();
 
   /** Gives a bucket a quota that is never reached, so that its writes are checked. */
   void limit(String bucket) {

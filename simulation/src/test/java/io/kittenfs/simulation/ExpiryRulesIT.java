@@ -174,7 +174,7 @@ class ExpiryRulesIT {
         1,
         1,
         test -> {
-          IntStream.range(0, ClusterKeys.KEYS_PER_STEP + 100)
+          IntStream.range(0, ClusterKeys.KEYS_PER_BATCH + 100)
               .forEach(key -> put(test, "box/tmp/" + key, 8));
           // The first step takes this long.
           test.worker(0).disk().delayWrites(Duration.ofSeconds(2));

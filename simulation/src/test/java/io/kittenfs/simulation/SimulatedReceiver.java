@@ -40,7 +40,7 @@ final class SimulatedReceiver {
           List.of(),
           Optional.empty(),
           false,
-          LockRule.DEFAULT_MAX,
+          LockRule.DEFAULT_MAX_RETENTION,
           false,
           Optional.empty(),
           Map.of(NAME, new WebhookTarget(okhttp3.HttpUrl.get("http://receiver.invalid/"), "")));

@@ -266,7 +266,7 @@ final class SimulatedRequest extends HttpRequest {
     @Override
     public InputStream body() {
       if (getBody() instanceof StreamedBody upload) {
-        toClient(0, upload::want);
+        toClient(0, upload::markAccepted);
       }
       // As from a real server, a route that begins again gets all of a small body again.
       return arriving.whole().<InputStream>map(ByteArrayInputStream::new).orElse(arriving);

@@ -93,7 +93,7 @@ record Snapshot(
                   .valueStream()
                   .collect(
                       Collectors.toMap(
-                          it -> past.source(it.path("key").asText()),
+                          it -> past.toRealKey(it.path("key").asText()),
                           it -> it.path("digest").asText())))
           .isEqualTo(Maps.transformValues(objects, Snapshot::digest));
     }

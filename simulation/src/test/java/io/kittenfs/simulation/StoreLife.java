@@ -325,7 +325,8 @@ final class StoreLife {
   /** The entries of a bucket, and a key that the owner never uses. */
   private List<Target> targets(String bucket) {
     String early =
-        new VersionId(any(snapshots).time().minusSeconds(1).toEpochMilli() * Metadata.PER_MILLI)
+        new VersionId(
+                any(snapshots).time().minusSeconds(1).toEpochMilli() * Metadata.VERSIONS_PER_MILLI)
             .text();
     return Stream.concat(
             store.history(bucket).stream().map(entry -> new Target(entry.key(), entry.version())),

@@ -51,7 +51,7 @@ record Commands(
    * @throws KittenException FORBIDDEN for a key of an upload
    */
   static boolean isHeldBySafeWrite(Key key) {
-    if (InternalKeys.isOfUpload(key)) {
+    if (InternalKeys.isUploadOrWebhookKey(key)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write changes no keys of S3 uploads, below .s3/. Nothing was changed.");
@@ -81,7 +81,7 @@ record Commands(
    * has no locks, and needs no times.
    */
   <R> StoreCommand<R> timed(StoreCommand<R> command) {
-    if (view.writeVersion() == 0) {
+    if (view.rulesVersion() == 0) {
       return command;
     }
     long passed = clock.millisForReleasing().orElse(0);
@@ -96,7 +96,7 @@ record Commands(
 
   <R> PreparedWrite<R> prepared(StoreCommand<R> command) {
     return () -> {
-      CompletableFuture<R> result = submitter.begin(command);
+      CompletableFuture<R> result = submitter.submitAsync(command);
       return () -> CommandLog.await(submitter.scheduler(), result);
     };
   }

@@ -59,7 +59,8 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
             hasOwnDates ? entry.metadata().stored() : null);
     return new VersionDetails(
         given.equals(GivenOrigin.NONE) ? null : given,
-        Maps.filterKeys(entry.metadata().fields().values(), VersionDetails.CHANGING::contains),
+        Maps.filterKeys(
+            entry.metadata().fields().values(), VersionDetails.MUTABLE_FIELDS::contains),
         entry.timeline().lost().isEmpty() ? null : entry.timeline().lost(),
         origin.added().equals(Origin.Added.NONE) ? null : origin.added());
   }
@@ -69,15 +70,15 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
    * become an old version; any other expired value is gone.
    */
   boolean isVisible(HistoryEntry entry) {
-    return !time.isOver(entry.record())
+    return !time.hasExpired(entry.record())
         || (entry.layer() == Layer.VALUES
             && (entry.metadata().hasId() || versioning.get() == Versioning.ENABLED));
   }
 
   private boolean isLatest(HistoryEntry entry) {
     return entry.isMarker()
-        ? history.newest(KeyHistory.VERSIONS).orElseThrow().id() == entry.id()
-        : entry.layer() == Layer.VALUES && !time.isOver(entry.record());
+        ? history.newest(KeyHistory.VERSION_LAYERS).orElseThrow().id() == entry.id()
+        : entry.layer() == Layer.VALUES && !time.hasExpired(entry.record());
   }
 
   /**
@@ -86,15 +87,16 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
    * as the latest entry if restoring it would change nothing, so that a restore can be repeated.
    */
   Optional<VersionEntry> at(long end) {
-    long moment = end / Metadata.PER_MILLI - 1;
+    long moment = end / Metadata.VERSIONS_PER_MILLI - 1;
     Optional<HistoryEntry> likely =
-        history.next(end, KeyHistory.ALL).filter(entry -> entry.wasPresentAt(moment));
+        history.next(end, KeyHistory.ALL_LAYERS).filter(entry -> entry.wasPresentAt(moment));
     if (likely.isPresent()) {
       return likely.map(entry -> describeAt(entry, moment));
     }
     // Search all entries, because a value that became present again may have any id.
     Optional<VersionEntry> lost = Optional.empty();
-    for (Iterator<HistoryEntry> all = history.below(Long.MAX_VALUE, KeyHistory.ALL).iterator();
+    for (Iterator<HistoryEntry> all =
+            history.below(Long.MAX_VALUE, KeyHistory.ALL_LAYERS).iterator();
         all.hasNext(); ) {
       HistoryEntry entry = all.next();
       if (entry.wasPresentAt(moment)) {
@@ -143,7 +145,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
     Metadata then = entry.metadata();
     return history
         .newest(Set.of(Layer.VALUES))
-        .filter(present -> !time.isOver(present.record()))
+        .filter(present -> !time.hasExpired(present.record()))
         .map(HistoryEntry::metadata)
         .filter(
             present ->
@@ -176,7 +178,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
             : metadata.stored(),
         hasEnded
             ? metadata.written()
-            : metadata.expires().filter(end -> time.isOver(entry.record())).orElse(null),
+            : metadata.expires().filter(end -> time.hasExpired(entry.record())).orElse(null),
         Strings.emptyToNull(origin.storedBy()),
         Strings.emptyToNull(origin.endedBy()),
         entry.isMarker() ? null : ListedKey.entryOf(entry.readable().metadata()),

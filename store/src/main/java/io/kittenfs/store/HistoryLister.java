@@ -44,7 +44,7 @@ final class HistoryLister {
   private final ListScope scope;
   private final Set<Layer> layers;
   private final Index present = new Index(RowKeys::name);
-  private final Index former = new Index(RowKeys::keptName);
+  private final Index former = new Index(RowKeys::formerName);
 
   private record Name(Key key, NameEntry entry) {}
 
@@ -52,9 +52,10 @@ final class HistoryLister {
     this.cursor = cursor;
     this.view = new StoreView(cursor::get);
     this.states = states;
-    this.time = view.time(nowMillis);
+    this.time = view.expiryTime(nowMillis);
     this.scope = scope;
-    this.layers = scope.kind() == ListScope.Kind.VERSIONS ? KeyHistory.VERSIONS : KeyHistory.ALL;
+    this.layers =
+        scope.kind() == ListScope.Kind.VERSIONS ? KeyHistory.VERSION_LAYERS : KeyHistory.ALL_LAYERS;
   }
 
   /**
@@ -66,19 +67,19 @@ final class HistoryLister {
     int room = limit;
     long bytesLeft = bytes;
     Optional<Key> last = after;
-    byte[] from = after.map(scope::behind).orElseGet(() -> new byte[0]);
+    byte[] from = after.map(scope::positionAfter).orElseGet(() -> new byte[0]);
     for (int read = 0; ; read++) {
       Optional<Key> key = next(from);
       if (key.isEmpty()) {
         return new ListingPage(page, null, states.owned());
       }
       // A page that ended within a folder that it has not shown would skip the rest of it.
-      boolean mayEnd = last.isPresent() && Arrays.equals(from, scope.behind(last.get()));
+      boolean mayEnd = last.isPresent() && Arrays.equals(from, scope.positionAfter(last.get()));
       if (read > 0 && mayEnd && (room <= 0 || bytesLeft <= 0 || read >= MAX_KEYS_READ)) {
         return new ListingPage(page, last.orElseThrow().text(), states.owned());
       }
 
-      Optional<Key> folder = scope.beginning(key.get());
+      Optional<Key> folder = scope.commonPrefixOf(key.get());
       int most =
           folder.isPresent()
               ? 1
@@ -90,7 +91,7 @@ final class HistoryLister {
         continue;
       }
       last = folder.or(() -> key);
-      from = scope.behind(last.orElseThrow());
+      from = scope.positionAfter(last.orElseThrow());
       int shown = Math.min(most, entries.size());
       if (shown > 0) {
         page.add(
@@ -115,7 +116,7 @@ final class HistoryLister {
     }
     return new VersionsOfKey(
             key.text(), Lists.transform(entries, Described::entry), hasMore, details)
-        .listed();
+        .toListedKey();
   }
 
   /** The first key at or after {@code from} that may have an entry in the listed layers. */
@@ -175,8 +176,8 @@ final class HistoryLister {
           && (!scope.isForOneKey() || cursor.key().length == within.length)) {
         NameEntry entry = Formats.decode(cursor.value(), NameEntry::decode);
         int shown = states.get(entry.slot()).generation();
-        if (states.shows(entry.slot(), shown)
-            && layers.stream().anyMatch(layer -> entry.isIn(layer.in(shown)))) {
+        if (states.isVisible(entry.slot(), shown)
+            && layers.stream().anyMatch(layer -> entry.isIn(layer.generationNumber(shown)))) {
           return Optional.of(new Name(Key.ofUtf8(RowKeys.withoutFamily(cursor.key())), entry));
         }
       }

@@ -68,7 +68,7 @@ final class Lister {
     this.cursor = cursor;
     this.view = new StoreView(cursor::get);
     this.states = states;
-    this.time = view.time(nowMillis);
+    this.time = view.expiryTime(nowMillis);
     this.hasIndexes = Suppliers.memoize(() -> view.indexes() == IndexState.COMPLETE);
   }
 
@@ -139,7 +139,7 @@ final class Lister {
         scope.kind() == ListScope.Kind.KEPT
             ? Optional.empty()
             : view.record(name.entry().slot(), generation, name.hash())
-                .filter(record -> !time.isOver(record));
+                .filter(record -> !time.hasExpired(record));
     if (!scope.deleted()) {
       return present
           .map(found -> new Shown(found.metadata().withKey(name.key()), false))
@@ -150,7 +150,7 @@ final class Lister {
     return present.isPresent()
         ? null
         : history
-            .former(time)
+            .newestRestorable(time)
             .map(history::withBytes)
             .map(found -> new Shown(found.metadata(), found.layer() == Layer.HELD))
             .orElse(null);
@@ -164,7 +164,7 @@ final class Lister {
   private List<Name> names(ListScope scope, Optional<Key> after, int limit) {
     byte[] within = name(scope, scope.prefix().getBytes(StandardCharsets.UTF_8));
     List<Name> names = new ArrayList<>();
-    byte[] from = after.map(key -> name(scope, scope.behind(key))).orElse(within);
+    byte[] from = after.map(key -> name(scope, scope.positionAfter(key))).orElse(within);
     cursor.seek(ORDER.compare(from, within) < 0 ? within : from);
     while (!isTooLong(names, limit) && cursor.nextWithin(within)) {
       Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
@@ -172,11 +172,11 @@ final class Lister {
       int shown = states.get(entry.slot()).generation();
       boolean isIn =
           scope.deleted()
-              ? Layer.FORMER.stream().anyMatch(layer -> entry.isIn(layer.in(shown)))
+              ? Layer.FORMER.stream().anyMatch(layer -> entry.isIn(layer.generationNumber(shown)))
               : entry.isIn(shown);
-      if (states.shows(entry.slot(), shown) && isIn) {
-        Name name = new Name(key, scope.storedAs(key).hash(), entry, false);
-        Optional<Key> beginning = scope.beginning(key);
+      if (states.isVisible(entry.slot(), shown) && isIn) {
+        Name name = new Name(key, scope.storedKeyOf(key).hash(), entry, false);
+        Optional<Key> beginning = scope.commonPrefixOf(key);
         if (beginning.isEmpty()) {
           add(names, name);
         } else if (visible(scope, name) == null) {
@@ -184,7 +184,7 @@ final class Lister {
           cursor.seek(name(scope, Bytes.concat(key.utf8(), new byte[1])));
         } else {
           add(names, new Name(beginning.get(), name.hash(), entry, true));
-          cursor.seek(name(scope, scope.behind(key)));
+          cursor.seek(name(scope, scope.positionAfter(key)));
         }
       }
     }
@@ -199,10 +199,10 @@ final class Lister {
   private byte[] name(ListScope scope, byte[] utf8) {
     return switch (scope.kind()) {
       case PRESENT -> RowKeys.name(utf8);
-      case KEPT -> RowKeys.keptName(utf8);
+      case KEPT -> RowKeys.formerName(utf8);
       // Until the index of deleted keys is complete, use the index of former values, which includes
       // them.
-      case DELETED -> hasIndexes.get() ? RowKeys.deletedName(utf8) : RowKeys.keptName(utf8);
+      case DELETED -> hasIndexes.get() ? RowKeys.deletedName(utf8) : RowKeys.formerName(utf8);
       case UPLOADS -> RowKeys.uploadName(utf8);
       default -> throw new IllegalArgumentException("a list of histories");
     };

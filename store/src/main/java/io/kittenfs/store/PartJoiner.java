@@ -57,7 +57,7 @@ final class PartJoiner {
         // clients make only the last part small.
         return Optional.empty();
       }
-      Found record = records.get(i).orElseThrow(part::changed);
+      Found record = records.get(i).orElseThrow(part::changedError);
       part.require(record.metadata());
       if (record.metadata().size() > 0) {
         found.add(record.metadata());
@@ -87,7 +87,7 @@ final class PartJoiner {
 
   private BlobValue asBlob(Metadata small) throws IOException {
     ValuePart part = ValuePart.of(small);
-    try (OpenValue value = reader.get(small.key().hash()).orElseThrow(part::changed);
+    try (OpenValue value = reader.get(small.key().hash()).orElseThrow(part::changedError);
         ValueWriter writer = values.newBlob()) {
       part.require(value.metadata());
       value.writeTo(writer, 0, small.size());

@@ -66,7 +66,7 @@ public final class QuotaGuard {
   private final Scheduler scheduler;
   private final RandomGenerator random;
   private final Map<String, QuotaAccount> accounts = new ConcurrentHashMap<>();
-  private final Semaphore waiting = new Semaphore(ThreadBudget.QUOTA_CHECKS);
+  private final Semaphore waiting = new Semaphore(ThreadBudget.THREADS_FOR_QUOTA_CHECKS);
 
   /**
    * A write to a bucket with a quota.
@@ -103,7 +103,7 @@ public final class QuotaGuard {
 
   /** What storing a value needs; empty if its bucket has no quota. */
   public Optional<Demand> ofPut(Key key, RepresentationFields fields, long size, boolean holds) {
-    if (view.writeVersion() == 0) {
+    if (view.rulesVersion() == 0) {
       return Optional.empty();
     }
     BucketShare share = BucketShare.of(key, fields, size);

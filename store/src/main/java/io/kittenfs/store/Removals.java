@@ -43,7 +43,7 @@ final class Removals {
     if (removal.kind() == Removal.Kind.PURGE && !view.hasFormat6()) {
       throw Releases.notUpgraded();
     }
-    if (options.author().equals(ChangeOptions.BY_RULE.author())
+    if (options.author().equals(ChangeOptions.BY_LIFECYCLE_RULE.author())
         && !commands.submitter().watch().mayEndPeriods()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "The clock has jumped, so nothing is removed by it yet.");
@@ -102,7 +102,7 @@ final class Removals {
     if ((hasVersions || holds) && condition instanceof Precondition.Matches) {
       // Going back in time deletes new keys with such a condition, and must work on a full disk.
       // Each such deletion needs a present value, so their number is bounded.
-      space.awaitUrgent(commands.submitter().scheduler());
+      space.awaitHalfOfMinFree(commands.submitter().scheduler());
     } else if (hasVersions) {
       // The deletion frees nothing, and writes a delete marker.
       values.checkSpace();
@@ -166,6 +166,6 @@ final class Removals {
     boolean othersHaveRoom = !values.areOtherCopiesFull();
     return (othersHaveRoom && !space.isFull())
         || records.of(key.hash()).flatMap(StoredRecord::blob).isPresent()
-        || (othersHaveRoom && reclaimer.makesRoomToKeep());
+        || (othersHaveRoom && reclaimer.tryMakeRoomForKeptValue());
   }
 }

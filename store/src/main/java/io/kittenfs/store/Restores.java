@@ -49,7 +49,9 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         .entryWithinRead(
             key,
             (history, time) ->
-                id.isPresent() ? history.find(id.get(), KeyHistory.ALL) : history.former(time));
+                id.isPresent()
+                    ? history.find(id.get(), KeyHistory.ALL_LAYERS)
+                    : history.newestRestorable(time));
   }
 
   private boolean needsCopy(HistoryEntry entry, String author) {
@@ -62,8 +64,8 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
                         entry.metadata().key(),
                         (history, time) ->
                             history
-                                .find(new VersionId(entry.id()), KeyHistory.VERSIONS)
-                                .filter(old -> !Twins.isFree(history, old, author)))
+                                .find(new VersionId(entry.id()), KeyHistory.VERSION_LAYERS)
+                                .filter(old -> !Twins.mayRestoreWithoutCopy(history, old, author)))
                     .isPresent()));
   }
 
@@ -76,7 +78,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
             entry ->
                 new QuotaGuard.Demand(
                     key,
-                    BucketName.of(key).orElse(BucketShare.OUTSIDE),
+                    BucketName.of(key).orElse(BucketShare.NO_BUCKET),
                     Usage.of(1, entry.layer() == Layer.HELD ? 0 : entry.metadata().size())
                         .withOverheadBytes(Overhead.of(entry.record()).bytes()),
                     false,
@@ -117,7 +119,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
     // A restore must work on a full disk: a stolen token can fill the disk, and making room could
     // remove the very value that is wanted.
-    space.awaitUrgent(commands.submitter().scheduler());
+    space.awaitHalfOfMinFree(commands.submitter().scheduler());
     Commands.Change change =
         new Commands.Change(
             key, commands.submitter().nowMillis(), options.idempotencyKey(), content);
@@ -137,7 +139,9 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
   private boolean hasVersions(Key key) {
     int slot = commands.slotOf(key);
-    return commands.view().has(Layer.VERSIONS, slot, commands.view().slot(slot).generation(), key);
+    return commands
+        .view()
+        .hasEntryIn(Layer.VERSIONS, slot, commands.view().slot(slot).generation(), key);
   }
 
   /**

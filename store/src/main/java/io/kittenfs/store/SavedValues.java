@@ -23,7 +23,7 @@ import java.util.Optional;
  * Thread-safe.
  */
 record SavedValues(Commands commands) {
-  private static final long NEAR_IDS = Duration.ofHours(1).toMillis() * Metadata.PER_MILLI;
+  private static final long NEAR_IDS = Duration.ofHours(1).toMillis() * Metadata.VERSIONS_PER_MILLI;
 
   /** Refuses times that a worker of the previous release could not store. */
   void requireFormat(GivenTimes times) {
@@ -90,7 +90,7 @@ record SavedValues(Commands commands) {
             .or(() -> times.modified().filter(any -> isFuture))
             .orElse(Metadata.timeOf(id));
     if (isFuture && !stored.isAfter(limit) && id > commands.view().lastVersion().version()) {
-      commands.submitter().watch().expect(LongMath.saturatedAdd(id, NEAR_IDS));
+      commands.submitter().watch().prepareForVersion(LongMath.saturatedAdd(id, NEAR_IDS));
     }
     return new AddVersionCommand.OfFormat7(
         times.withoutFormat7(),

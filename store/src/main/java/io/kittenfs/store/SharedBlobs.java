@@ -82,7 +82,7 @@ public final class SharedBlobs {
   public boolean hasDropped(BlobId id, LogPosition entry) {
     LogPosition here = BatchApplier.position(database::get);
     boolean hasEntry = here.term() >= entry.term() && here.index() >= entry.index();
-    return hasEntry && !reaper.isNamed(id);
+    return hasEntry && !reaper.isStillNeeded(id);
   }
 
   /**

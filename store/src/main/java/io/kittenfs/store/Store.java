@@ -229,7 +229,8 @@ public final class Store implements Closeable {
    * @param withUndo whether it may also be a value that is kept or held
    */
   public Optional<OpenValue> getVersion(Key key, Optional<VersionId> id, boolean withUndo) {
-    return parts.reader.getVersion(key, id, withUndo ? KeyHistory.ALL : KeyHistory.VERSIONS);
+    return parts.reader.getVersion(
+        key, id, withUndo ? KeyHistory.ALL_LAYERS : KeyHistory.VERSION_LAYERS);
   }
 
   /** Whether the bucket of a key has versions, or has had them. */
@@ -384,7 +385,7 @@ public final class Store implements Closeable {
    */
   public void purgeUndoValues(long upToMillis) {
     if (role().leads()) {
-      parts.janitor.forgetDeletedUpTo(upToMillis);
+      parts.janitor.purgeKeptValuesUpTo(upToMillis);
     }
   }
 
@@ -473,7 +474,7 @@ public final class Store implements Closeable {
    * least 1 until the whole store has been searched after opening.
    */
   public long missingBlobs() {
-    return parts.keeper.missing();
+    return parts.keeper.missingCount();
   }
 
   /**
@@ -522,7 +523,7 @@ public final class Store implements Closeable {
 
   /** The number of locked versions whose file no copy has. */
   public long lostValues() {
-    return parts.keeper.lost();
+    return parts.keeper.lostCount();
   }
 
   /** Records that this copy is damaged, unless that is known already. */
@@ -552,7 +553,7 @@ public final class Store implements Closeable {
 
   /** The counters of this copy, whether or not it leads; cheap for a store of any size. */
   public StoreStats stats() {
-    Counters sum = parts.slotReader.held();
+    Counters sum = parts.slotReader.ownedTotals();
     return new StoreStats(
         sum.keys(),
         sum.bytes(),
@@ -578,7 +579,7 @@ public final class Store implements Closeable {
    * change.
    */
   public Instant lastChange() {
-    return Instant.ofEpochMilli(parts.view.time(0).millis());
+    return Instant.ofEpochMilli(parts.view.expiryTime(0).millis());
   }
 
   /** Waits for running calls, then closes the store. Later calls throw UNAVAILABLE. Idempotent. */

@@ -75,7 +75,7 @@ public final class StoreBuckets {
             // Read the slots first: a slot arrives after its gaps, so the gaps then cover all slots
             // that were read.
             List<SlotRange> owned = slotStates.of(cursor).owned();
-            return new GapsPage(gaps.below(prefix), owned);
+            return new GapsPage(gaps.gapsUnderPrefix(prefix), owned);
           }
         });
   }
@@ -105,8 +105,8 @@ public final class StoreBuckets {
           reserved,
           quotas.receiving(from),
           slotStates.of(cursor).owned(),
-          view.writeVersion(),
-          view.counted().isComplete());
+          view.rulesVersion(),
+          view.countProgress().isComplete());
     }
   }
 

@@ -176,7 +176,7 @@ final class StoreParts implements Closeable {
             indexes,
             usage,
             watch,
-            space::gaveUp);
+            space::reportKeptValueErased);
     this.reclaimer = new Reclaimer(database, space, damage, upkeep);
     this.reserve =
         new StoreReserve(database, log, janitor, reaper, reclaimer, peers, space, upkeep);

@@ -114,7 +114,7 @@ final class StoreReader {
         failure = e;
       }
     }
-    record.ifPresent(blobs::missing);
+    record.ifPresent(blobs::handleUnopenedFile);
     throw new KittenException(
         ErrorCode.INTERNAL, "This value's file cannot be read. See this node's log.", failure);
   }
@@ -126,7 +126,7 @@ final class StoreReader {
         (history, time) ->
             history
                 .below(Long.MAX_VALUE, Set.of(Layer.HELD))
-                .filter(entry -> !time.isOver(entry.record()))
+                .filter(entry -> !time.hasExpired(entry.record()))
                 .findFirst());
   }
 
@@ -137,7 +137,7 @@ final class StoreReader {
         (history, time) ->
             (id.isPresent()
                     ? history.find(id.get(), layers)
-                    : history.newest(layers).filter(entry -> !time.isOver(entry.record())))
+                    : history.newest(layers).filter(entry -> !time.hasExpired(entry.record())))
                 .filter(
                     new HistoryDescription(history, time, () -> view.versioning(key))::isVisible));
   }
@@ -160,14 +160,18 @@ final class StoreReader {
   Optional<HistoryEntry> entryWithinRead(Key key, Choice choice) {
     int slot = key.hash().slot(slots);
     long now = clock.millisForExpiry();
-    return damage.watch(
+    return damage.recordReadFailures(
         () -> {
           try (Cursor cursor = database.cursor()) {
             StoreView then = new StoreView(cursor::get);
             KeyHistory history =
                 KeyHistory.of(
-                    then, KeyHistory.Seek.of(cursor), slot, then.owned(slot).generation(), key);
-            return choice.in(history, view.time(now)).map(history::withBytes);
+                    then,
+                    KeyHistory.Seek.of(cursor),
+                    slot,
+                    then.requireOwned(slot).generation(),
+                    key);
+            return choice.in(history, view.expiryTime(now)).map(history::withBytes);
           }
         });
   }
@@ -187,7 +191,7 @@ final class StoreReader {
 
   private Optional<OpenValue> inMemory(KeyHash hash) {
     Optional<StoredRecord> record =
-        damage.watch(() -> log.tryRead(() -> stored(hash)).orElse(Optional.empty()));
+        damage.recordReadFailures(() -> log.tryRead(() -> stored(hash)).orElse(Optional.empty()));
     if (record.isPresent()
         && record.get().value() instanceof InlineValue inline
         && inline.isWhole()
@@ -198,7 +202,7 @@ final class StoreReader {
   }
 
   private KittenException damaged(StoredRecord record) {
-    damage.value(record);
+    damage.recordDamagedValue(record);
     return new KittenException(
         ErrorCode.INTERNAL, "This value is damaged on the disk. See this node's log.");
   }
@@ -208,19 +212,19 @@ final class StoreReader {
    * same generation afterwards.
    */
   Optional<StoredRecord> record(KeyHash hash) {
-    return damage.watch(() -> log.read(() -> present(hash)));
+    return damage.recordReadFailures(() -> log.read(() -> present(hash)));
   }
 
   /** As {@link #record}, for a caller that is within {@link CommandLog#read} already. */
   Optional<StoredRecord> recordWithinRead(KeyHash hash) {
-    return damage.watch(() -> present(hash));
+    return damage.recordReadFailures(() -> present(hash));
   }
 
   /** As {@link CommandLog#read}, if the slot of this key is here. */
   <T> T readWith(KeyHash hash, Supplier<T> reading) {
     return log.read(
         () -> {
-          view.owned(hash.slot(slots));
+          view.requireOwned(hash.slot(slots));
           return reading.get();
         });
   }
@@ -242,12 +246,12 @@ final class StoreReader {
   /** Finds a record even if it has expired. */
   private Optional<StoredRecord> stored(KeyHash hash) {
     int slot = hash.slot(slots);
-    SlotState after = view.owned(slot);
+    SlotState after = view.requireOwned(slot);
     while (true) {
       SlotState before = after;
       Optional<StoredRecord> record = view.record(slot, before.generation(), hash);
-      after = view.owned(slot);
-      if (after.showsTheSameAs(before)) {
+      after = view.requireOwned(slot);
+      if (after.hasSameEpochAndGeneration(before)) {
         return record;
       }
     }
@@ -271,7 +275,7 @@ final class StoreReader {
   /** As {@link Store#openFile}. */
   Optional<OpenValue> openFile(KeyHash hash, HashCode digest) {
     return damage
-        .watch(() -> copyOf(hash))
+        .recordReadFailures(() -> copyOf(hash))
         .filter(record -> record.metadata().digest().equals(digest))
         .flatMap(blobs::openIfHere);
   }
@@ -316,7 +320,7 @@ final class StoreReader {
   }
 
   private boolean isExpired(StoredRecord record, long nowMillis) {
-    return record.metadata().expires().isPresent() && view.time(nowMillis).isOver(record);
+    return record.metadata().expires().isPresent() && view.expiryTime(nowMillis).hasExpired(record);
   }
 
   /** Reads the clock only for a value that expires. */

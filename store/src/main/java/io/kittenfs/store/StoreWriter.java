@@ -74,7 +74,7 @@ final class StoreWriter {
   void checkPut(Key key, Precondition condition) {
     KeyHash hash = key.hash();
     submitter.requireWritable();
-    view.owned(hash.slot(slots));
+    view.requireOwned(hash.slot(slots));
     values.checkSpace();
     if (!(condition instanceof Precondition.None)) {
       Optional<Metadata> present = reader.record(hash).map(StoredRecord::metadata);
@@ -85,7 +85,7 @@ final class StoreWriter {
   /** As {@link Store#remembers}. */
   boolean remembers(Key key, IdempotencyKey once) {
     int slot = key.hash().slot(slots);
-    long oldest = submitter.nowMillis() - IdempotentPut.REMEMBERED.toMillis();
+    long oldest = submitter.nowMillis() - IdempotentPut.RESULT_RETENTION.toMillis();
     return view.record(
             Layer.ANSWERS, slot, view.slot(slot).generation(), once.id(key.hash()).hash())
         .filter(result -> result.metadata().written().toEpochMilli() > oldest)
@@ -146,14 +146,14 @@ final class StoreWriter {
     checkWritable(key, request);
     space.check(0);
     values.checkOtherCopies();
-    return submitter.begin(command(key, request, false, submitter.nowMillis()));
+    return submitter.submitAsync(command(key, request, false, submitter.nowMillis()));
   }
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
     saved.requireFormat(request.times());
     request.ttl().ifPresent(StoreWriter::checkTtl);
-    view.writable(key.hash().slot(slots));
+    view.requireWritable(key.hash().slot(slots));
   }
 
   private StoreCommand<PutOutcome> command(Key key, PutRequest request, boolean holds, long now) {
@@ -180,7 +180,7 @@ final class StoreWriter {
             ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
             : put;
     StoreCommand<PutOutcome> joined =
-        request.joins().isPresent() && view.counted().hasBegun()
+        request.joins().isPresent() && view.countProgress().hasBegun()
             ? new JoinCommand(request.joins().get(), key, remembered)
             : remembered;
     return request.event() == EventType.PUT || view.eventFilters(key).isEmpty()

@@ -139,7 +139,7 @@ final class UploadDigests implements AutoCloseable {
 
     private void read(Metadata part) {
       try (OpenValue found =
-          reader.get(part.key().hash()).orElseThrow(ValuePart.of(part)::changed)) {
+          reader.get(part.key().hash()).orElseThrow(ValuePart.of(part)::changedError)) {
         ValuePart.of(part).require(found.metadata());
         ReadableByteChannel bytes = found.read(0, part.size());
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);

@@ -135,7 +135,7 @@ class ClockFarAheadTest {
 
     right();
     assertThat(TestStores.put(store, "mood", "other").metadata().version())
-        .isLessThan(START.plusSeconds(1).toEpochMilli() * Metadata.PER_MILLI);
+        .isLessThan(START.plusSeconds(1).toEpochMilli() * Metadata.VERSIONS_PER_MILLI);
   }
 
   @ParameterizedTest

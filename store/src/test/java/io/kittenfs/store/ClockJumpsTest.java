@@ -122,7 +122,8 @@ class ClockJumpsTest {
   /** Stands for a value by as many letters x. */
   private String at(String key, Instant moment) {
     boolean isInGap =
-        store.slots().gaps().below(key).gaps().stream().anyMatch(gap -> gap.contains(moment));
+        store.slots().gaps().gapsUnderPrefix(key).gaps().stream()
+            .anyMatch(gap -> gap.contains(moment));
     return entries(ListScope.of(key).at(moment)).stream()
         .findAny()
         .map(entry -> entry.value() == null ? UNKNOWN : "x".repeat((int) entry.value().size()))
@@ -130,7 +131,7 @@ class ClockJumpsTest {
   }
 
   private int kept(String key) {
-    return entries(ListScope.of(key).as(ListScope.Kind.HISTORY)).size() - 1;
+    return entries(ListScope.of(key).withKind(ListScope.Kind.HISTORY)).size() - 1;
   }
 
   private void awaitSettled() {
@@ -224,7 +225,7 @@ class ClockJumpsTest {
 
     assertThat(at("docs/y", START.minus(Duration.ofDays(1)))).isEqualTo(UNKNOWN);
     assertThat(at("docs/y", pass(Duration.ofSeconds(5)))).isEqualTo("xx");
-    assertThat(entries(ListScope.of("docs/y").as(ListScope.Kind.HISTORY)).get(1).endedAt())
+    assertThat(entries(ListScope.of("docs/y").withKind(ListScope.Kind.HISTORY)).get(1).endedAt())
         .isEqualTo(START);
   }
 
@@ -239,7 +240,7 @@ class ClockJumpsTest {
 
     restore("x", wrong.minus(Duration.ofDays(1)), Optional.empty(), GivenTimes.NONE);
 
-    assertThat(entries(ListScope.of("docs/y").as(ListScope.Kind.HISTORY)).get(0).storedAt())
+    assertThat(entries(ListScope.of("docs/y").withKind(ListScope.Kind.HISTORY)).get(0).storedAt())
         .isBeforeOrEqualTo(time.get());
   }
 
@@ -254,7 +255,7 @@ class ClockJumpsTest {
   private void restore(String value, Instant ofId, Optional<Instant> ended, GivenTimes times) {
     GivenVersion place =
         new GivenVersion(
-            new VersionId(ofId.toEpochMilli() * Metadata.PER_MILLI),
+            new VersionId(ofId.toEpochMilli() * Metadata.VERSIONS_PER_MILLI),
             GivenVersion.Kind.VERSION,
             false,
             ended);
@@ -286,6 +287,7 @@ class ClockJumpsTest {
     trust.set(ClockTrust.CONFIRMED);
     awaitSettled();
     assertThat(at("docs/a", put("docs/a", "xxx"))).isEqualTo("xxx");
-    assertThat(store.slots().gaps().below("docs/").founded()).isLessThan(time.get().toEpochMilli());
+    assertThat(store.slots().gaps().gapsUnderPrefix("docs/").founded())
+        .isLessThan(time.get().toEpochMilli());
   }
 }

@@ -66,7 +66,7 @@ class CutOffLogTest {
     Path copy = directory.resolve("copy");
     copy(written, copy);
     Files.write(logFile(copy), log);
-    new RunningFile(copy.resolve("db"), BootId.read()).begin();
+    new RunningFile(copy.resolve("db"), BootId.read()).markOpen();
     try (Store store = open(copy, engine)) {
       assertThat(TestStores.get(store, "first")).contains(new byte[] {'1'});
       assertThat(TestStores.get(store, "second")).contains(new byte[] {'2'});

@@ -61,7 +61,7 @@ class DeadNamesTest {
       fill(store, "b/", 8_000);
       DeadRuns runs = store.parts.database.deadRuns();
       each(store, "b/", 8_000, key -> new KeyCall.Delete(key, ChangeOptions.NONE, true));
-      await().until(() -> !runs.hasNews());
+      await().until(() -> !runs.hasNewSamples());
     }
   }
 

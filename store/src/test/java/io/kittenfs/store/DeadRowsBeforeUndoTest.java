@@ -56,11 +56,11 @@ class DeadRowsBeforeUndoTest {
       now.addAndGet(Duration.ofHours(1).toMillis());
 
       free.set(2 * MIN_FREE - COUNT * SIZE);
-      assertThat(space.relieve()).isFalse();
+      assertThat(space.freeSpaceInAdvance()).isFalse();
       assertThat(store.spaceUse().kept()).isEqualTo(COUNT * SIZE);
 
       free.addAndGet(-10 * SIZE);
-      await().until(() -> !space.relieve() && store.spaceUse().kept() < COUNT * SIZE);
+      await().until(() -> !space.freeSpaceInAdvance() && store.spaceUse().kept() < COUNT * SIZE);
       assertThat(store.undo(Key.of("key9"), ChangeOptions.NONE, Optional.empty())).isEmpty();
       assertThat(store.undo(Key.of("key10"), ChangeOptions.NONE, Optional.empty())).isPresent();
     }

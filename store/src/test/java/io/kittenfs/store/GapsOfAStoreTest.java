@@ -68,7 +68,7 @@ class GapsOfAStoreTest {
   }
 
   private static boolean isKnown(Store store, String key, Instant time) {
-    return store.buckets().gaps(key).gaps().below(key, BucketSettings.NONE).stream()
+    return store.buckets().gaps(key).gaps().gapsUnder(key, BucketSettings.NONE).stream()
         .noneMatch(gap -> gap.contains(time));
   }
 
@@ -143,7 +143,7 @@ class GapsOfAStoreTest {
     try (Store store = open(false)) {
       now.set(START.plusSeconds(60));
 
-      store.slots().assign(0, 1 + EpochSteps.FROM_NOTHING);
+      store.slots().assign(0, 1 + EpochSteps.WITHOUT_DATA);
 
       assertThat(isKnown(store, "box/a", START.plusSeconds(30))).isFalse();
       assertThat(isKnown(store, "box/a", now.get())).isTrue();

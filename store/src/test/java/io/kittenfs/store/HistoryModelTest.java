@@ -270,7 +270,8 @@ class HistoryModelTest {
     }
 
     private boolean isHeld(Key key, Entry version) {
-      return listed(ListScope.of(key.text()).as(ListScope.Kind.HISTORY), Optional.empty()).stream()
+      return listed(ListScope.of(key.text()).withKind(ListScope.Kind.HISTORY), Optional.empty())
+          .stream()
           .anyMatch(entry -> entry.held() && VersionId.of(entry.version()).value() == version.id());
     }
 
@@ -336,7 +337,7 @@ class HistoryModelTest {
                                   entry.isVersion() && entry.isNull(),
                                   history.first(Entry::isVersion).equals(Optional.of(entry)),
                                   entry.text() == null ? -1 : entry.text().length()))));
-      assertThat(listed(ListScope.of("box/").as(ListScope.Kind.HISTORY), Optional.empty()))
+      assertThat(listed(ListScope.of("box/").withKind(ListScope.Kind.HISTORY), Optional.empty()))
           .as(what)
           .map(
               entry ->

@@ -58,7 +58,7 @@ class LevelsOfAListTest {
   private List<String> expected(ListScope scope) {
     return keys.keySet().stream()
         .filter(key -> !keys.get(key) && key.text().startsWith(scope.prefix()))
-        .map(key -> scope.beginning(key).map(it -> it + " and more").orElse(key.text()))
+        .map(key -> scope.commonPrefixOf(key).map(it -> it + " and more").orElse(key.text()))
         .distinct()
         .toList();
   }

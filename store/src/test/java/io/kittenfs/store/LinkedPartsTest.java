@@ -76,7 +76,7 @@ class LinkedPartsTest {
     byte[] bytes = new byte[size];
     random.nextBytes(bytes);
     contents.put(number, bytes);
-    Key key = new PartKey(PartKey.PREFIX + "a".repeat(32) + "/", number).in(0);
+    Key key = new PartKey(PartKey.PREFIX + "a".repeat(32) + "/", number).keyInSlot(0);
     parts.put(number, ValuePart.of(TestStores.put(store, key.text(), bytes, ANY).metadata()));
   }
 

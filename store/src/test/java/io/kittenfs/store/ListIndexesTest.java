@@ -175,7 +175,7 @@ class ListIndexesTest {
   @Test
   void aLargeStoreBuildsThemInSteps() throws IOException {
     try (Store store = open()) {
-      for (int i = 0; i < 3 * RowWalk.STEP; i++) {
+      for (int i = 0; i < 3 * RowWalk.MAX_ROWS_PER_STEP; i++) {
         put(store, Key.of(".s3/%032x".formatted(i)), "box/" + i, Optional.empty());
         take(
             store,

@@ -72,7 +72,7 @@ class SilentSourceTest {
     await()
         .until(
             () -> {
-              steady.addAndGet(ImportSilence.MAX.toNanos());
+              steady.addAndGet(ImportSilence.MAX_SILENCE.toNanos());
               return destination.slots().status(slot).role() == SlotRole.NONE;
             });
   }

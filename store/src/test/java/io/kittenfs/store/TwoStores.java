@@ -77,7 +77,7 @@ final class TwoStores implements Closeable {
 
   /** Records that a store takes over a slot whose source had this last version. */
   void takesOver(int index, long lastVersion) {
-    floors[index] = Math.max(floors[index], lastVersion / Metadata.PER_MILLI);
+    floors[index] = Math.max(floors[index], lastVersion / Metadata.VERSIONS_PER_MILLI);
   }
 
   /** Makes a call, and records it. */

@@ -37,7 +37,7 @@ class UndoOnBadDisksTest {
 
   @BeforeEach
   void deleteSome(@TempDir Path directory) {
-    space.onGivenUp(givenUp::add);
+    space.onKeptValueErased(givenUp::add);
     store =
         TestStores.open(
             directory.resolve("store"),
@@ -68,7 +68,7 @@ class UndoOnBadDisksTest {
   }
 
   private void assertThatAllStay() {
-    assertThat(space.relieve()).isFalse();
+    assertThat(space.freeSpaceInAdvance()).isFalse();
     assertThat(store.spaceUse().kept()).isEqualTo(COUNT * SIZE);
     assertThat(givenUp).isEmpty();
   }
@@ -100,7 +100,7 @@ class UndoOnBadDisksTest {
   @Test
   void eachIsReportedOnceIfTheyMakeRoom() {
     free.set(MIN_FREE);
-    await().until(() -> !space.relieve() && givenUp.size() >= COUNT);
+    await().until(() -> !space.freeSpaceInAdvance() && givenUp.size() >= COUNT);
     assertThat(store.spaceUse().kept()).isZero();
     assertThat(givenUp).hasSize(COUNT).containsOnly(SIZE);
   }

@@ -145,7 +145,7 @@ class UsageOfBucketsTest {
   private static long complete(Store store) {
     List<ValuePart> parts = list(store, ListScope.of(UPLOAD)).stream().map(ValuePart::of).toList();
     // A count that ends after the join takes the parts for an upload, until they are deleted.
-    boolean wasCounted = store.parts.view.counted().isComplete();
+    boolean wasCounted = store.parts.view.countProgress().isComplete();
     keys(store).join(Key.of("box/a"), PutOptions.ofType("a/b"), parts);
     if (wasCounted) {
       assertThat(store.buckets().usage("box", 1).of("box").uploadBytes()).isZero();
@@ -170,7 +170,8 @@ class UsageOfBucketsTest {
               : Usage.of(1, value.size()));
     }
     store
-        .listHistory(ListScope.of("").as(ListScope.Kind.FORMER), Optional.empty(), 10_000, 1 << 20)
+        .listHistory(
+            ListScope.of("").withKind(ListScope.Kind.FORMER), Optional.empty(), 10_000, 1 << 20)
         .entries()
         .stream()
         .flatMap(key -> VersionsOfKey.of(key).versions().stream())
@@ -215,7 +216,7 @@ class UsageOfBucketsTest {
             assertThat(store.buckets().usage("", 1).counted()).isFalse();
             for (Step step : steps) {
               assertThat(isRefused(store, step)).isFalse();
-              if (store.parts.view.counted().isComplete()) {
+              if (store.parts.view.countProgress().isComplete()) {
                 assertCounted(store);
               }
             }
@@ -281,7 +282,7 @@ class UsageOfBucketsTest {
       isUpgraded.set(true);
       store.parts.janitor.wake();
 
-      await().until(() -> store.parts.view.counted().isComplete());
+      await().until(() -> store.parts.view.countProgress().isComplete());
       assertCounted(store);
       assertThat(store.buckets().usage("box1", 1).next()).isEqualTo("box2");
 

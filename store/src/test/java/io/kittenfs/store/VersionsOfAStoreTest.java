@@ -126,7 +126,7 @@ class VersionsOfAStoreTest {
 
   /** A marker has the size -1. */
   private List<Long> sizes(Key key) {
-    return entries(ListScope.of(key.text()).as(ListScope.Kind.HISTORY)).stream()
+    return entries(ListScope.of(key.text()).withKind(ListScope.Kind.HISTORY)).stream()
         .map(entry -> entry.value() == null ? -1 : entry.value().size())
         .toList();
   }
@@ -155,7 +155,7 @@ class VersionsOfAStoreTest {
     ObjectLock lock = ObjectLock.parse("days-after=3");
     GivenVersion place =
         new GivenVersion(
-            new VersionId(Metadata.PER_MILLI),
+            new VersionId(Metadata.VERSIONS_PER_MILLI),
             GivenVersion.Kind.VERSION,
             false,
             Optional.of(START));

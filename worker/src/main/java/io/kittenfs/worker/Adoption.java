@@ -40,13 +40,13 @@ import org.slf4j.LoggerFactory;
 final class Adoption {
   private static final Logger LOGGER = LoggerFactory.getLogger(Adoption.class);
 
-  private static final int PAGE = 1000;
+  private static final int KEYS_PER_PAGE = 1000;
 
   /** How far apart two expiry times may be and still count as the same. */
-  private static final Duration SAME_TIME = Duration.ofSeconds(10);
+  private static final Duration EXPIRY_TOLERANCE = Duration.ofSeconds(10);
 
   /** The status reported for a value that cannot be read on this worker. */
-  private static final int UNREADABLE = ErrorCode.INTERNAL.status();
+  private static final int STATUS_OF_UNREADABLE_VALUE = ErrorCode.INTERNAL.status();
 
   private final StoreAccess nodeLocal;
   private final ClusterKeys keys;
@@ -76,7 +76,7 @@ final class Adoption {
     AdoptionReport.Builder report = new AdoptionReport.Builder();
     Optional<Key> after = Optional.empty();
     do {
-      Listing page = store.list("", after, PAGE);
+      Listing page = store.list("", after, KEYS_PER_PAGE);
       for (Metadata entry : page.entries()) {
         adopt(store, entry, report);
       }
@@ -132,7 +132,7 @@ final class Adoption {
       return store.get(key);
     } catch (KittenException e) {
       if (e.code() == ErrorCode.INTERNAL) {
-        throw new KeyRefusedException(UNREADABLE, e.getMessage());
+        throw new KeyRefusedException(STATUS_OF_UNREADABLE_VALUE, e.getMessage());
       }
       throw e;
     }
@@ -199,15 +199,19 @@ final class Adoption {
     try {
       return keys.head(nodeLocal.key())
           .filter(there -> there.digest().equals(Optional.of(nodeLocal.digest())))
-          .filter(there -> there.expires().map(end -> endsBy(nodeLocal, end)).orElse(true))
+          .filter(
+              there -> there.expires().map(end -> expiresNoLaterThan(nodeLocal, end)).orElse(true))
           .isPresent();
     } catch (KittenException e) {
       throw refusal(nodeLocal.key(), e);
     }
   }
 
-  private static boolean endsBy(Metadata nodeLocal, Instant end) {
-    return nodeLocal.expires().filter(mine -> end.isAfter(mine.minus(SAME_TIME))).isPresent();
+  private static boolean expiresNoLaterThan(Metadata nodeLocal, Instant end) {
+    return nodeLocal
+        .expires()
+        .filter(mine -> end.isAfter(mine.minus(EXPIRY_TOLERANCE)))
+        .isPresent();
   }
 
   /** Thrown when one key cannot be adopted, for a reason that does not affect other keys. */

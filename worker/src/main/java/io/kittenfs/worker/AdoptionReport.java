@@ -9,9 +9,9 @@ import java.util.List;
  * @param adopted how many keys moved to the cluster
  * @param bytes the sum of their values' sizes
  * @param conflicts how many keys stay because the cluster has other values for them
- * @param conflictingKeys the first {@value #MAX_NAMED} of these
+ * @param conflictingKeys the first {@value #MAX_LISTED_KEYS} of these
  * @param refusals how many keys stay because the cluster refused them or they could not be read
- * @param refused the first {@value #MAX_NAMED} of these
+ * @param refused the first {@value #MAX_LISTED_KEYS} of these
  */
 record AdoptionReport(
     long adopted,
@@ -20,7 +20,7 @@ record AdoptionReport(
     List<String> conflictingKeys,
     long refusals,
     List<Refused> refused) {
-  private static final int MAX_NAMED = 1000;
+  private static final int MAX_LISTED_KEYS = 1000;
 
   /**
    * A key that could not be adopted.
@@ -46,14 +46,14 @@ record AdoptionReport(
 
     void conflict(String key) {
       conflicts++;
-      if (conflictingKeys.size() < MAX_NAMED) {
+      if (conflictingKeys.size() < MAX_LISTED_KEYS) {
         conflictingKeys.add(key);
       }
     }
 
     void refused(Refused key) {
       refusals++;
-      if (refused.size() < MAX_NAMED) {
+      if (refused.size() < MAX_LISTED_KEYS) {
         refused.add(key);
       }
     }

@@ -29,7 +29,7 @@ final class CloneRoutes {
   /** How long a source may send nothing before the transfer fails. */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final int OWN_SLOT = 0;
+  private static final int NODE_LOCAL_SLOT = 0;
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final StoreAccess stores;
@@ -46,7 +46,7 @@ final class CloneRoutes {
   void export(Exchange exchange) throws IOException {
     stores.with(
         store -> {
-          try (StoreExport export = store.export(OWN_SLOT)) {
+          try (StoreExport export = store.export(NODE_LOCAL_SLOT)) {
             exchange.status(200);
             exchange.header("Content-Type", "application/octet-stream");
             OutputStream out = new BufferedOutputStream(exchange.output(), BUFFER_BYTES);
@@ -66,7 +66,7 @@ final class CloneRoutes {
 
   private StoreImport.Imported copy(Store store, NodeAddress source, int index, boolean replace)
       throws IOException {
-    try (StoreImport session = store.startImport(OWN_SLOT, replace)) {
+    try (StoreImport session = store.startImport(NODE_LOCAL_SLOT, replace)) {
       try (NodeStream stream = open(source)) {
         session.readFrom(new BufferedInputStream(stream.body(), BUFFER_BYTES));
       } catch (IOException | NodeRefusedException e) {

@@ -219,7 +219,7 @@ final class ClusterParts implements Closeable {
             parts.stores.space()::deadBytes,
             disk.size(),
             settings.minFree(),
-            disk::objectionToCopies),
+            disk::whyCopiesMustClose),
         new VotingNodes(
             settings.http().host(),
             settings.raftPort(),
@@ -301,7 +301,8 @@ final class ClusterParts implements Closeable {
     ClusterView view = identity.view();
     Group known = view.group(group.id()).orElse(group);
     // The leader knows its members before the master reports them.
-    Group agreed = manager.agreed(group.id()).map(known::agreed).orElse(known);
+    Group agreed =
+        manager.agreedMembers(group.id()).map(known::withAgreedConfiguration).orElse(known);
     return ReplicaAddresses.of(agreed, view, identity.index().orElse(null));
   }
 
@@ -344,7 +345,7 @@ final class ClusterParts implements Closeable {
 
   /** The check whether this worker can serve keys. */
   ServingCheck serving() {
-    return client.serving();
+    return client.servingCheck();
   }
 
   /** Chooses the master that this worker calls; empty if it has none. */
@@ -385,7 +386,7 @@ final class ClusterParts implements Closeable {
         peers.reach().orElse(null));
   }
 
-  void replied(HeartbeatReply reply) {
+  void onHeartbeatReply(HeartbeatReply reply) {
     downWorkers = reply.down();
     List<Object> settings =
         Arrays.asList(identity.view().rules(), reply.commonFormat(), reply.keepDeletedMs());
@@ -394,10 +395,10 @@ final class ClusterParts implements Closeable {
       replicas.all().forEach(replica -> replica.run(Store::settingsChanged));
     }
     fullGroups.set(reply.fullGroups());
-    manager.changeSolo(reply);
+    manager.applyOrdersToSoloGroup(reply);
     mover.accept(reply.orders());
-    manager.replied(reply);
-    handOvers.replied(reply);
+    manager.onHeartbeatReply(reply);
+    handOvers.onHeartbeatReply(reply);
   }
 
   /** Starts to move slots and to watch links; call once, after the worker listens. */
@@ -424,20 +425,22 @@ final class ClusterParts implements Closeable {
             identity,
             maps,
             local,
-            exchange -> new ProgressReports(exchange, scheduler, this::isPassingOn, SYNC_TIMEOUT))
+            exchange ->
+                new ProgressReports(
+                    exchange, scheduler, this::isSendingToOtherMembers, SYNC_TIMEOUT))
         .addTo(ofNodes);
     new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND), local)
         .addTo(ofNodes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(ofNodes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(ofNodes);
     new MoveRoutes(replicas::ofGroup, requestHeartbeat)
-        .addTo(ofNodes.reportingProgress(scheduler, this::isPassingOn, SYNC_TIMEOUT));
+        .addTo(ofNodes.reportingProgress(scheduler, this::isSendingToOtherMembers, SYNC_TIMEOUT));
     peers.addTo(ofNodes);
     ofNodes.serve(Endpoints.REQUEST_HEARTBEAT, this::heartbeat);
-    routes.command("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
+    routes.postWithoutBody("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
   }
 
-  private boolean isPassingOn() {
+  private boolean isSendingToOtherMembers() {
     return senders.areAnyTaken() && !disk.hasFailed();
   }
 

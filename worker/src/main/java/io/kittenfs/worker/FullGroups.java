@@ -14,7 +14,7 @@ final class FullGroups {
    * A report expires after this time, because without a master nobody would report that there is
    * room again.
    */
-  private static final Duration VALID = Duration.ofSeconds(10);
+  private static final Duration REPORT_LIFETIME = Duration.ofSeconds(10);
 
   private final LongSupplier nanoTime;
   private volatile Report last = new Report(List.of(), 0);
@@ -32,6 +32,6 @@ final class FullGroups {
   boolean contains(int group) {
     Report report = last;
     return report.groups().contains(group)
-        && nanoTime.getAsLong() - report.atNanos() < VALID.toNanos();
+        && nanoTime.getAsLong() - report.atNanos() < REPORT_LIFETIME.toNanos();
   }
 }

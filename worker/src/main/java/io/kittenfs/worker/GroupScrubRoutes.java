@@ -18,12 +18,12 @@ import java.io.IOException;
  */
 final class GroupScrubRoutes {
   private final Replicas replicas;
-  private final ReplicaManager keeper;
+  private final ReplicaManager replicaManager;
   private final Scrubs scrubs;
 
-  GroupScrubRoutes(Replicas replicas, ReplicaManager keeper, Scrubs scrubs) {
+  GroupScrubRoutes(Replicas replicas, ReplicaManager replicaManager, Scrubs scrubs) {
     this.replicas = replicas;
-    this.keeper = keeper;
+    this.replicaManager = replicaManager;
     this.scrubs = scrubs;
   }
 
@@ -40,7 +40,7 @@ final class GroupScrubRoutes {
     int group = NamedIds.groupInPath(exchange);
     Endpoints.CONTENTS.reply(
         exchange,
-        keeper
+        replicaManager
             .retired(group)
             .map(former -> new ReplicaContents(former.uuid(), null, true))
             .orElseGet(
@@ -70,9 +70,9 @@ final class GroupScrubRoutes {
     int group = NamedIds.groupInPath(exchange);
     long checkpoint = exchange.query().requiredNumber("checkpoint", 0);
     if (exchange.query().flag("keep")) {
-      keeper.markDiverged(group, checkpoint);
+      replicaManager.markDiverged(group, checkpoint);
     } else {
-      keeper.quarantine(group, checkpoint);
+      replicaManager.quarantine(group, checkpoint);
     }
     exchange.status(202);
   }

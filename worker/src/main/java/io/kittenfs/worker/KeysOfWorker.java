@@ -66,7 +66,7 @@ record KeysOfWorker(
   }
 
   @Override
-  public boolean cannotCall(int worker) {
+  public boolean knowsUnreachable(int worker) {
     return peers.isSilent(worker);
   }
 
@@ -177,7 +177,7 @@ record KeysOfWorker(
     return replicas
         .forSlot(slot)
         .keys()
-        .onWorker(
+        .withWorkerIndex(
             () ->
                 identity
                     .index()

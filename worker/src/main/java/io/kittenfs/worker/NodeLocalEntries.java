@@ -23,7 +23,7 @@ final class NodeLocalEntries {
   private NodeLocalEntries() {}
 
   /** How much the store holds. */
-  static UsageStats figures(Store store) {
+  static UsageStats usageStats(Store store) {
     StoreStats stats = store.stats();
     return new UsageStats(stats.keys(), stats.bytes(), stats.diskBytes());
   }
@@ -59,7 +59,7 @@ final class NodeLocalEntries {
         exchange.query().get("after").filter(text -> !text.isEmpty()).map(Key::of);
     Listing listing = store.list("", after, limit(exchange));
     return new EntriesPage(
-        figures(store),
+        usageStats(store),
         listing.entries().stream().map(NodeLocalEntries::describe).toList(),
         listing.next().map(Key::text).orElse(null));
   }

@@ -73,7 +73,7 @@ final class PeerRoutes {
   private static final long MAX_PAGE_BYTES = 128 << 10;
   private static final List<String> PUT_PARAMETERS =
       ImmutableList.<String>builder()
-          .add("ttl", KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT, KvProtocol.HOLD)
+          .add("ttl", KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT, KvProtocol.HOLD_PARAMETER)
           .addAll(GivenVersion.PARAMETERS)
           .build();
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
@@ -83,7 +83,7 @@ final class PeerRoutes {
   private final MapCache maps;
   private final LocalWorkers local;
   private final Function<Exchange, ProgressReports> reports;
-  private final Bulkhead pages = Bulkhead.forPages();
+  private final Bulkhead pageRequestLimit = Bulkhead.forPages();
 
   PeerRoutes(
       KeysOfWorker keys,
@@ -101,37 +101,44 @@ final class PeerRoutes {
   /** Adds the routes. */
   void addTo(Routes routes) {
     routes
-        .getValue("/local/kv", (exchange, key, none) -> tryGet(exchange, key), answering(this::get))
-        .readValue("/local/kv", (exchange, key) -> tryGet(exchange, key).getNow(false))
+        .getValue(
+            "/local/kv",
+            (exchange, key, none) -> tryGet(exchange, key),
+            withPeerErrorHandling(this::get))
+        .getValueFromMemory("/local/kv", (exchange, key) -> tryGet(exchange, key).getNow(false))
         .getList("/local/kv", exchange -> answer(exchange, this::list))
         .putKey(
             "/local/kv",
             this::tryPut,
-            answering(this::put),
-            ObjectArrays.concat(KvProtocol.JOINED, PUT_PARAMETERS.toArray(String[]::new)))
-        .putKey(KvProtocol.COPIES, answering(this::copy), PUT_PARAMETERS.toArray(String[]::new))
-        .getKey(KvProtocol.LOCAL_VERSIONS, answering(this::get))
-        .get(KvProtocol.HISTORIES, exchange -> answer(exchange, this::listHistories))
+            withPeerErrorHandling(this::put),
+            ObjectArrays.concat(KvProtocol.JOINED_PARAMETER, PUT_PARAMETERS.toArray(String[]::new)))
+        .putKey(
+            KvProtocol.COPIES_ROUTE,
+            withPeerErrorHandling(this::copy),
+            PUT_PARAMETERS.toArray(String[]::new))
+        .getKey(KvProtocol.LOCAL_VERSIONS, withPeerErrorHandling(this::get))
+        .get(KvProtocol.HISTORIES_ROUTE, exchange -> answer(exchange, this::listHistories))
         .getKey(
-            KvProtocol.HELD_VALUES,
-            answering((exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
-        .post(KvProtocol.MANY_VALUES, exchange -> answer(exchange, this::runAll), "key")
-        .get(KvProtocol.UPLOADS, exchange -> answer(exchange, this::listUploads))
+            KvProtocol.HELD_VALUES_ROUTE,
+            withPeerErrorHandling(
+                (exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
+        .post(KvProtocol.MANY_VALUES_ROUTE, exchange -> answer(exchange, this::runAll), "key")
+        .get(KvProtocol.UPLOADS_ROUTE, exchange -> answer(exchange, this::listUploads))
         .serve(Endpoints.USAGE, exchange -> answer(exchange, this::usage))
         .serve(Endpoints.GAPS, exchange -> answer(exchange, this::gaps))
-        .getKey("/local/explain", answering(this::explain))
+        .getKey("/local/explain", withPeerErrorHandling(this::explain))
         .serve(Endpoints.CHANGES, exchange -> answer(exchange, this::changes))
         .serve(Endpoints.EVENTS, exchange -> answer(exchange, this::events))
-        .getLater("/local/hints", this::hints)
+        .getAsync("/local/hints", this::hints)
         .serve(Endpoints.SLOTS, exchange -> answer(exchange, this::slots));
-    new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::answering);
+    new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::withPeerErrorHandling);
   }
 
   private ValueHandler values(Key key) {
     return new ValueHandler(keys.keys(key.slot()));
   }
 
-  private KeyRoute answering(KeyRoute route) {
+  private KeyRoute withPeerErrorHandling(KeyRoute route) {
     return (exchange, key) -> answer(exchange, same -> route.handle(exchange, key));
   }
 
@@ -164,12 +171,12 @@ final class PeerRoutes {
     Problem problem = Problem.of(failure);
     if (failure instanceof NotOwnerException elsewhere && elsewhere.successor().isPresent()) {
       return maps.routeTo(elsewhere.successor().getAsInt(), elsewhere.epoch())
-          .map(next -> naming(problem, next))
+          .map(next -> withRedirect(problem, next))
           .orElse(problem);
     }
     if (failure instanceof NotLeaderException follower && follower.leader().isPresent()) {
       return Optional.ofNullable(maps.workers().get(follower.leader().getAsInt()))
-          .map(address -> naming(problem, "leader", address))
+          .map(address -> withRedirect(problem, "leader", address))
           .orElse(problem);
     }
     return problem;
@@ -179,13 +186,14 @@ final class PeerRoutes {
    * Adds to a refusal where to ask instead: the leader of the group that received the slot, or a
    * worker that may know it.
    */
-  private static Problem naming(Problem problem, SlotRoute next) {
-    Problem named = naming(problem.with("successor", next.leader()), "successor", next.address());
+  private static Problem withRedirect(Problem problem, SlotRoute next) {
+    Problem named =
+        withRedirect(problem.with("successor", next.leader()), "successor", next.address());
     boolean isReplicated = Group.soloWithId(next.group()).isEmpty();
     return isReplicated ? named.with("group", next.group()) : named;
   }
 
-  private static Problem naming(Problem problem, String who, NodeAddress address) {
+  private static Problem withRedirect(Problem problem, String who, NodeAddress address) {
     Problem named = problem.with(who + "_url", address.url().toString());
     return address.worker().map(id -> named.with(who + "_uuid", id)).orElse(named);
   }
@@ -196,7 +204,7 @@ final class PeerRoutes {
   }
 
   private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
-    if (exchange.query().flag(KvProtocol.JOINED)) {
+    if (exchange.query().flag(KvProtocol.JOINED_PARAMETER)) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     exchange.header(NodeIdentity.CLUSTER, cluster(identity));
@@ -271,7 +279,7 @@ final class PeerRoutes {
     int limit = Math.min(MAX_PAGE, query.limit(MAX_PAGE));
     long bytes = pageBytes(exchange);
     StoreAccess copy = keys.replicas().ofGroup(NamedIds.group(exchange));
-    pages.run(
+    pageRequestLimit.run(
         () ->
             copy.with(
                 store ->
@@ -292,7 +300,7 @@ final class PeerRoutes {
 
   /**
    * Returns the usage of buckets in one group. Unlike listings, this route is not limited by {@link
-   * #pages}: writes wait for the usage, and must not queue behind listings.
+   * #pageRequestLimit}: writes wait for the usage, and must not queue behind listings.
    */
   private void usage(Exchange exchange) throws IOException {
     String from = exchange.query().get("from").orElse("");
@@ -326,12 +334,14 @@ final class PeerRoutes {
 
   private void changes(Exchange exchange) throws IOException {
     FeedRequest request = Endpoints.CHANGES.read(exchange);
-    pages.run(() -> Endpoints.CHANGES.reply(exchange, keys.changes(group(exchange), request)));
+    pageRequestLimit.run(
+        () -> Endpoints.CHANGES.reply(exchange, keys.changes(group(exchange), request)));
   }
 
   private void events(Exchange exchange) throws IOException {
     EventRequest request = Endpoints.EVENTS.read(exchange);
-    pages.run(() -> Endpoints.EVENTS.reply(exchange, keys.events(group(exchange), request)));
+    pageRequestLimit.run(
+        () -> Endpoints.EVENTS.reply(exchange, keys.events(group(exchange), request)));
   }
 
   private CompletableFuture<?> hints(AsyncExchange exchange) throws IOException {

@@ -24,20 +24,20 @@ record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
   void addTo(Routes routes, UnaryOperator<KeyRoute> answering) {
     routes
         .patchKey(
-            KvProtocol.VALUES,
+            KvProtocol.VALUES_ROUTE,
             answering.apply(this::change),
             "ttl",
             KvProtocol.UNDO,
             KvProtocol.TAGS,
             KvProtocol.LOCK,
-            KvProtocol.BYPASS,
+            KvProtocol.BYPASS_GOVERNANCE_PARAMETER,
             KvProtocol.VERSION)
         .deleteKey(
-            KvProtocol.VALUES,
+            KvProtocol.VALUES_ROUTE,
             answering.apply(this::delete),
             KvProtocol.FOREVER,
-            KvProtocol.HOLD,
-            KvProtocol.HELD,
+            KvProtocol.HOLD_PARAMETER,
+            KvProtocol.HELD_PARAMETER,
             KvProtocol.REMOVAL);
   }
 
@@ -50,9 +50,9 @@ record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
             .or(() -> exchange.header(KvProtocol.REMOVAL))
             .map(Removal::parse);
     if (named.filter(removal -> removal.kind() == Removal.Kind.PURGE).isPresent()) {
-      control.requireSecretBesideLocks(exchange);
+      control.requireSecretIfLocksExist(exchange);
     }
-    if (named.isPresent() || exchange.query().flag(KvProtocol.HELD)) {
+    if (named.isPresent() || exchange.query().flag(KvProtocol.HELD_PARAMETER)) {
       values.remove(exchange, key, named.orElse(Removal.HELD));
     } else {
       values.delete(exchange, key);
@@ -70,7 +70,9 @@ record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
       ObjectLock lock = ObjectLock.parse(exchange.query().get(KvProtocol.LOCK).orElseThrow());
       Optional<VersionId> id = ValueHandler.version(exchange);
       values.change(
-          exchange, new KeyCall.Lock(key, id, lock, exchange.query().flag(KvProtocol.BYPASS)));
+          exchange,
+          new KeyCall.Lock(
+              key, id, lock, exchange.query().flag(KvProtocol.BYPASS_GOVERNANCE_PARAMETER)));
     } else {
       values.touch(exchange, key);
     }

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Sums up what all stores of a worker hold, and how they use its disk. Thread-safe. */
 final class StoredData {
   /** A jump of the clock is reported for this long, unless the operator confirms the time. */
-  private static final Duration JUMP_IS_NEWS = Duration.ofDays(7);
+  private static final Duration CLOCK_JUMP_REPORT_PERIOD = Duration.ofDays(7);
 
   private final WorkerIdentity identity;
   private final Replicas replicas;
@@ -41,14 +41,14 @@ final class StoredData {
   private final FileCache cache;
   private final WorkerDisk disk;
   private final SpaceGuard guard;
-  private final CautiousClock cautious;
+  private final CautiousClock cautiousClock;
   private final InstantSource clock;
 
   /**
    * The totals of the values kept for undo that were erased early to make room; null while there
    * are none.
    */
-  private final AtomicReference<EarlyRemovals> givenUp = new AtomicReference<>();
+  private final AtomicReference<EarlyRemovals> earlyRemovals = new AtomicReference<>();
 
   StoredData(
       WorkerIdentity identity,
@@ -63,11 +63,11 @@ final class StoredData {
     this.cache = cache;
     this.disk = disk;
     this.guard = stores.space();
-    this.cautious = stores.cautious();
+    this.cautiousClock = stores.cautious();
     this.clock = stores.clock();
-    guard.onGivenUp(
+    guard.onKeptValueErased(
         size ->
-            givenUp.accumulateAndGet(
+            earlyRemovals.accumulateAndGet(
                 EarlyRemovals.of(size, clock.instant()),
                 (earlier, one) -> earlier == null ? one : earlier.plus(one)));
   }
@@ -83,8 +83,9 @@ final class StoredData {
    *
    * @throws KittenException UNAVAILABLE while its store of node-local keys is closed
    */
-  UsageStats figures(OpenableStore own) {
-    UsageStats figures = own.ask(NodeLocalEntries::figures).orElseThrow(OpenableStore::closed);
+  UsageStats usageStats(OpenableStore own) {
+    UsageStats figures =
+        own.applyIfOpen(NodeLocalEntries::usageStats).orElseThrow(OpenableStore::closed);
     for (Replica replica : replicas.all()) {
       UsageStats before = figures;
       figures =
@@ -101,7 +102,7 @@ final class StoredData {
 
   /** What takes the space on the disk. */
   SpaceUse spaceUse(OpenableStore own) {
-    SpaceUse use = own.ask(Store::spaceUse).orElse(SpaceUse.NONE);
+    SpaceUse use = own.applyIfOpen(Store::spaceUse).orElse(SpaceUse.NONE);
     for (Replica replica : replicas.all()) {
       use = use.plus(replica.ask(Store::spaceUse).orElse(SpaceUse.NONE));
     }
@@ -112,8 +113,8 @@ final class StoredData {
   }
 
   /** How many values on the disk are damaged and have no other copy. */
-  long corrupt(OpenableStore own) {
-    return own.ask(Store::damagedValues).orElse(0L)
+  long corruptValueCount(OpenableStore own) {
+    return own.applyIfOpen(Store::damagedValues).orElse(0L)
         + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L)
         + replicas.all().stream().mapToLong(copy -> copy.ask(Store::lostValues).orElse(0L)).sum();
   }
@@ -130,7 +131,7 @@ final class StoredData {
         disk.free(),
         disk.size(),
         disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.backlogBytes()),
-        corrupt(own),
+        corruptValueCount(own),
         isFull,
         hasFailed(own) || disk.hasFailed(),
         use,
@@ -138,7 +139,7 @@ final class StoredData {
         hasStalled,
         cache.stats(),
         isEncrypted,
-        cautious.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
+        cautiousClock.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
         load(use),
         faults,
         housekeeping(own));
@@ -149,14 +150,19 @@ final class StoredData {
    * for a heartbeat. A store that is closed counts as not verified.
    */
   private Housekeeping housekeeping(OpenableStore own) {
-    Instant old = clock.instant().minus(JUMP_IS_NEWS);
+    Instant old = clock.instant().minus(CLOCK_JUMP_REPORT_PERIOD);
     Housekeeping all =
         replicas.all().stream()
             .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
-            .reduce(own.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN), Housekeeping::plus)
-            .with(givenUp.get())
-            .withoutJumpBefore(cautious.confirmedAt().filter(old::isBefore).orElse(old));
-    return cautious.farJump().map(jump -> all.withJumpAhead(jump, clock.instant())).orElse(all);
+            .reduce(
+                own.applyIfOpen(Store::housekeeping).orElse(Housekeeping.UNKNOWN),
+                Housekeeping::plus)
+            .with(earlyRemovals.get())
+            .withoutJumpBefore(cautiousClock.confirmedAt().filter(old::isBefore).orElse(old));
+    return cautiousClock
+        .farJump()
+        .map(jump -> all.withJumpAhead(jump, clock.instant()))
+        .orElse(all);
   }
 
   private DiskLoad load(SpaceUse use) {

@@ -52,7 +52,8 @@ public record TokenPurge(ClusterKeys keys) {
     long bytes = 0;
     long present = 0;
     List<KeyCall> step = new ArrayList<>();
-    VersionListing listing = new VersionListing(keys, ListScope.of("").as(ListScope.Kind.HISTORY));
+    VersionListing listing =
+        new VersionListing(keys, ListScope.of("").withKind(ListScope.Kind.HISTORY));
     try {
       for (Optional<VersionListing.Item> item = listing.next();
           item.isPresent();
@@ -67,7 +68,7 @@ public record TokenPurge(ClusterKeys keys) {
                 ? details.added()
                 : new Origin.Added(
                     Strings.nullToEmpty(entry.storedBy()), details.storedAt(entry).toEpochMilli());
-        if (isMeant(order, sent, item.get())) {
+        if (isCoveredByOrder(order, sent, item.get())) {
           tokens.add(sent.by());
           entries++;
           bytes += entry.value() == null ? 0 : entry.value().size();
@@ -78,7 +79,7 @@ public record TokenPurge(ClusterKeys keys) {
                   ChangeOptions.NONE,
                   Removal.purging(VersionId.of(entry.version()))));
         }
-        if (step.size() == ClusterKeys.KEYS_PER_STEP) {
+        if (step.size() == ClusterKeys.KEYS_PER_BATCH) {
           remove(order, step);
         }
       }
@@ -94,7 +95,8 @@ public record TokenPurge(ClusterKeys keys) {
    * time. A value that existed before that time, and that the token only restored with undo, is not
    * covered.
    */
-  private static boolean isMeant(Order order, Origin.Added sent, VersionListing.Item item) {
+  private static boolean isCoveredByOrder(
+      Order order, Origin.Added sent, VersionListing.Item item) {
     long since = order.since().toEpochMilli();
     boolean wasThere =
         item.details()

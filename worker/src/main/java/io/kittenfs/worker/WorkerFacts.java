@@ -54,9 +54,9 @@ record WorkerFacts(
         disk.size(),
         cluster.stored().spaceUse(own),
         cluster.stored().cacheStats(),
-        cluster.stored().corrupt(own),
+        cluster.stored().corruptValueCount(own),
         own.uses(),
-        own.ask(store -> WorkerStats.NodeLocal.of(store.stats()))
+        own.applyIfOpen(store -> WorkerStats.NodeLocal.of(store.stats()))
             .orElse(WorkerStats.NodeLocal.CLOSED),
         cluster
             .replicas()

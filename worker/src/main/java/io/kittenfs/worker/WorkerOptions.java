@@ -165,21 +165,22 @@ final class WorkerOptions {
   WorkerSettings settings(Path home) {
     node.check();
     if (moveRate < MIN_MOVE_RATE) {
-      throw node.wrong(
+      throw node.flagError(
           "--move-rate",
           "must be at least 1kB, such as 64MB. To stop moves, use DELETE /rebalance.");
     }
     if (capacity != null && capacity / 2 <= node.minFree()) {
-      throw node.wrong("--capacity", "must be more than twice --min-free, such as 500GB.");
+      throw node.flagError("--capacity", "must be more than twice --min-free, such as 500GB.");
     }
     if (raftPort < 0 || raftPort > MAX_PORT) {
-      throw node.wrong("--raft-port", "must be a number from 0 to " + MAX_PORT + ".");
+      throw node.flagError("--raft-port", "must be a number from 0 to " + MAX_PORT + ".");
     }
     if (logKept < MIN_LOG_KEPT) {
-      throw node.wrong("--log-kept", "must be at least 16MB, such as 8GiB.");
+      throw node.flagError("--log-kept", "must be at least 16MB, such as 8GiB.");
     }
     if (zone != null && !zone.matches("[A-Za-z0-9._-]{1,253}")) {
-      throw node.wrong("--zone", "must consist of letters, digits, dots, - and _, such as rack-1.");
+      throw node.flagError(
+          "--zone", "must consist of letters, digits, dots, - and _, such as rack-1.");
     }
     Optional<NodeUrl> advertise = node.advertise();
     return new WorkerSettings(
@@ -215,7 +216,7 @@ final class WorkerOptions {
       return new DataDirectory.OneDirectory(node.data());
     }
     if (node.isGiven("--data")) {
-      throw node.wrong(
+      throw node.flagError(
           "--data",
           "and --data-pool exclude each other, also as KITTEN_DATA and KITTEN_DATA_POOL. Set only"
               + " one of them.");
@@ -227,14 +228,14 @@ final class WorkerOptions {
     try {
       return new ImportDirectory(directory, home);
     } catch (FileSystemException e) {
-      throw unusable(directory, Directories.why(e));
+      throw unusable(directory, Directories.describeFailure(e));
     } catch (IOException e) {
       throw unusable(directory, "the disk failed");
     }
   }
 
   private ParameterException unusable(Path directory, String why) {
-    return node.wrong(
+    return node.flagError(
         "--import-dir",
         directory
             + " cannot be used: "

@@ -64,7 +64,7 @@ final class WorkerRoutes {
         .changingGet("/close", this::close)
         .post("/heartbeat", this::refuseHeartbeat);
     routes
-        .command("/worker/{index}", this::open)
+        .postWithoutBody("/worker/{index}", this::open)
         .changingGet("/clone/{index}", clones::cloneFrom, "replace")
         .get("/export", clones::export)
         .get("/entries", exchange -> nodeLocal.with(store -> entries(exchange, store)))
@@ -88,7 +88,8 @@ final class WorkerRoutes {
         .deleteKey("/delete", values::delete);
     routes
         .openTo(Access.READERS)
-        .getOrPage("/", this::self, () -> facts.master().map(url -> url + "/").orElse("/kv/"))
+        .getOrRedirectToPage(
+            "/", this::self, () -> facts.master().map(url -> url + "/").orElse("/kv/"))
         .get("/getindex", exchange -> answer(exchange, identity.index().orElse(null)))
         .get("/map", exchange -> answer(exchange, ClusterMap.of(identity.view())))
         .get("/stats", exchange -> answer(exchange, facts.stats(nodeLocal, cluster)))
@@ -113,7 +114,7 @@ final class WorkerRoutes {
   }
 
   private void requireReady() {
-    String problem = problem();
+    String problem = whyNotReady();
     if (problem != null) {
       throw new KittenException(ErrorCode.UNAVAILABLE, problem);
     }
@@ -122,11 +123,11 @@ final class WorkerRoutes {
   private void requireServing() {
     requireReady();
     if (facts.master().isPresent()) {
-      cluster.serving().require();
+      cluster.serving().requireServing();
     }
   }
 
-  private String problem() {
+  private String whyNotReady() {
     if (!nodeLocal.isOpen()) {
       return "This worker's store is closed. Open it with POST /worker/INDEX on this worker.";
     }
@@ -148,16 +149,18 @@ final class WorkerRoutes {
     if (identity.view().slots().count(SlotTable.NOBODY) > 0) {
       return "Some slots of the cluster have no owner yet.";
     }
-    return problemOfReplicas();
+    return whyReplicasNotReady();
   }
 
-  private String problemOfReplicas() {
+  private String whyReplicasNotReady() {
     List<Integer> closed = cluster.closedReplicas();
     if (!closed.isEmpty()) {
       return "This worker's copies of groups "
           + closed
           + " are not open. "
-          + (cluster.waitsForMaster() ? StartHistory.WAITING_COPIES : "GET /stats shows why.");
+          + (cluster.waitsForMaster()
+              ? StartHistory.COPIES_CLOSED_MESSAGE
+              : "GET /stats shows why.");
     }
     // An acting master reports groups without a leader itself, and an election must not make all
     // workers unready.
@@ -168,7 +171,7 @@ final class WorkerRoutes {
         : "No master acts, and the groups "
             + leaderless
             + " have no leader. "
-            + StartHistory.WAITING_COPIES;
+            + StartHistory.COPIES_CLOSED_MESSAGE;
   }
 
   /** Answers a worker whose {@code --master} is the URL of this worker. */
@@ -246,7 +249,7 @@ final class WorkerRoutes {
     int limit = NodeLocalEntries.limit(exchange);
     Optional<NodeAddress> master = facts.master().map(NodeAddress::ofMaster);
     if (master.isPresent()) {
-      Json.writeBytes(exchange, 200, client.gets(master.get(), limit, MASTER_DEADLINE));
+      Json.writeBytes(exchange, 200, client.masterMetadata(master.get(), limit, MASTER_DEADLINE));
     } else {
       nodeLocal.with(store -> answer(exchange, ownEntry(exchange, store)));
     }

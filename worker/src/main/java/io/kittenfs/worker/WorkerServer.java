@@ -58,8 +58,8 @@ public final class WorkerServer implements Closeable {
     cluster.manager().open();
     StoredData stored = cluster.stored();
     opened.register(
-        parts.disk.count(
-            () -> WorkerDisk.sum(stored.spaceUse(nodeLocal)) + stored.cacheStats().bytes(),
+        parts.disk.startMeasuringUse(
+            () -> WorkerDisk.totalBytes(stored.spaceUse(nodeLocal)) + stored.cacheStats().bytes(),
             parts.scheduler));
     opened.register(parts.machine.local().add(cluster.keys()));
     registration = newRegistration(mustStop);
@@ -87,9 +87,9 @@ public final class WorkerServer implements Closeable {
     RegistrationHooks hooks =
         new RegistrationHooks(
             parts.url::findAgain,
-            () -> cluster.stored().figures(nodeLocal),
+            () -> cluster.stored().usageStats(nodeLocal),
             () -> cluster.report(nodeLocal),
-            cluster::replied,
+            cluster::onHeartbeatReply,
             mustStop);
     Registration.Pace pace =
         Registration.Pace.every(

@@ -62,7 +62,7 @@ public final class WorkerSupervisor implements Closeable {
   /**
    * The number of bytes that a trial write must store before a faulty disk counts as working again.
    */
-  private final int openingBytes;
+  private final int trialWriteBytes;
 
   private final AtomicReference<WorkerServer> running = new AtomicReference<>();
   private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
@@ -132,7 +132,7 @@ public final class WorkerSupervisor implements Closeable {
     this.machine = machine;
     this.listener = listener;
     this.data = settings.data() instanceof DataDirectory.OneDirectory one ? one.path() : null;
-    this.openingBytes =
+    this.trialWriteBytes =
         (int)
             Longs.constrainToRange(
                 settings.minFree() / 2, 2L * DiskHealth.MIN_BYTES, DiskHealth.OPENING_BYTES);
@@ -187,13 +187,13 @@ public final class WorkerSupervisor implements Closeable {
     if (data == null || isRemoved) {
       return Optional.empty();
     }
-    boolean isSlow = lasts(openingSince, SLOW_START);
+    boolean isSlow = hasLastedLongerThan(openingSince, SLOW_START);
     String served =
         overlay
             .filter(any -> running().isPresent())
             .map(it -> " Its objects can be read, with the help of " + it.path() + ".")
             .orElse(
-                lasts(stoppingSince, CLOSE_TIMEOUT)
+                hasLastedLongerThan(stoppingSince, CLOSE_TIMEOUT)
                     ? " Its worker does not stop, so restart KittenFS afterwards."
                     : "");
     return health
@@ -209,7 +209,7 @@ public final class WorkerSupervisor implements Closeable {
                     disk.isPresent()));
   }
 
-  private boolean lasts(OptionalLong since, Duration limit) {
+  private boolean hasLastedLongerThan(OptionalLong since, Duration limit) {
     return since.isPresent() && now() - since.getAsLong() > limit.toNanos();
   }
 
@@ -226,12 +226,12 @@ public final class WorkerSupervisor implements Closeable {
       return Job.UNTIL_WOKEN;
     }
     WorkerServer worker = running.get();
-    if (worker != null && health.timed(() -> mustRestart(worker))) {
+    if (worker != null && health.runWatchingForFreeze(() -> mustRestart(worker))) {
       stop();
     }
     Optional<Exception> failure =
         running().isPresent() || queue.isStopped() ? Optional.empty() : tryToStart();
-    pause = failure.isPresent() && health.is(Cause.REFUSED) ? BACKOFF.after(pause) : INTERVAL;
+    pause = failure.isPresent() && health.hasFault(Cause.REFUSED) ? BACKOFF.after(pause) : INTERVAL;
     updateDisk();
     report();
     failure.ifPresentOrElse(firstStart::completeExceptionally, () -> firstStart.complete(null));
@@ -245,14 +245,14 @@ public final class WorkerSupervisor implements Closeable {
     }
     if (overlay.isPresent()) {
       return roundsUntilMerge-- <= 0
-          && overlay.get().fitsBack(openingBytes)
-          && health.tryWrite(data, openingBytes).isEmpty();
+          && overlay.get().hasRoomToMerge(trialWriteBytes)
+          && health.tryWrite(data, trialWriteBytes).isEmpty();
     }
     boolean hasFailed = worker.hasFailed();
     if (hasFailed) {
-      health.suspect();
+      health.requestTrialWrite();
     }
-    Optional<Finding> fault = health.poll(data, openingBytes);
+    Optional<Finding> fault = health.poll(data, trialWriteBytes);
     hadFault |= health.fault().isPresent();
     if (fault.isPresent()) {
       return needsOverlay(worker.view());
@@ -265,7 +265,7 @@ public final class WorkerSupervisor implements Closeable {
   }
 
   private boolean needsOverlay(ClusterView view) {
-    return !health.is(Cause.MISSING, Cause.REFUSED)
+    return !health.hasFault(Cause.MISSING, Cause.REFUSED)
         && !overlays().isEmpty()
         && (view.copies() == 1 || view.slots().count(worker().orElseThrow()) > 0);
   }
@@ -281,9 +281,9 @@ public final class WorkerSupervisor implements Closeable {
   /** Tries to start the worker. Returns why it does not run; empty if it has started. */
   private Optional<Exception> tryToStart() {
     try {
-      if (!health.timed(this::isMounted)) {
+      if (!health.runWatchingForFreeze(this::isMounted)) {
         health.set(new Finding(Cause.MISSING));
-      } else if (prepare()) {
+      } else if (prepareDirectory()) {
         open(settings.withData(overlay.map(Overlay::path).orElse(data)), false);
         return Optional.empty();
       }
@@ -313,7 +313,7 @@ public final class WorkerSupervisor implements Closeable {
   }
 
   /** Creates or merges the overlay, as the disk demands. Returns whether the worker can run. */
-  private boolean prepare() throws IOException {
+  private boolean prepareDirectory() throws IOException {
     Optional<WorkerIdentity.Saved> saved = WorkerIdentity.saved(data);
     if (saved.isEmpty()) {
       Directories.create(data);
@@ -323,7 +323,8 @@ public final class WorkerSupervisor implements Closeable {
       overlay.get().attach();
     }
     StartCheck.check(overlay.map(Overlay::path).orElse(data));
-    boolean isWritable = health.timed(() -> health.tryWrite(data, openingBytes)).isEmpty();
+    boolean isWritable =
+        health.runWatchingForFreeze(() -> health.tryWrite(data, trialWriteBytes)).isEmpty();
     if (overlay.isPresent() && isWritable) {
       merge(overlay.get());
     } else if (overlay.isEmpty()
@@ -375,10 +376,10 @@ public final class WorkerSupervisor implements Closeable {
           WorkerServer.start(
               there,
               clock,
-              reason -> queue.execute(() -> refused(reason)),
+              reason -> queue.execute(() -> onRefusedByMaster(reason)),
               machine,
               new WorkerServer.Supervision(
-                  health, overlay.map(Overlay::data), checksPeers, this::locked));
+                  health, overlay.map(Overlay::data), checksPeers, this::onDirectoryLocked));
       uuid = started.identity().uuid();
       index = started.identity().index();
       running.set(started);
@@ -393,7 +394,7 @@ public final class WorkerSupervisor implements Closeable {
     }
   }
 
-  private void locked(Path directory) throws IOException {
+  private void onDirectoryLocked(Path directory) throws IOException {
     pinned = new PinnedDirectory(directory);
     data = directory;
   }
@@ -411,7 +412,7 @@ public final class WorkerSupervisor implements Closeable {
     }
   }
 
-  private void refused(String reason) {
+  private void onRefusedByMaster(String reason) {
     isRefused = true;
     isRemoved = WorkerIdentity.wasRemoved(overlay.map(Overlay::path).orElse(data));
     health.set(new Finding(Cause.REFUSED, reason));
@@ -419,7 +420,7 @@ public final class WorkerSupervisor implements Closeable {
     machine.base().scheduler().threads("refused").execute(() -> listener.mustStop(reason));
     stop();
     if (isRemoved && overlay.isPresent()) {
-      TaskFailures.logging(overlay.get()::remove);
+      TaskFailures.runAndLogFailure(overlay.get()::remove);
     }
   }
 
@@ -428,14 +429,14 @@ public final class WorkerSupervisor implements Closeable {
     if (disk.isPresent() && running().isPresent() && health.fault().isEmpty()) {
       try {
         boolean unused =
-            health.timed(
+            health.runWatchingForFreeze(
                 () -> {
                   disk.get().update(index);
                   return true;
                 });
       } catch (IOException e) {
         LOGGER.debug("The list of disks cannot be written", e);
-        health.suspect();
+        health.requestTrialWrite();
       }
     }
   }
@@ -460,7 +461,7 @@ public final class WorkerSupervisor implements Closeable {
   /** Stops the worker and its supervision. Idempotent. */
   @Override
   public void close() throws IOException {
-    queue.close(health.is(Cause.FROZEN) ? Duration.ZERO : CLOSE_TIMEOUT);
+    queue.close(health.hasFault(Cause.FROZEN) ? Duration.ZERO : CLOSE_TIMEOUT);
     try (WorkerServer worker = running.get()) {
       if (worker != null) {
         updateDisk();

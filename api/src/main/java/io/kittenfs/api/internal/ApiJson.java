@@ -37,12 +37,12 @@ public final class ApiJson {
   private static final class TimeReader<T> extends JsonDeserializer<T> {
     private final Class<T> type;
     private final Function<String, T> parser;
-    private final String what;
+    private final String typeName;
 
-    TimeReader(Class<T> type, Function<String, T> parser, String what) {
+    TimeReader(Class<T> type, Function<String, T> parser, String typeName) {
       this.type = type;
       this.parser = parser;
-      this.what = what;
+      this.typeName = typeName;
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class ApiJson {
       try {
         return parser.apply(text == null ? "" : text);
       } catch (DateTimeException e) {
-        throw context.weirdStringException(text, type, "not an ISO-8601 " + what);
+        throw context.weirdStringException(text, type, "not an ISO-8601 " + typeName);
       }
     }
   }

@@ -42,7 +42,7 @@ public final class Background {
   static final String HOST = "127.0.0.1";
 
   private static final Pattern PID_FILE = Pattern.compile("(master|worker)-([0-9]{1,5})\\.pid");
-  private static final int LAST_LINES = 20;
+  private static final int LOG_LINES_SHOWN = 20;
 
   private final Home home;
   private final Duration timeout;
@@ -62,7 +62,7 @@ public final class Background {
     this.timeout = timeout;
     this.environment = environment;
     this.out = out;
-    for (Path directory : List.of(home.run(), home.logs(), home.imports(), home.data())) {
+    for (Path directory : List.of(home.pidDirectory(), home.logs(), home.imports(), home.data())) {
       Files.createDirectories(directory);
     }
   }
@@ -110,7 +110,7 @@ public final class Background {
 
   /** A shell command that runs this program for this home. */
   String command(String words) throws IOException {
-    Path usual = Home.usual(environment);
+    Path usual = Home.defaultDirectory(environment);
     boolean isUsual = Files.exists(usual) && Files.isSameFile(usual, home.directory());
     String place = isUsual ? "" : " --home " + ThisProgram.quoted(home.directory());
     return ThisProgram.name() + " " + words + place;
@@ -120,12 +120,12 @@ public final class Background {
    * Saves the cluster secret from the environment variables in the home directory, unless that
    * directory already has a secret.
    */
-  public void keepGivenSecret() throws IOException {
+  public void saveSecretFromEnvironment() throws IOException {
     if (home.hasOwnSecretFile() && !Files.exists(home.secret())) {
       Optional<String> given = NodeProtection.givenSecret(environment);
       if (given.isPresent()) {
         refuseRunningNodes("a secret");
-        Protection.keepSecret(home, given.get());
+        Protection.saveSecret(home, given.get());
       }
     }
   }
@@ -137,7 +137,7 @@ public final class Background {
   @CanIgnoreReturnValue
   public NodeProtection requireProtection() throws IOException {
     Set<Fact> facts = NodeProtection.factsOf(environment);
-    facts.addAll(home.facts());
+    facts.addAll(home.protectionFacts());
     facts.add(Fact.SINGLE_NODE);
     NodeProtection protection = NodeProtection.decide(facts);
     if (protection.hasTokens() && !Files.exists(home.secret())) {
@@ -209,7 +209,7 @@ public final class Background {
       Files.move(node.log(), earlier, StandardCopyOption.REPLACE_EXISTING);
     }
     Process process =
-        ThisProgram.inBackground(environment, node.mark(), arguments(node, flags))
+        ThisProgram.inBackground(environment, node.markerOption(), arguments(node, flags))
             .redirectErrorStream(true)
             .redirectOutput(node.log().toFile())
             .start();
@@ -227,7 +227,8 @@ public final class Background {
     all.addAll(
         Arrays.asList(
             NodeFlags.plain(home, HOST)
-                .with(new Home.Node(node.data(), node.port()), own.toArray(String[]::new))));
+                .argumentsFor(
+                    new Home.Node(node.data(), node.port()), own.toArray(String[]::new))));
     return all.toArray(String[]::new);
   }
 
@@ -241,7 +242,7 @@ public final class Background {
     Stopwatch waited = Stopwatch.createStarted();
     while (!isReady(client, joins)) {
       if (isGone(node)) {
-        throw ended(node);
+        throw endedBeforeReady(node);
       }
       if (waited.elapsed().compareTo(timeout) >= 0) {
         throw new CommandFailure(
@@ -252,7 +253,7 @@ public final class Background {
     }
     // Another program may have taken the port in between and be the one that answers.
     if (isGone(node)) {
-      throw ended(node);
+      throw endedBeforeReady(node);
     }
     out.printf(
         "%s on %s is ready (pid %s, log %s)%n",
@@ -282,7 +283,7 @@ public final class Background {
     return node.process().isEmpty();
   }
 
-  private static CommandFailure ended(BackgroundNode node) throws IOException {
+  private static CommandFailure endedBeforeReady(BackgroundNode node) throws IOException {
     Files.deleteIfExists(node.pidFile());
     return new CommandFailure("The " + node + " ended before it was ready." + lastLines(node));
   }
@@ -294,7 +295,7 @@ public final class Background {
           + node.log()
           + ":\n  | "
           + String.join(
-              "\n  | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+              "\n  | ", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
     } catch (IOException e) {
       return "";
     }
@@ -303,7 +304,7 @@ public final class Background {
   /** The nodes that run in the background, workers first. */
   List<BackgroundNode> running() throws IOException {
     List<BackgroundNode> running = new ArrayList<>();
-    try (Stream<Path> files = Files.list(home.run())) {
+    try (Stream<Path> files = Files.list(home.pidDirectory())) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Matcher name = PID_FILE.matcher(file.getFileName().toString());
         if (name.matches()) {
@@ -351,10 +352,10 @@ public final class Background {
 
   /** Waits for a node to stop, and kills it if the timeout passes first. */
   private void awaitStop(BackgroundNode node, ProcessHandle process) throws IOException {
-    if (!hasEnded(node)) {
+    if (!awaitEnd(node)) {
       out.printf("The %s did not stop in %d seconds: killing it%n", node, timeout.toSeconds());
       process.destroyForcibly();
-      hasEnded(node);
+      awaitEnd(node);
     }
     Files.deleteIfExists(node.pidFile());
     out.printf("stopped the %s (pid %d)%n", node, process.pid());
@@ -373,7 +374,7 @@ public final class Background {
    * Waits for the end of a node. An ended process may stay listed for seconds, but without its
    * command line.
    */
-  private boolean hasEnded(BackgroundNode node) throws IOException {
+  private boolean awaitEnd(BackgroundNode node) throws IOException {
     Stopwatch waited = Stopwatch.createStarted();
     while (node.process().isPresent() && waited.elapsed().compareTo(timeout) < 0) {
       Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);

@@ -32,11 +32,11 @@ public record BackgroundNode(Home home, String role, int port) {
   }
 
   Path pidFile() {
-    return home.run().resolve(name() + ".pid");
+    return home.pidDirectory().resolve(name() + ".pid");
   }
 
   /** The JVM option by which the process of this node is recognized. */
-  String mark() {
+  String markerOption() {
     return "-Dkittenfs.node=" + data();
   }
 
@@ -63,14 +63,15 @@ public record BackgroundNode(Home home, String role, int port) {
     }
     Instant written = Files.getLastModifiedTime(pidFile()).toInstant();
     return ProcessHandle.of(Long.parseLong(pid.group(1)))
-        .filter(ThisProgram.IS_ON_WINDOWS ? it -> isAsOldAs(written, it) : this::isThisNode);
+        .filter(
+            ThisProgram.IS_ON_WINDOWS ? it -> startedNoLaterThan(written, it) : this::isThisNode);
   }
 
   /**
    * Whether a process started no later than the PID file was written. A process that reuses the ID
    * starts later. For Windows, where command lines are invisible.
    */
-  private static boolean isAsOldAs(Instant pidFile, ProcessHandle process) {
+  private static boolean startedNoLaterThan(Instant pidFile, ProcessHandle process) {
     return process.info().startInstant().filter(start -> !start.isAfter(pidFile)).isPresent();
   }
 
@@ -78,7 +79,7 @@ public record BackgroundNode(Home home, String role, int port) {
   private boolean isThisNode(ProcessHandle process) {
     String line = process.info().commandLine().orElse("") + " ";
     // The start scripts of earlier versions passed only --data, without the marking JVM option.
-    return line.contains(" " + mark() + " ") || line.contains(" --data " + data() + " ");
+    return line.contains(" " + markerOption() + " ") || line.contains(" --data " + data() + " ");
   }
 
   /**

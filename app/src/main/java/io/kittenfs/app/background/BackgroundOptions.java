@@ -54,7 +54,7 @@ public final class BackgroundOptions {
   public Background background(Map<String, String> environment) throws IOException {
     // Running nodes are found by this path, so it must always have the same form.
     Path path =
-        Files.createDirectories(directory == null ? Home.usual(environment) : directory)
+        Files.createDirectories(directory == null ? Home.defaultDirectory(environment) : directory)
             .toRealPath();
     Home home = secret == null ? new Home(path) : new Home(path, secret.toAbsolutePath());
     return new Background(

@@ -51,13 +51,13 @@ public final class Demo implements Callable<Integer> {
   private static final int COPIES = 3;
 
   /** The number of ports: for the master, the workers and the page. */
-  private static final int PORTS = 1 + COPIES + 1;
+  private static final int PORT_COUNT = 1 + COPIES + 1;
 
   private static final String PAGE = "/demo";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** How long a killed worker is away: longer than the election of another leader. */
-  private static final Duration AWAY = Duration.ofSeconds(5);
+  private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
 
   @Spec private CommandSpec command;
 
@@ -72,7 +72,7 @@ public final class Demo implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("kittenfs-demo-").toRealPath();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> end(directory), "shutdown"));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> killAndCleanUp(directory), "shutdown"));
     PrintWriter out = command.commandLine().getOut();
     Background background = new Background(new Home(directory), TIMEOUT, environment, out);
     int base = freePorts(background);
@@ -93,7 +93,7 @@ public final class Demo implements Callable<Integer> {
     load.start();
     HttpService page =
         HttpService.start(
-            new HttpSettings("127.0.0.1", base + PORTS - 1, Set.of()),
+            new HttpSettings("127.0.0.1", base + PORT_COUNT - 1, Set.of()),
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes -> addTo(routes, background, master, workers, load));
     out.printf("%nKill workers and see what is lost: %s%s%n", page.url(), PAGE);
@@ -107,7 +107,7 @@ public final class Demo implements Callable<Integer> {
     return IntStream.iterate(FIRST_PORT, base -> base + 10)
         .filter(
             base ->
-                IntStream.range(base, base + PORTS)
+                IntStream.range(base, base + PORT_COUNT)
                     .noneMatch(port -> background.node("worker", port).isPortTaken()))
         .findFirst()
         .orElseThrow();
@@ -137,7 +137,7 @@ public final class Demo implements Callable<Integer> {
         exchange ->
             Json.write(
                 exchange, 200, new Shown(master + Console.PATH, load.counts(), states(workers))));
-    routes.command(
+    routes.postWithoutBody(
         "/kill/{port}",
         exchange -> {
           kill(exchange, background, master, workers);
@@ -176,7 +176,9 @@ public final class Demo implements Callable<Integer> {
     worker.process().ifPresent(Demo::kill);
     Future<?> unused =
         restarts.schedule(
-            () -> restart(background, master, worker), AWAY.toMillis(), TimeUnit.MILLISECONDS);
+            () -> restart(background, master, worker),
+            RESTART_DELAY.toMillis(),
+            TimeUnit.MILLISECONDS);
   }
 
   /** Kills the process and waits until it has ended. */
@@ -194,7 +196,7 @@ public final class Demo implements Callable<Integer> {
   }
 
   /** Kills all processes that this one started, and deletes their data. */
-  private void end(Path directory) {
+  private void killAndCleanUp(Path directory) {
     restarts.shutdownNow();
     killChildren();
     try {

@@ -25,7 +25,7 @@ final class LocalCluster {
   /** Number of workers that start at the same time: more would only slow each other down. */
   private static final int PARALLELISM = 8;
 
-  private static final Duration REPORT = Duration.ofSeconds(2);
+  private static final Duration FIRST_PROGRESS_REPORT = Duration.ofSeconds(2);
 
   private final Background background;
   private final String master;
@@ -93,8 +93,10 @@ final class LocalCluster {
   void awaitKeys() throws IOException {
     Duration timeout = background.timeout();
     Stopwatch waited = Stopwatch.createStarted();
-    Duration report = REPORT;
-    for (Optional<String> problem = problem(); problem.isPresent(); problem = problem()) {
+    Duration report = FIRST_PROGRESS_REPORT;
+    for (Optional<String> problem = readinessProblem();
+        problem.isPresent();
+        problem = readinessProblem()) {
       Duration elapsed = waited.elapsed();
       if (elapsed.compareTo(timeout.dividedBy(3)) >= 0 && lacksWorkers()) {
         background
@@ -124,7 +126,7 @@ final class LocalCluster {
     background.out().println("All keys can be read and written: /kv is ready on all nodes.");
   }
 
-  private Optional<String> problem() throws IOException {
+  private Optional<String> readinessProblem() throws IOException {
     try {
       cluster.ask(Call.of("GET", "/ready"));
       return Optional.empty();
@@ -138,11 +140,11 @@ final class LocalCluster {
   }
 
   /** Describes how many copies of each value the cluster keeps. */
-  String copies() throws IOException {
+  String describeCopies() throws IOException {
     String missing = cluster.ask("/rebalance", RebalanceStatus.class).missing();
     return missing == null
         ? "each value has "
-            + cluster.use(KittenClient::status).replicas()
+            + cluster.withClient(KittenClient::status).replicas()
             + " copies, on as many workers"
         : missing;
   }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class Up implements Callable<Integer> {
-  private static final int DEFAULT_BASE = 3000;
+  private static final int DEFAULT_BASE_PORT = 3000;
   private static final int DEFAULT_WORKERS = 3;
   private static final int MAX_WORKERS = 100;
 
@@ -49,7 +49,7 @@ public final class Up implements Callable<Integer> {
       defaultValue = "3000",
       description =
           "Port of the master: 3000 by default. Workers use the next ones. [KITTEN_BASE_PORT]")
-  private int base;
+  private int basePort;
 
   @Option(
       names = "--replicas",
@@ -89,7 +89,7 @@ public final class Up implements Callable<Integer> {
     Background background = options.background(environment);
     boolean isNew = background.home().isNew();
     List<Integer> ports = ports(workers == null ? DEFAULT_WORKERS : workers);
-    BackgroundNode master = background.node("master", base);
+    BackgroundNode master = background.node("master", basePort);
     background.refuseTakenPort(master);
     if (workers != null || isNew) {
       for (int port : ports) {
@@ -102,41 +102,43 @@ public final class Up implements Callable<Integer> {
       flags.add("--replicas=" + replicas);
     }
     background.start(master, flags.toArray(String[]::new));
-    LocalCluster cluster = new LocalCluster(background, background.url(base));
+    LocalCluster cluster = new LocalCluster(background, background.url(basePort));
     List<Integer> known = workers == null ? cluster.ports() : List.of();
     List<Integer> wanted = known.isEmpty() ? ports : known;
     if (!wanted.isEmpty()) {
       cluster.start(wanted);
       cluster.awaitKeys();
       if (replicas != null && replicas > 1) {
-        background.out().println(cluster.copies());
+        background.out().println(cluster.describeCopies());
       }
     }
-    explain(background);
+    printInstructions(background);
     return ExitCode.OK;
   }
 
   private void check() {
     int most = workers == null ? DEFAULT_WORKERS : workers;
     if (most < 0 || most > MAX_WORKERS) {
-      throw wrong("The number of workers must be 0 to " + MAX_WORKERS + ", not " + most + ".");
+      throw usageError("The number of workers must be 0 to " + MAX_WORKERS + ", not " + most + ".");
     }
-    if (base < 1 || base + most > 65_535) {
-      throw wrong("The ports of the nodes must be from 1 to 65535, not " + base + " and up.");
+    if (basePort < 1 || basePort + most > 65_535) {
+      throw usageError(
+          "The ports of the nodes must be from 1 to 65535, not " + basePort + " and up.");
     }
     options.checkReplicas(replicas);
     if (replicas != null && most > 0 && most < replicas) {
-      throw wrong(replicas + " copies need " + replicas + " workers or more, not " + most + ".");
+      throw usageError(
+          replicas + " copies need " + replicas + " workers or more, not " + most + ".");
     }
   }
 
   private List<Integer> ports(int count) {
-    return IntStream.rangeClosed(base + 1, base + count).boxed().toList();
+    return IntStream.rangeClosed(basePort + 1, basePort + count).boxed().toList();
   }
 
   private void protect(Background background) throws IOException, GeneralSecurityException {
     Home home = background.home();
-    background.keepGivenSecret();
+    background.saveSecretFromEnvironment();
     if (isSecure && !Files.exists(home.secret())) {
       background.refuseRunningNodes("a secret");
       Protection.addSecret(home);
@@ -148,10 +150,10 @@ public final class Up implements Callable<Integer> {
     background.out().println(background.requireProtection().describe(Background.HOST));
   }
 
-  private void explain(Background background) throws IOException {
+  private void printInstructions(Background background) throws IOException {
     PrintWriter out = background.out();
     Home home = background.home();
-    String url = background.url(base);
+    String url = background.url(basePort);
     String curl =
         home.hasCertificate()
             ? ThisProgram.curl() + " --cacert " + ThisProgram.quoted(home.tls().resolve("ca.pem"))
@@ -173,7 +175,7 @@ public final class Up implements Callable<Integer> {
       out.println("With curl:");
       curl += " -u 'me:TOKEN'";
     }
-    if (base != DEFAULT_BASE && !Files.exists(home.secret())) {
+    if (basePort != DEFAULT_BASE_PORT && !Files.exists(home.secret())) {
       out.printf("The kittenfs command finds it with: export KITTEN_URL=%s%n", url);
     }
     out.printf("  %s -T cat.jpg %s/kv/photos/cat.jpg   stores a file%n", curl, url);
@@ -182,7 +184,7 @@ public final class Up implements Callable<Integer> {
     out.printf("Stop everything: %s%n", background.command("down"));
   }
 
-  private ParameterException wrong(String message) {
+  private ParameterException usageError(String message) {
     return new ParameterException(command.commandLine(), message);
   }
 }

@@ -42,7 +42,7 @@ final class WriteLoad implements Closeable {
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   /** The time between a write and its comparison. */
-  private static final Duration DELAY = Duration.ofSeconds(3);
+  private static final Duration COMPARISON_DELAY = Duration.ofSeconds(3);
 
   /** The TTL of each key, so that the keys do not fill the disk. */
   private static final String LIFETIME = "10m";
@@ -103,12 +103,12 @@ final class WriteLoad implements Closeable {
         Math.max(counts.longestPauseMs(), pause));
   }
 
-  private synchronized void acknowledged() {
+  private synchronized void countAcknowledged() {
     counts = counts(1, 0, 0);
     lastAcknowledged = Optional.of(nanoTime.getAsLong());
   }
 
-  private synchronized void compared(boolean isLost) {
+  private synchronized void countCompared(boolean isLost) {
     counts = counts(0, 1, isLost ? 1 : 0);
   }
 
@@ -117,16 +117,16 @@ final class WriteLoad implements Closeable {
         new Write("demo/" + keys++, Long.toHexString(random.nextLong()), nanoTime.getAsLong());
     // An unanswered write may or may not be stored. Its key is not used again.
     if (send("PUT", next, RequestBody.create(next.value().getBytes(UTF_8))).isPresent()) {
-      acknowledged();
+      countAcknowledged();
       uncompared.add(next);
     }
     Write oldest = uncompared.peek();
-    if (oldest != null && nanoTime.getAsLong() - oldest.begun() > DELAY.toNanos()) {
+    if (oldest != null && nanoTime.getAsLong() - oldest.begun() > COMPARISON_DELAY.toNanos()) {
       send("GET", oldest, null)
           .ifPresent(
               found -> {
                 uncompared.remove();
-                compared(!found.equals(oldest.value()));
+                countCompared(!found.equals(oldest.value()));
               });
     }
   }

@@ -38,7 +38,7 @@ record DiskChoice(
    * @throws KittenException if they do not belong together
    */
   static DiskChoice of(List<FoundDisk> found, Supplier<UUID> newId) {
-    requireTogether(found);
+    requireSameServer(found);
     Optional<DiskList> newest =
         found.stream()
             .flatMap(disk -> disk.list().stream())
@@ -49,7 +49,7 @@ record DiskChoice(
     List<DiskList.Entry> used = new ArrayList<>();
     List<FoundDisk> unknown = new ArrayList<>();
     for (FoundDisk disk : found) {
-      Optional<DiskList.Entry> known = missing.stream().filter(disk::is).findAny();
+      Optional<DiskList.Entry> known = missing.stream().filter(disk::matches).findAny();
       if (found.size() > 1 && (disk.isRemoved() || isRemoved(disk.index().orElse(null), found))) {
         warnings.add(
             disk.path()
@@ -97,9 +97,10 @@ record DiskChoice(
         warnings);
   }
 
-  private static void requireTogether(List<FoundDisk> found) {
-    requireOne(found, FoundDisk::cluster, "belong to different stores. Serve each by itself.");
-    requireOne(
+  private static void requireSameServer(List<FoundDisk> found) {
+    requireSameValue(
+        found, FoundDisk::cluster, "belong to different stores. Serve each by itself.");
+    requireSameValue(
         found,
         disk -> disk.list().map(DiskList::server),
         "are disks of different servers. To move one here, delete its " + DiskList.FILE + ".");
@@ -163,7 +164,7 @@ record DiskChoice(
         .orElseThrow();
   }
 
-  private static void requireOne(
+  private static void requireSameValue(
       List<FoundDisk> found, Function<FoundDisk, Optional<?>> property, String problem) {
     List<FoundDisk> having = found.stream().filter(it -> property.apply(it).isPresent()).toList();
     for (FoundDisk disk : having) {

@@ -72,9 +72,9 @@ public final class DiskSet implements FailoverDatabase.Places {
    * Returns a fault for each disk that once had a worker and gets none now, because the disk is not
    * on the command line or was replaced.
    */
-  public List<DiskFault> absent() {
+  public List<DiskFault> faultsOfAbsentDisks() {
     return Stream.concat(
-            unnamed.stream().map(DiskSet::ofUnnamed),
+            unnamed.stream().map(DiskSet::faultOfUnnamedDisk),
             replaced.stream()
                 .map(
                     entry -> new DiskFault(entry.worker(), entry.path(), Cause.REPLACED, "", true)))
@@ -82,7 +82,7 @@ public final class DiskSet implements FailoverDatabase.Places {
         .toList();
   }
 
-  static DiskFault ofUnnamed(DiskList.Entry entry) {
+  static DiskFault faultOfUnnamedDisk(DiskList.Entry entry) {
     return new DiskFault(
         entry.worker(),
         entry.path(),
@@ -148,10 +148,10 @@ public final class DiskSet implements FailoverDatabase.Places {
         change(new DiskList.Entry(newId.get(), entry.number(), entry.path(), null, null));
         written = 0;
         wasMounted = true;
-      } else if (found.is(entry) && found.isEmpty() && entry.worker() != null) {
+      } else if (found.matches(entry) && found.isEmpty() && entry.worker() != null) {
         throw new IOException("Its folder worker is missing or empty");
       } else {
-        wasMounted = found.is(entry) || (wasMounted && entry.worker() == null && written == 0);
+        wasMounted = found.matches(entry) || (wasMounted && entry.worker() == null && written == 0);
       }
       return wasMounted;
     }

@@ -46,11 +46,11 @@ record FoundDisk(
         DiskList.read(path),
         WorkerIdentity.saved(worker),
         Files.exists(path.resolve("master")),
-        !home.facts().isEmpty(),
+        !home.protectionFacts().isEmpty(),
         WorkerIdentity.wasRemoved(worker),
         Files.exists(path.resolve(ReplaceDisk.MARKER)),
-        Files.isWritable(existingPart(path)),
-        FileSystems.OF_SYSTEM.name(existingPart(path)));
+        Files.isWritable(nearestExistingPath(path)),
+        FileSystems.OF_SYSTEM.name(nearestExistingPath(path)));
   }
 
   FoundDisk unwritable() {
@@ -61,15 +61,17 @@ record FoundDisk(
    * Whether this directory is the disk of an entry. A disk that has lost its list is recognized by
    * its worker.
    */
-  boolean is(DiskList.Entry entry) {
+  boolean matches(DiskList.Entry entry) {
     return id().isPresent()
         ? id().get().equals(entry.id())
         : index().isPresent() && index().get().equals(entry.worker());
   }
 
   /** The path, or the nearest directory above it that exists. */
-  static Path existingPart(Path path) {
-    return Files.exists(path) || path.getParent() == null ? path : existingPart(path.getParent());
+  static Path nearestExistingPath(Path path) {
+    return Files.exists(path) || path.getParent() == null
+        ? path
+        : nearestExistingPath(path.getParent());
   }
 
   /**

@@ -17,7 +17,8 @@ final class NetworkFileSystems {
   /** A warning if this absolute path, which may be missing, is on a network file system. */
   static Optional<String> warning(Path directory) {
     try {
-      return warning(directory, Files.getFileStore(FoundDisk.existingPart(directory)).type());
+      return warning(
+          directory, Files.getFileStore(FoundDisk.nearestExistingPath(directory)).type());
     } catch (IOException e) {
       // Some containers do not list their mounts.
       return Optional.empty();

@@ -91,7 +91,7 @@ public final class PurgeToken implements Callable<Integer> {
 
   private void purge(Path worker, PrintWriter messages) throws IOException {
     Instant start = since.time(context.clock());
-    TokenPurge.Result found = order(worker, new TokenPurge.Order(token, start, true));
+    TokenPurge.Result found = sendOrderAndWait(worker, new TokenPurge.Order(token, start, true));
     if (found.entries() == 0) {
       throw new CommandFailure(
           "The store has nothing that a token " + token + " has stored since " + start + ".",
@@ -109,7 +109,9 @@ public final class PurgeToken implements Callable<Integer> {
       throw new CommandFailure("Nothing was deleted.");
     }
     messages.println(
-        "Destroyed " + describe(order(worker, new TokenPurge.Order(token, start, false))) + ".");
+        "Destroyed "
+            + describe(sendOrderAndWait(worker, new TokenPurge.Order(token, start, false)))
+            + ".");
   }
 
   private static String describe(TokenPurge.Result result) {
@@ -121,7 +123,8 @@ public final class PurgeToken implements Callable<Integer> {
             result.present());
   }
 
-  private TokenPurge.Result order(Path worker, TokenPurge.Order order) throws IOException {
+  private TokenPurge.Result sendOrderAndWait(Path worker, TokenPurge.Order order)
+      throws IOException {
     Path waiting = worker.resolve(PurgeOrders.ORDER);
     Path running = worker.resolve(PurgeOrders.RUNNING);
     Path answer = worker.resolve(PurgeOrders.RESULT);
@@ -142,15 +145,15 @@ public final class PurgeToken implements Callable<Integer> {
     Files.deleteIfExists(answer);
     TokenPurge.Result result =
         WireJson.read(
-            json.orElseThrow(() -> brokenOff("The worker has stopped.", order)),
+            json.orElseThrow(() -> purgeFailure("The worker has stopped.", order)),
             TokenPurge.Result.class);
     if (result.failure() != null) {
-      throw brokenOff(result.failure(), order);
+      throw purgeFailure(result.failure(), order);
     }
     return result;
   }
 
-  private static CommandFailure brokenOff(String why, TokenPurge.Order order) {
+  private static CommandFailure purgeFailure(String why, TokenPurge.Order order) {
     return order.dryRun()
         ? CommandFailure.unavailable(why + " Nothing was deleted.")
         : new CommandFailure(

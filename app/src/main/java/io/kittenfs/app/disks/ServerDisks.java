@@ -54,7 +54,7 @@ public final class ServerDisks {
    */
   private final List<DiskList.Entry> awaited = new ArrayList<>();
 
-  private Optional<DiskSet> set = Optional.empty();
+  private Optional<DiskSet> diskSet = Optional.empty();
 
   /**
    * The decision which directories to use. Empty for a single directory that was never served
@@ -94,7 +94,7 @@ public final class ServerDisks {
       return;
     }
     requireSeparate(paths);
-    this.found = List.copyOf(atEach(paths, "is not used", this::examine).values());
+    this.found = List.copyOf(runOnEachDisk(paths, "is not used", this::examine).values());
     if (found.size() < paths.size() && found.stream().allMatch(FoundDisk::isEmpty)) {
       throw KittenException.invalid(
           "No directory that can be used has data, so nothing was started.");
@@ -109,7 +109,7 @@ public final class ServerDisks {
       if (paths.contains(Path.of(entry.path())) && !used.containsValue(Path.of(entry.path()))) {
         awaited.add(entry);
       } else {
-        warnings.accept(DiskSet.ofUnnamed(entry).text());
+        warnings.accept(DiskSet.faultOfUnnamedDisk(entry).text());
       }
     }
     warnOfSharedFileSystems();
@@ -128,7 +128,7 @@ public final class ServerDisks {
   }
 
   private Optional<DiskFault> tryWrite(Path directory, int bytes) {
-    Path data = FoundDisk.existingPart(directory.resolve("worker"));
+    Path data = FoundDisk.nearestExistingPath(directory.resolve("worker"));
     return data.startsWith(directory)
         ? new DiskHealth(FileSystems.OF_SYSTEM, scheduler::nanoTime, () -> {})
             .tryWrite(data, bytes)
@@ -240,7 +240,7 @@ public final class ServerDisks {
             .filter(used::containsValue)
             .toList();
     Map<Path, SharedFiles> files =
-        atEach(others, "has a secret that cannot be read", SharedFiles::new);
+        runOnEachDisk(others, "has a secret that cannot be read", SharedFiles::new);
     for (SharedFiles theirs : files.values()) {
       if (isHomeEmpty) {
         theirs.copyTo(home);
@@ -248,7 +248,7 @@ public final class ServerDisks {
         theirs.repairSecretOf(home);
       }
     }
-    if (files.size() < others.size() && new Home(home).facts().isEmpty()) {
+    if (files.size() < others.size() && new Home(home).protectionFacts().isEmpty()) {
       throw new IOException("The secret of this store cannot be read, so nothing was started.");
     }
   }
@@ -272,7 +272,7 @@ public final class ServerDisks {
             .filter(used::containsValue)
             .toList();
     Map<Path, Boolean> ready =
-        atEach(
+        runOnEachDisk(
             fresh,
             "is not used",
             directory -> {
@@ -281,7 +281,7 @@ public final class ServerDisks {
             });
     used.values()
         .removeIf(path -> fresh.contains(path) && !ready.containsKey(path) && !path.equals(home));
-    set =
+    diskSet =
         Optional.of(
             new DiskSet(
                 choice.get(),
@@ -298,12 +298,12 @@ public final class ServerDisks {
    * The disks for the running server, after {@link #prepare}; empty unless {@link #areSeveral} is
    * true.
    */
-  public Optional<DiskSet> set() {
-    return set;
+  public Optional<DiskSet> diskSet() {
+    return diskSet;
   }
 
   /** The other directories of the same server, according to the list in this directory. */
-  static List<Path> around(Path directory) throws IOException {
+  static List<Path> otherDisksListedIn(Path directory) throws IOException {
     return DiskList.read(directory).stream()
         .flatMap(list -> list.disks().stream().filter(entry -> !entry.id().equals(list.self())))
         .map(entry -> Path.of(entry.path()))
@@ -314,7 +314,7 @@ public final class ServerDisks {
    * Runs a task for all directories at once, and warns of each directory for which it fails or
    * hangs.
    */
-  private <T> Map<Path, T> atEach(List<Path> directories, String effect, Task<T> task) {
+  private <T> Map<Path, T> runOnEachDisk(List<Path> directories, String effect, Task<T> task) {
     Map<Path, CompletableFuture<T>> running =
         Maps.toMap(
             directories,
@@ -339,15 +339,16 @@ public final class ServerDisks {
               Throwables.throwIfUnchecked(e.getCause());
               throw e;
             }
-            warnings.accept(directory + " " + effect + ": " + why(failure.getCause()) + ".");
+            warnings.accept(
+                directory + " " + effect + ": " + describeFailure(failure.getCause()) + ".");
           }
         });
     return results;
   }
 
-  private static String why(IOException failure) {
+  private static String describeFailure(IOException failure) {
     return failure instanceof FileSystemException ofFile
-        ? Directories.why(ofFile)
+        ? Directories.describeFailure(ofFile)
         : failure.getMessage();
   }
 

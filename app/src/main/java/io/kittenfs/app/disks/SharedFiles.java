@@ -25,7 +25,7 @@ final class SharedFiles {
   /** Reads the shared files of a disk. */
   SharedFiles(Path disk) throws IOException {
     Home from = new Home(disk);
-    List<Path> files = new ArrayList<>(List.of(from.secret(), from.tokensRequired()));
+    List<Path> files = new ArrayList<>(List.of(from.secret(), from.tokensRequiredMarker()));
     if (Files.isDirectory(from.tls())) {
       try (Stream<Path> certificates = Files.list(from.tls())) {
         certificates.filter(Files::isRegularFile).forEach(files::add);

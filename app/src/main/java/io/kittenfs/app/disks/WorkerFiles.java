@@ -27,7 +27,8 @@ final class WorkerFiles {
         Streams.concat(
                 Stream.of(directory),
                 new Home(directory).workers(0).stream().map(Home.Node::data),
-                ServerDisks.around(directory).stream().map(disk -> disk.resolve("worker")))
+                ServerDisks.otherDisksListedIn(directory).stream()
+                    .map(disk -> disk.resolve("worker")))
             .filter(data -> Files.exists(data.resolve("identity.json")))
             .distinct()
             .toList();

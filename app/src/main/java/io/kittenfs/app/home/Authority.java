@@ -70,9 +70,9 @@ final class Authority {
   private static final Duration NODE_VALIDITY = Duration.ofDays(825);
 
   /** How long before its issue a certificate becomes valid, for clocks that are behind. */
-  private static final Duration EARLIER = Duration.ofDays(1);
+  private static final Duration BACKDATING = Duration.ofDays(1);
 
-  private static final Instant BEGIN = Instant.parse("2025-01-01T00:00:00Z");
+  private static final Instant AUTHORITY_VALID_FROM = Instant.parse("2025-01-01T00:00:00Z");
   private static final Duration VALIDITY = Duration.ofDays(36_500);
 
   private final PrivateKey key;
@@ -86,7 +86,8 @@ final class Authority {
   }
 
   /** The authority in a PKCS #12 file, which is created if missing. */
-  static Authority in(Path file, SecureRandom random) throws IOException, GeneralSecurityException {
+  static Authority loadOrCreate(Path file, SecureRandom random)
+      throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     if (Files.exists(file)) {
       try (var stored = Files.newInputStream(file)) {
@@ -142,8 +143,8 @@ final class Authority {
             new JcaX509v3CertificateBuilder(
                 NAME,
                 BigInteger.ONE,
-                Date.from(BEGIN),
-                Date.from(BEGIN.plus(VALIDITY)),
+                Date.from(AUTHORITY_VALID_FROM),
+                Date.from(AUTHORITY_VALID_FROM.plus(VALIDITY)),
                 NAME,
                 keys.getPublic()),
             Map.of(
@@ -175,7 +176,7 @@ final class Authority {
   void issue(Path directory, Collection<String> names, Instant now)
       throws IOException, GeneralSecurityException {
     KeyPair node = newKeys(random);
-    Instant begin = now.minus(EARLIER);
+    Instant begin = now.minus(BACKDATING);
     X509Certificate signed =
         sign(
             new JcaX509v3CertificateBuilder(

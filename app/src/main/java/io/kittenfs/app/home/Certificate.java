@@ -49,7 +49,7 @@ public final class Certificate implements Callable<Integer> {
         new Home(
             EnvironmentDefaults.read(environment, "KITTEN_HOME")
                 .map(Path::of)
-                .orElse(Home.usual(environment)));
+                .orElse(Home.defaultDirectory(environment)));
   }
 
   @Override

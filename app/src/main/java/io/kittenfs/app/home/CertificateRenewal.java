@@ -27,7 +27,7 @@ public final class CertificateRenewal {
    * How long before its expiry a certificate is renewed: earlier than the master warns of the
    * expiry.
    */
-  private static final Duration BEFORE_END = Duration.ofDays(30);
+  private static final Duration RENEWAL_MARGIN = Duration.ofDays(30);
 
   private final Home home;
   private final InstantSource clock;
@@ -38,14 +38,14 @@ public final class CertificateRenewal {
    */
   private final Authority authority;
 
-  private X509Certificate present;
+  private X509Certificate currentCertificate;
   private boolean hasFailed;
 
   CertificateRenewal(Home home, InstantSource clock) throws IOException, GeneralSecurityException {
     this.home = home;
     this.clock = clock;
     this.authority = Protection.authority(home);
-    this.present = read();
+    this.currentCertificate = read();
   }
 
   /** Keeps the certificate that was just issued valid, as long as the process runs. */
@@ -64,16 +64,18 @@ public final class CertificateRenewal {
   /** Renews the certificate when it is due. Called by one thread at a time. */
   void poll() {
     Instant now = clock.instant();
-    Instant begin = present.getNotBefore().toInstant();
-    Instant end = present.getNotAfter().toInstant();
-    if (!now.isBefore(begin) && now.plus(BEFORE_END).isBefore(end)) {
+    Instant begin = currentCertificate.getNotBefore().toInstant();
+    Instant end = currentCertificate.getNotAfter().toInstant();
+    if (!now.isBefore(begin) && now.plus(RENEWAL_MARGIN).isBefore(end)) {
       return;
     }
     try {
       List<String> names =
-          present.getSubjectAlternativeNames().stream().map(name -> (String) name.get(1)).toList();
+          currentCertificate.getSubjectAlternativeNames().stream()
+              .map(name -> (String) name.get(1))
+              .toList();
       authority.issue(home.tls(), names, now);
-      present = read();
+      currentCertificate = read();
       hasFailed = false;
       LOGGER.warn(
           "The certificate was renewed: it was valid from {} to {}, and the clock shows {}",

@@ -40,7 +40,7 @@ public record Home(Path directory, Path secret) {
   public record Node(Path data, int port) {}
 
   /** The default {@code KITTEN_HOME}. */
-  public static Path usual(Map<String, String> environment) {
+  public static Path defaultDirectory(Map<String, String> environment) {
     return UserHome.of(environment).resolve(".kittenfs");
   }
 
@@ -53,7 +53,7 @@ public record Home(Path directory, Path secret) {
    * The path of an empty marker file. It records that the store once ran with a secret kept outside
    * this directory, so later starts must require tokens too.
    */
-  public Path tokensRequired() {
+  public Path tokensRequiredMarker() {
     return directory.resolve("tokens-required");
   }
 
@@ -61,11 +61,11 @@ public record Home(Path directory, Path secret) {
    * Returns which secret and certificate files this home has, as input for the decision whether the
    * nodes require tokens and use TLS.
    */
-  public Set<Fact> facts() {
+  public Set<Fact> protectionFacts() {
     Set<Fact> facts = EnumSet.noneOf(Fact.class);
     if (!hasOwnSecretFile()) {
       facts.add(Fact.SECRET_FILE);
-    } else if (Files.exists(secret) || Files.exists(tokensRequired())) {
+    } else if (Files.exists(secret) || Files.exists(tokensRequiredMarker())) {
       facts.add(Fact.STORED_SECRET);
     }
     if (hasCertificate()) {
@@ -101,7 +101,7 @@ public record Home(Path directory, Path secret) {
   }
 
   /** The directory with the process IDs of nodes in the background. */
-  public Path run() {
+  public Path pidDirectory() {
     return directory.resolve("run");
   }
 
@@ -164,7 +164,7 @@ public record Home(Path directory, Path secret) {
     if (Files.isDirectory(data())) {
       try (Stream<Path> found = Files.list(data())) {
         for (Path node : found.toList()) {
-          Matcher name = NodeDirectories.NODE.matcher(node.getFileName().toString());
+          Matcher name = NodeDirectories.NODE_DIRECTORY_NAME.matcher(node.getFileName().toString());
           if (name.matches() && name.group(1).equals(role)) {
             nodes.add(new Node(node, Integer.parseInt(name.group(2))));
           }

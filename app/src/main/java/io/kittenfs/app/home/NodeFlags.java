@@ -59,7 +59,7 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
   }
 
   /** The arguments of one node: its own flags, and the shared ones. */
-  public String[] with(Home.Node node, String... own) {
+  public String[] argumentsFor(Home.Node node, String... own) {
     List<String> flags = new ArrayList<>(List.of(own));
     flags.add("--host=" + host);
     flags.add("--port=" + node.port());

@@ -22,12 +22,12 @@ public final class Protection {
     if (!Files.exists(home.secret())) {
       byte[] secret = new byte[SECRET_BYTES];
       new SecureRandom().nextBytes(secret);
-      keepSecret(home, BaseEncoding.base16().lowerCase().encode(secret));
+      saveSecret(home, BaseEncoding.base16().lowerCase().encode(secret));
     }
   }
 
   /** Stores the secret of a cluster that this machine founds or joins. */
-  public static void keepSecret(Home home, String secret) throws IOException {
+  public static void saveSecret(Home home, String secret) throws IOException {
     ClusterSecret.of(secret);
     PrivateFile.write(home.secret(), (secret + "\n").getBytes(StandardCharsets.US_ASCII));
   }
@@ -37,8 +37,8 @@ public final class Protection {
    * the secret cannot serve it without authentication.
    */
   public static void requireTokens(Home home) throws IOException {
-    if (!Files.exists(home.tokensRequired())) {
-      PrivateFile.write(home.tokensRequired(), new byte[0]);
+    if (!Files.exists(home.tokensRequiredMarker())) {
+      PrivateFile.write(home.tokensRequiredMarker(), new byte[0]);
     }
   }
 
@@ -59,7 +59,7 @@ public final class Protection {
     SecureRandom random = new SecureRandom();
     Path known = home.tls().resolve(Authority.FILE);
     return Files.exists(known) || !Files.exists(home.secret())
-        ? Authority.in(known, random)
+        ? Authority.loadOrCreate(known, random)
         : Authority.of(TextFile.read(home.secret()).strip(), random);
   }
 }

@@ -21,7 +21,7 @@ public final class ThisProgram {
   /** A regular expression for paths that need no quotes in any shell. */
   private static final String PLAIN_WORD = "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
 
-  private static final String ARCHIVE_OF_CLASSES =
+  private static final String CLASS_ARCHIVE_OPTIONS =
       "-XX:(SharedArchiveFile|AOTCache)=.*|-Xshare:auto|-Xlog:(cds|aot).*";
 
   private static final Set<String> JVM_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
@@ -98,7 +98,7 @@ public final class ThisProgram {
     return wanted == null
         ? own
         : Stream.concat(
-                own.stream().filter(option -> option.matches(ARCHIVE_OF_CLASSES)),
+                own.stream().filter(option -> option.matches(CLASS_ARCHIVE_OPTIONS)),
                 Arrays.stream(wanted.split("\\s+")).filter(option -> !option.isEmpty()))
             .toList();
   }

@@ -27,11 +27,11 @@ public final class IamFiles {
   public IamFiles(MinioDrives drives, Findings findings) throws IOException {
     this.findings = findings;
     for (String folder : List.of("users", "service-accounts", "groups", "policies", "policydb")) {
-      drives.walk(FOLDER + folder, this::load, this::lose);
+      drives.walk(FOLDER + folder, this::load, this::markUnreadable);
     }
     drives.walk(
         FOLDER + "sts",
-        (key, versions) -> findings.count("temporary keys", "they stay behind."),
+        (key, versions) -> findings.noteGrouped("temporary keys", "they stay behind."),
         Findings.IGNORED);
   }
 
@@ -41,9 +41,9 @@ public final class IamFiles {
       documents.put(
           path, Optional.of(WireJson.read(MinioDrives.contentOf(versions), JsonNode.class)));
     } catch (Loss.Found e) {
-      lose(key, e);
+      markUnreadable(key, e);
     } catch (IOException e) {
-      lose(key, Loss.ENCRYPTED.because("only MinIO can decrypt it."));
+      markUnreadable(key, Loss.ENCRYPTED.because("only MinIO can decrypt it."));
     }
   }
 
@@ -51,17 +51,18 @@ public final class IamFiles {
    * Reports a loss, and marks its document as unreadable. The key may name a directory, or a file
    * within a document.
    */
-  private void lose(String key, Loss.Found loss) {
+  private void markUnreadable(String key, Loss.Found loss) {
     String path = key.substring(FOLDER.length()).replaceFirst("(\\.json)/.*|/$", "$1");
     // Reported as a loss of users, so that accepting it does not also accept damaged objects.
-    findings.lose(key, loss.kind == Loss.ENCRYPTED ? loss : Loss.USERS.because(loss.getMessage()));
+    findings.reportLoss(
+        key, loss.kind == Loss.ENCRYPTED ? loss : Loss.USERS.because(loss.getMessage()));
     if (loss.kind != Loss.FILES) {
       documents.put(path, Optional.empty());
     }
   }
 
   /** The readable documents below a folder such as {@code users}, by the name of their owner. */
-  SortedMap<String, JsonNode> below(String folder) {
+  SortedMap<String, JsonNode> documentsBelow(String folder) {
     SortedMap<String, JsonNode> found = new TreeMap<>();
     documents.forEach(
         (path, document) -> {
@@ -76,7 +77,7 @@ public final class IamFiles {
   /**
    * Whether the document at this path is unreadable, or lies in or contains something unreadable.
    */
-  boolean isUnknown(String path) {
+  boolean isUnreadable(String path) {
     for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1)) {
       if (documents.containsKey(path.substring(0, end))) {
         return true;
@@ -106,7 +107,7 @@ public final class IamFiles {
   /** Reports the policies of users of LDAP and OpenID, which are not imported. */
   void reportForeignMappings() {
     for (String path : documents.subMap("policydb/sts-users/", "policydb/sts-users0").keySet()) {
-      findings.count(path, "the policies of users of LDAP and OpenID stay behind.");
+      findings.noteGrouped(path, "the policies of users of LDAP and OpenID stay behind.");
     }
   }
 }

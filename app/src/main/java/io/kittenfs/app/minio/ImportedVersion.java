@@ -54,7 +54,7 @@ public record ImportedVersion(
           throw Loss.UNSUPPORTED.because(
               "it is from " + Instant.ofEpochMilli(millis) + ". Check the clock.");
         }
-        id = Math.min(id - 1, millis * Metadata.PER_MILLI + nanos % NANOS_PER_MILLI);
+        id = Math.min(id - 1, millis * Metadata.VERSIONS_PER_MILLI + nanos % NANOS_PER_MILLI);
         if (!Key.fits(key)) {
           throw Loss.UNSUPPORTED.because("its key is too long.");
         }
@@ -69,13 +69,14 @@ public record ImportedVersion(
                     version.isMarker() ? GivenVersion.Kind.MARKER : GivenVersion.Kind.VERSION,
                     version.isNull(),
                     ended,
-                    GivenOrigin.NONE.by(GivenOrigin.ofMinio(version.facts().id()), "")));
+                    GivenOrigin.NONE.withTokenNames(
+                        GivenOrigin.minioAuthorName(version.facts().id()), "")));
         if (all.isEmpty()) {
-          next.noteIfRaised(findings);
+          next.noteIfBecomesCurrent(findings);
         }
         all.add(all.isEmpty() ? next.asNewest() : next);
       } catch (Loss.Found e) {
-        findings.lose(version.name(key), e);
+        findings.reportLoss(version.name(key), e);
       }
       ended = Optional.of(Instant.ofEpochMilli(Math.max(0, Math.min(millis, now.toEpochMilli()))));
     }
@@ -100,7 +101,7 @@ public record ImportedVersion(
    * Reports a note if this version was an old one in MinIO, but becomes the current object here.
    * Call it once this version is known to be the newest that is imported.
    */
-  void noteIfRaised(Findings findings) {
+  void noteIfBecomesCurrent(Findings findings) {
     if (place.ended().isPresent() && !source.isMarker()) {
       findings.note(name(), "becomes the present object if the newer versions stay behind.");
     }
@@ -145,7 +146,7 @@ public record ImportedVersion(
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.PRECONDITION_FAILED)) {
+      if (!e.hasStatusOf(ErrorCode.PRECONDITION_FAILED)) {
         throw e;
       }
       return requireSame(storedDigest(keys, hasVersions));
@@ -173,7 +174,7 @@ public record ImportedVersion(
                 : Call.ofKey("HEAD", key))) {
       return Optional.of(there.header("Repr-Digest").orElse(""));
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.NOT_FOUND)) {
+      if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         throw e;
       }
       return Optional.empty();

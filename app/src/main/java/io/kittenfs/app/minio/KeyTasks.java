@@ -27,7 +27,7 @@ public final class KeyTasks implements AutoCloseable {
   public void run(List<MinioVersion> versions, Runnable task) {
     long largest = versions.stream().mapToLong(MinioVersion::size).max().orElse(0);
     long weight = 1 + largest / BYTES_PER_WEIGHT + versions.size() / VERSIONS_PER_WEIGHT;
-    threads.taking((int) Math.min(MAX_WEIGHT, weight)).execute(task);
+    threads.withWeight((int) Math.min(MAX_WEIGHT, weight)).execute(task);
   }
 
   @Override

@@ -28,7 +28,7 @@ final class Losses implements Findings {
   }
 
   @Override
-  public void lose(String name, Loss.Found loss) {
+  public void reportLoss(String name, Loss.Found loss) {
     found.add(loss.kind);
     print(loss.kind.wireName(), name, loss.getMessage());
   }
@@ -39,7 +39,7 @@ final class Losses implements Findings {
   }
 
   @Override
-  public synchronized void count(String name, String text) {
+  public synchronized void noteGrouped(String name, String text) {
     counted.add(text);
     firstNameByText.putIfAbsent(text, name);
   }

@@ -47,7 +47,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
               name, drives.readMessage("buckets/" + name + "/.metadata.bin"), findings)
           .settings();
     } catch (Loss.Found e) {
-      findings.lose("the settings of " + name, e);
+      findings.reportLoss("the settings of " + name, e);
       return BucketSettings.NONE;
     }
   }
@@ -171,7 +171,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
   }
 
   private void lose(String part, Loss kind, RuntimeException refusal) {
-    findings.lose("bucket " + name + ", " + part, kind.because(refusal));
+    findings.reportLoss("bucket " + name + ", " + part, kind.because(refusal));
   }
 
   private static Quota quota(byte[] document) {
@@ -182,7 +182,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
 
   private void reportIf(String field, String text, Loss kind, String why) {
     if (stored.path(field).asText().contains(text)) {
-      findings.lose("bucket " + name, kind.because(why));
+      findings.reportLoss("bucket " + name, kind.because(why));
     }
   }
 
@@ -192,7 +192,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
           .filter(text -> !text.isEmpty())
           .map(text -> parser.apply(text.getBytes(StandardCharsets.ISO_8859_1)));
     } catch (S3Error | KittenException e) {
-      findings.lose("bucket " + name, kind.because(e));
+      findings.reportLoss("bucket " + name, kind.because(e));
       return Optional.empty();
     }
   }

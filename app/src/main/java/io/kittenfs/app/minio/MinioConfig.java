@@ -91,7 +91,7 @@ record MinioConfig(MinioDrives drives, Findings findings) {
           String value = setting.path("value").asText();
           if (name.equals("api")
               && !Ascii.toLowerCase(value).matches(PROTECTIONS.getOrDefault(key, "(?s).*"))) {
-            findings.lose(
+            findings.reportLoss(
                 "the server's setting api " + key,
                 Loss.SETTINGS.because("KittenFS lacks this protection. Get it from a proxy."));
           } else if (!value.isEmpty()

@@ -16,8 +16,8 @@ public final class MinioGroups {
   private final boolean isAnyUnknown;
 
   public MinioGroups(IamFiles files) {
-    this.documents = files.below("groups");
-    this.isAnyUnknown = files.isUnknown("groups");
+    this.documents = files.documentsBelow("groups");
+    this.isAnyUnknown = files.isUnreadable("groups");
     documents.forEach(
         (group, stored) ->
             stored.path("members").forEach(member -> byMember.put(member.asText(), group)));
@@ -31,7 +31,7 @@ public final class MinioGroups {
     return byMember.keySet();
   }
 
-  List<String> of(String member) {
+  List<String> groupsOf(String member) {
     return byMember.get(member);
   }
 
@@ -39,8 +39,8 @@ public final class MinioGroups {
    * Returns a disabled group to which this user belongs, if there is one. MinIO refuses all
    * requests of such a user, whatever the user's policies allow.
    */
-  public Optional<String> disabledOf(String member) {
-    return of(member).stream().filter(this::isDisabled).findFirst();
+  public Optional<String> disabledGroupOf(String member) {
+    return groupsOf(member).stream().filter(this::isDisabled).findFirst();
   }
 
   boolean isDisabled(String group) {

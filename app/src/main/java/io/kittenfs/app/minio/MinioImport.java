@@ -62,7 +62,7 @@ public final class MinioImport {
   private final Multiset<Proof> proofs = ConcurrentHashMultiset.create();
   private final AtomicLong doneBytes = new AtomicLong();
   private final Set<String> refusedSettings = new HashSet<>();
-  private Instant reported;
+  private Instant lastReportTime;
 
   private interface Step {
     Proof apply(ImportedVersion version, BucketSettings bucket) throws IOException;
@@ -86,7 +86,7 @@ public final class MinioImport {
     this.messages = messages;
     this.clock = clock;
     this.begun = clock.instant();
-    this.reported = begun;
+    this.lastReportTime = begun;
     this.losses = new Losses(accepted, messages);
     this.failures = new FailureLog(messages);
     drives.reportFailed(losses);
@@ -122,10 +122,10 @@ public final class MinioImport {
     if (maxRetention.filter(max -> survey.longestLock.compareTo(max) > 0).isPresent()) {
       throw new CommandFailure(survey.retentionAdvice() + " Nothing was written.");
     }
-    ClusterStatus status = keys.use(KittenClient::status);
+    ClusterStatus status = keys.withClient(KittenClient::status);
     int copies = Objects.requireNonNullElse(status.replicas(), 1);
     requireRoom(keys, status.usableBytes(), copies);
-    send(keys, UnaryOperator.identity(), users, true);
+    sendSettings(keys, UnaryOperator.identity(), users, true);
     if (drives.areSeveral() && copies == 1) {
       messages.println(
           "Warning: MinIO could survive the loss of a drive, but this store cannot: it keeps one copy of each object. Give it three disks, or put it on a mirror such as RAID 1.");
@@ -137,7 +137,7 @@ public final class MinioImport {
     for (String bucket : survey.buckets.keySet()) {
       createIfMissing(keys, bucket);
     }
-    send(
+    sendSettings(
         keys,
         all ->
             BucketSettings.NONE
@@ -149,7 +149,7 @@ public final class MinioImport {
     requireComplete("The import is not complete; repeat it to continue.");
     // The other settings come last: a quota may be exceeded, lifecycle rules count versions, and
     // imported objects must cause no events.
-    send(keys, UnaryOperator.identity(), users, false);
+    sendSettings(keys, UnaryOperator.identity(), users, false);
     messages.println("Imported: " + result());
   }
 
@@ -160,23 +160,23 @@ public final class MinioImport {
             ? ", and %,d have none but match their parity".formatted(proofs.count(Proof.PARITY))
             : "")
         + "."
-        + (unproved() == 0
+        + (unverifiedCount() == 0
             ? ""
             : " %,d could not be proved, because MinIO recorded no digest, and these drives have no parity of them."
-                .formatted(unproved()))
+                .formatted(unverifiedCount()))
         + (leftBehind().isEmpty() ? "" : " Left behind: " + leftBehind() + ".");
   }
 
   /** How many versions have neither a digest nor parity. */
-  public long unproved() {
+  public long unverifiedCount() {
     return proofs.count(Proof.NONE);
   }
 
   private static void createIfMissing(RemoteKeys keys, String bucket) throws IOException {
     try {
-      keys.read(Call.of("POST", KvProtocol.BUCKETS + "/" + bucket), Void.class);
+      keys.askWithRetries(Call.of("POST", KvProtocol.BUCKETS + "/" + bucket), Void.class);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.CONFLICT)) {
+      if (!e.hasStatusOf(ErrorCode.CONFLICT)) {
         throw e;
       }
     }
@@ -207,11 +207,13 @@ public final class MinioImport {
    * since an earlier run may have stored it.
    */
   private void requireRoom(RemoteKeys keys, Long usable, int copies) throws IOException {
-    if (usable != null && survey.room() > usable && survey.room() > usable + imported(keys)) {
+    if (usable != null
+        && survey.neededBytes() > usable
+        && survey.neededBytes() > usable + alreadyImportedBytes(keys)) {
       throw new CommandFailure(
           "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR%s"
               .formatted(
-                  Display.size(survey.room()),
+                  Display.size(survey.neededBytes()),
                   Display.size(usable),
                   copies > 1
                       ? ". With --replicas 1, a new store keeps one copy instead of three."
@@ -219,13 +221,13 @@ public final class MinioImport {
     }
   }
 
-  private long imported(RemoteKeys keys) throws IOException {
+  private long alreadyImportedBytes(RemoteKeys keys) throws IOException {
     LongAdder room = new LongAdder();
     keys.buckets()
         .forEach(
             bucket -> {
               if (survey.buckets.containsKey(bucket.name()) && bucket.usage() != null) {
-                room.add(Survey.room(bucket.usage().bytes(), bucket.usage().objects()));
+                room.add(Survey.neededBytes(bucket.usage().bytes(), bucket.usage().objects()));
               }
             });
     return room.sum();
@@ -247,7 +249,7 @@ public final class MinioImport {
    * Sends settings to the store: for each bucket those that {@code part} selects, and the users in
    * {@code added} unless that is null.
    */
-  private void send(
+  private void sendSettings(
       RemoteKeys keys,
       UnaryOperator<BucketSettings> part,
       SavedSettings.Users added,
@@ -257,7 +259,7 @@ public final class MinioImport {
         ClusterSettings.NONE.with(
             new TreeMap<>(Maps.transformValues(survey.buckets, part::apply)), begun);
     RestoreReport report =
-        keys.read(
+        keys.askWithRetries(
             Transport.post(
                     "/settings:restore",
                     new SavedSettings(
@@ -275,7 +277,7 @@ public final class MinioImport {
         .filter(refusedSettings::add)
         .forEach(
             text ->
-                losses.lose(
+                losses.reportLoss(
                     "the store refuses",
                     (text.startsWith("token")
                             ? Loss.USERS
@@ -329,7 +331,7 @@ public final class MinioImport {
       try {
         Proof proof = next.apply(hasNewer ? version : version.asNewest(), bucket);
         if (!hasNewer) {
-          version.noteIfRaised(losses);
+          version.noteIfBecomesCurrent(losses);
         }
         hasNewer = true;
         if (!version.source().isMarker()) {
@@ -338,7 +340,7 @@ public final class MinioImport {
         doneVersions.incrementAndGet();
         doneBytes.addAndGet(version.source().size());
       } catch (Loss.Found e) {
-        losses.lose(version.name(), e);
+        losses.reportLoss(version.name(), e);
         if (!losses.accepts(e.kind)) {
           // Store no older version, but still check each, so that the refusal names all that is
           // lost.
@@ -352,8 +354,8 @@ public final class MinioImport {
   }
 
   private void report() {
-    if (clock.instant().isAfter(reported.plus(REPORT_INTERVAL))) {
-      reported = clock.instant();
+    if (clock.instant().isAfter(lastReportTime.plus(REPORT_INTERVAL))) {
+      lastReportTime = clock.instant();
       messages.println(progress());
     }
   }

@@ -25,7 +25,7 @@ final class MinioPolicies {
   private static final String DIAGNOSTICS = "diagnostics";
 
   /** Actions that any policy can allow in MinIO, and that need an admin here. */
-  private static final ImmutableList<String> FOR_ADMINS =
+  private static final ImmutableList<String> ADMIN_ONLY_ACTIONS =
       ImmutableList.of(
           "s3:PutBucketPolicy",
           "s3:DeleteBucketPolicy",
@@ -41,13 +41,13 @@ final class MinioPolicies {
   /** All policies, including those that are built in. */
   private final Map<String, PolicyDocument> all = new TreeMap<>();
 
-  private final Set<String> described = new HashSet<>();
+  private final Set<String> reportedPolicies = new HashSet<>();
 
   MinioPolicies(IamFiles files, Findings findings) {
     this.files = files;
     this.findings = findings;
     UserPolicy.all(ClusterSettings.NONE).forEach((name, text) -> all.put(name, parse(text)));
-    files.below("policies").forEach(this::add);
+    files.documentsBelow("policies").forEach(this::add);
   }
 
   private static PolicyDocument parse(String text) {
@@ -68,7 +68,7 @@ final class MinioPolicies {
           .denials()
           .forEach(it -> UserPolicy.checkCondition(new PolicyStatement("", it)));
     } catch (KittenException e) {
-      findings.lose(name, Loss.POLICIES.because(e));
+      findings.reportLoss(name, Loss.POLICIES.because(e));
       text = PolicyDocument.of(document).enforceable().text();
     }
     all.put(name, parse(text));
@@ -88,8 +88,8 @@ final class MinioPolicies {
    */
   Optional<List<String>> attachedTo(String owner) {
     List<String> names = List.copyOf(files.attachedTo(owner));
-    if (files.isUnknown(IamFiles.mappingOf(owner))
-        || names.stream().anyMatch(name -> files.isUnknown("policies/" + name))) {
+    if (files.isUnreadable(IamFiles.mappingOf(owner))
+        || names.stream().anyMatch(name -> files.isUnreadable("policies/" + name))) {
       return Optional.empty();
     }
     if (names.contains(DIAGNOSTICS)) {
@@ -97,7 +97,7 @@ final class MinioPolicies {
     }
     // MinIO ignores the name of a policy that was deleted.
     List<String> known = names.stream().filter(all::containsKey).toList();
-    known.forEach(name -> describe("policy " + name, all.get(name)));
+    known.forEach(name -> reportLostRights("policy " + name, all.get(name)));
     return Optional.of(known);
   }
 
@@ -114,14 +114,15 @@ final class MinioPolicies {
   /** Checks the policy of a service account, and names what it no longer allows. */
   void requireSupported(String owner, String document) {
     UserPolicy.check(document);
-    describe("the policy of " + owner, parse(document));
+    reportLostRights("the policy of " + owner, parse(document));
   }
 
   /**
    * Reports, once for each policy, the rights that it gave in MinIO but does not give in KittenFS.
    */
-  private void describe(String name, PolicyDocument policy) {
-    if (!described.add(name) || UserPolicy.compile(policy.text(), PolicyVariables.NONE).isAdmin()) {
+  private void reportLostRights(String name, PolicyDocument policy) {
+    if (!reportedPolicies.add(name)
+        || UserPolicy.compile(policy.text(), PolicyVariables.NONE).isAdmin()) {
       return;
     }
     if (policy.allowances().stream()
@@ -130,20 +131,21 @@ final class MinioPolicies {
           name,
           "its admin: actions give nothing here. An admin needs admin:* and s3:* for all buckets, without a Deny.");
     }
-    List<String> lost = FOR_ADMINS.stream().filter(action -> names(policy, action)).toList();
+    List<String> lost =
+        ADMIN_ONLY_ACTIONS.stream().filter(action -> allowsAction(policy, action)).toList();
     if (!lost.isEmpty()) {
       findings.note(name, "only an admin has " + String.join(", ", lost) + " here.");
     }
     for (String action : List.of("s3:GetObject", "s3:DeleteObject", "s3:ListBucket")) {
       String ofVersions = action + (action.endsWith("Bucket") ? "Versions" : "Version");
-      if (names(policy, action) && !names(policy, ofVersions)) {
+      if (allowsAction(policy, action) && !allowsAction(policy, ofVersions)) {
         findings.note(
             name, action + " does not include old versions here, which need " + ofVersions + ".");
       }
     }
   }
 
-  private static boolean names(PolicyDocument policy, String action) {
+  private static boolean allowsAction(PolicyDocument policy, String action) {
     return policy.allowances().stream()
         .flatMap(statement -> new PolicyStatement("", statement).actions().stream())
         .anyMatch(

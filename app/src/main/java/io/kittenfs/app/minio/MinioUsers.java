@@ -78,13 +78,13 @@ final class MinioUsers {
 
   private void forEach(String folder, BiConsumer<String, JsonNode> action) {
     files
-        .below(folder)
+        .documentsBelow(folder)
         .forEach(
             (name, document) -> {
               try {
                 action.accept(name, document.path("credentials"));
               } catch (KittenException | IllegalArgumentException | DateTimeException e) {
-                findings.lose(name, Loss.USERS.because(e));
+                findings.reportLoss(name, Loss.USERS.because(e));
               }
             });
   }
@@ -125,7 +125,7 @@ final class MinioUsers {
   private UserGroup group(String name) {
     Optional<List<String>> attached = policies.attachedTo("groups/" + name);
     if (attached.isEmpty()) {
-      findings.lose(
+      findings.reportLoss(
           "all rights of the members of " + name,
           Loss.USERS.because("a file that cannot be read may limit this group."));
     } else if (groups.isDisabled(name)) {
@@ -138,15 +138,15 @@ final class MinioUsers {
     String name = user.accessKey();
     Optional<List<String>> attached = policies.attachedTo("users/" + name);
     if (groups.isAnyUnknown() || attached.isEmpty()) {
-      findings.lose(
+      findings.reportLoss(
           "all rights of " + name,
           Loss.USERS.because("a file that cannot be read may limit this user."));
       return user;
     }
     Set<String> all = new HashSet<>(attached.get());
-    groups.of(name).forEach(group -> all.addAll(imported.get(group).policies()));
+    groups.groupsOf(name).forEach(group -> all.addAll(imported.get(group).policies()));
     policies.reportIfNoLongerAdmin(name, all);
-    return user.with(user.account().withPolicies(attached.get()).withGroups(groups.of(name)));
+    return user.with(user.account().withPolicies(attached.get()).withGroups(groups.groupsOf(name)));
   }
 
   private Credential serviceAccount(JsonNode credentials, Optional<String> root) {
@@ -178,7 +178,7 @@ final class MinioUsers {
     return token.with(
         token
             .account()
-            .withParent(users.containsKey(parent) ? users.get(parent).id() : Credential.ROOT)
+            .withParent(users.containsKey(parent) ? users.get(parent).id() : Credential.ROOT_ID)
             .withPolicy(policy)
             .withNotes(
                 Maps.toMap(

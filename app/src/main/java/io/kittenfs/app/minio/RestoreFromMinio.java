@@ -32,13 +32,13 @@ public final class RestoreFromMinio implements Restore.Importer {
     try {
       drives = Files.isRegularFile(files.get(0)) ? List.of() : Ellipses.expandAll(files);
     } catch (KittenException e) {
-      throw command.wrong(e.getMessage());
+      throw command.usageError(e.getMessage());
     }
     if (drives.stream().noneMatch(MinioDrives::isDrive)) {
       return false;
     }
     if (command.isSelective()) {
-      throw command.wrong(
+      throw command.usageError(
           "An import from MinIO brings everything. It takes only --check and " + Loss.FLAG + ".");
     }
     MinioImport work =

@@ -34,12 +34,12 @@ final class Survey {
     fingerprint = drives.fingerprintOfSystem();
     for (String bucket : drives.buckets()) {
       if (drives.isRemnant(bucket)) {
-        findings.note("bucket " + bucket, DriveWalk.REMNANT);
+        findings.note("bucket " + bucket, DriveWalk.REMNANT_NOTE);
         fingerprint += drives.fingerprint(bucket);
       } else if (BucketName.isValid(bucket)) {
         walk(drives, bucket, findings, now);
       } else {
-        findings.lose(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
+        findings.reportLoss(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
         fingerprint += drives.fingerprint(bucket);
       }
     }
@@ -90,7 +90,7 @@ final class Survey {
   private boolean keepsLock(String bucket, ImportedVersion version, Findings findings) {
     BucketSettings settings = buckets.get(bucket);
     if (settings.versioning() != Versioning.ENABLED) {
-      findings.count(
+      findings.noteGrouped(
           version.name(),
           "the lock stays behind, because the bucket %s does not keep versions.".formatted(bucket));
       return false;
@@ -104,11 +104,11 @@ final class Survey {
   }
 
   /** The bytes that one copy of all versions needs. */
-  long room() {
-    return room(bytes, versions);
+  long neededBytes() {
+    return neededBytes(bytes, versions);
   }
 
-  static long room(long bytes, long versions) {
+  static long neededBytes(long bytes, long versions) {
     return bytes + versions * RECORD_BYTES;
   }
 
@@ -119,8 +119,10 @@ final class Survey {
             objects,
             versions - objects,
             Display.size(bytes),
-            Display.size(room()),
-            longestLock.compareTo(LockRule.DEFAULT_MAX) > 0 ? " " + retentionAdvice() : "");
+            Display.size(neededBytes()),
+            longestLock.compareTo(LockRule.DEFAULT_MAX_RETENTION) > 0
+                ? " " + retentionAdvice()
+                : "");
   }
 
   String retentionAdvice() {

@@ -62,7 +62,7 @@ record Capacities(Map<Path, String> byDirectory) {
 
     @Override
     public Optional<String> remark(String text) {
-      return SizeText.remark(text.substring(text.lastIndexOf('=') + 1));
+      return SizeText.interpretationNote(text.substring(text.lastIndexOf('=') + 1));
     }
   }
 }

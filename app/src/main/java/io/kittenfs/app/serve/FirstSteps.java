@@ -34,7 +34,7 @@ final class FirstSteps {
    * @param urls of all masters that clients should know, with commas between them
    * @param isFirst whether the cluster is new: then a token is created, and shown once
    */
-  void printUse(String url, String local, String urls, boolean isFirst) throws IOException {
+  void printClientSetup(String url, String local, String urls, boolean isFirst) throws IOException {
     Optional<String> authority = authority();
     String token = isFirst ? newToken(local) : "YOUR_TOKEN";
     if (!isFirst) {
@@ -112,7 +112,7 @@ final class FirstSteps {
 
     try {
       return admin(url)
-          .use(client -> client.createToken("owner", List.of("admin"), null, null))
+          .withClient(client -> client.createToken("owner", List.of("admin"), null, null))
           .token();
     } catch (IOException e) {
       out.println("No token was created: " + e.getMessage() + " The secret works as a token, too.");

@@ -17,7 +17,7 @@ final class ForeignData {
   private ForeignData() {}
 
   /** A message if the directory, or one directly in it, has data of MinIO. */
-  static Optional<String> ofMinio(Path directory) {
+  static Optional<String> describeMinioData(Path directory) {
     return Stream.concat(Stream.of(directory), below(directory))
         .filter(it -> Files.exists(it.resolve(".minio.sys")))
         .findFirst()
@@ -31,7 +31,7 @@ final class ForeignData {
                       kittenfs serve --minio NEW_DIR --restore OLD_DIR""");
   }
 
-  static Optional<String> ofSingleNode(Path directory) {
+  static Optional<String> describeSingleNodeData(Path directory) {
     return Stream.of(Map.entry("worker", "identity.json"), Map.entry("master", "registry/CURRENT"))
         .filter(node -> Files.exists(directory.resolve(node.getValue())))
         .map(

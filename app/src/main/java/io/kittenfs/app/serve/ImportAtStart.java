@@ -75,16 +75,16 @@ final class ImportAtStart implements ImportState {
   void complete(RemoteKeys keys, S3Settings settings, Set<Loss> accepted, PrintWriter messages)
       throws IOException {
     messages.println(
-        "Importing the data of MinIO from " + names() + ". Its files stay as they are.");
+        "Importing the data of MinIO from " + driveNames() + ". Its files stay as they are.");
     if (record.isEmpty() && !keys.isEmpty("")) {
       throw new CommandFailure(
           "This store has objects already. Start it without MinIO's drives, and run kittenfs restore.");
     }
     hasFoundNoKeys = true;
     if (record.filter(ImportRecord::needsRepair).isPresent()) {
-      throw startAgain("KittenFS 1.2.0 began this import, and may have stored wrong bytes.");
+      throw mustStartOver("KittenFS 1.2.0 began this import, and may have stored wrong bytes.");
     }
-    String stamp = MinioDrives.stamp(drives);
+    String stamp = MinioDrives.changeStamp(drives);
     MinioImport work =
         new MinioImport(
             new MinioDrives(drives),
@@ -100,7 +100,7 @@ final class ImportAtStart implements ImportState {
                     ? !it.stamp().equals(stamp)
                     : it.fingerprint() != work.fingerprint())
         .isPresent()) {
-      throw startAgain("MinIO's data have changed since this import began.");
+      throw mustStartOver("MinIO's data have changed since this import began.");
     }
     work.prepare(keys, Optional.of(settings.maxRetention()));
     running = Optional.of(work);
@@ -111,7 +111,7 @@ final class ImportAtStart implements ImportState {
     running = Optional.empty();
   }
 
-  private CommandFailure startAgain(String why) {
+  private CommandFailure mustStartOver(String why) {
     return new CommandFailure(
         why
             + " Nobody has used the new store, so empty "
@@ -127,7 +127,7 @@ final class ImportAtStart implements ImportState {
             stamp,
             isDone,
             work.leftBehind(),
-            work.unproved(),
+            work.unverifiedCount(),
             null);
     // The store no longer counts as untouched: even if the writes below fail, a disk may have the
     // record.
@@ -143,7 +143,7 @@ final class ImportAtStart implements ImportState {
     return hasFoundNoKeys && record.isEmpty();
   }
 
-  private String names() {
+  private String driveNames() {
     return Joiner.on(", ").join(drives);
   }
 
@@ -159,13 +159,13 @@ final class ImportAtStart implements ImportState {
             it ->
                 new FoundProblem(
                     ProblemType.IMPORT_UNPROVED,
-                    FoundProblem.WHOLE,
+                    FoundProblem.NO_SUBJECT,
                     "KittenFS 1.2.0 imported this store from several drives of MinIO, so some objects may have wrong bytes.",
                     hasDrives()
                         ? "Keep MinIO's files. To compare and repair the objects, run: kittenfs repair-import "
                             + Joiner.on(' ').join(Lists.transform(drives, ThisProgram::quoted))
                         : "MinIO's files are no longer in "
-                            + names()
+                            + driveNames()
                             + ". Run kittenfs repair-import with a copy of those drives, or without arguments if there is none."));
   }
 
@@ -198,17 +198,17 @@ final class ImportAtStart implements ImportState {
   }
 
   private FoundProblem adviceOnFiles(ImportRecord saved) {
-    String text = "The files of MinIO are still in " + names() + ".";
+    String text = "The files of MinIO are still in " + driveNames() + ".";
     if (!saved.leftBehind().isEmpty()) {
       return new FoundProblem(
           ProblemType.MINIO_FILES,
-          FoundProblem.WHOLE,
+          FoundProblem.NO_SUBJECT,
           text + " Only they have what was left behind: " + saved.leftBehind() + ".",
           "Keep them as long as you may need that.");
     }
     return new FoundProblem(
         ProblemType.MINIO_FILES,
-        FoundProblem.WHOLE,
+        FoundProblem.NO_SUBJECT,
         text
             + (saved.lacksProofs() || saved.unproved() == 0
                 ? ""
@@ -230,13 +230,13 @@ final class ImportAtStart implements ImportState {
     problem().ifPresent(warn);
     laterWrites =
         record
-            .filter(saved -> hasDrives() && !saved.stamp().equals(MinioDrives.stamp(drives)))
+            .filter(saved -> hasDrives() && !saved.stamp().equals(MinioDrives.changeStamp(drives)))
             .flatMap(this::describeLaterWrites)
             .map(
                 text ->
                     new FoundProblem(
                         ProblemType.MINIO_FILES,
-                        FoundProblem.WHOLE,
+                        FoundProblem.NO_SUBJECT,
                         text,
                         "Keep its files, and copy what you need with mc mirror."));
     isReviewed = true;
@@ -244,7 +244,7 @@ final class ImportAtStart implements ImportState {
   }
 
   private Optional<String> describeLaterWrites(ImportRecord saved) {
-    String unknown = "MinIO may have written to " + names() + " since the import.";
+    String unknown = "MinIO may have written to " + driveNames() + " since the import.";
     try {
       if (saved.lacksProofs()) {
         return Optional.of(unknown);
@@ -253,7 +253,7 @@ final class ImportAtStart implements ImportState {
           ? Optional.empty()
           : Optional.of(
               "MinIO has written to "
-                  + names()
+                  + driveNames()
                   + " since the import, and KittenFS lacks those changes.");
     } catch (IOException e) {
       return Optional.of(unknown);

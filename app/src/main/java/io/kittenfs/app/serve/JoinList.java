@@ -58,7 +58,7 @@ record JoinList(List<String> masters) {
    *
    * @param host the value of {@code --host}; null without it
    */
-  List<NodeUrl> here(String host) throws IOException {
+  List<NodeUrl> addressesOfThisMachine(String host) throws IOException {
     Optional<InetAddress> only =
         Optional.ofNullable(host)
             .flatMap(JoinList::resolve)

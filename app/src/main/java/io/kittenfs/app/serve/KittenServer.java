@@ -39,14 +39,14 @@ public final class KittenServer implements Closeable {
    * How long the start must wait for the same reason before that reason is reported to the
    * listener.
    */
-  private static final Duration QUIET = Duration.ofSeconds(5);
+  private static final Duration WAIT_REPORT_DELAY = Duration.ofSeconds(5);
 
   private final ServerSettings settings;
   private final WorkerMachine machine;
   private final InstantSource clock;
   private final Listener listener;
   private final ServerWorkers workers;
-  private final Closer ofMaster = Closer.create();
+  private final Closer masterCloser = Closer.create();
   private Optional<MasterServer> master = Optional.empty();
 
   /** Completes when the server is closed, or when a worker must stop. */
@@ -115,7 +115,7 @@ public final class KittenServer implements Closeable {
   /** Starts the nodes, once. They then listen, but may not serve all keys yet. */
   public void startNodes() throws IOException {
     requireSupportedPeers();
-    if (joins()) {
+    if (joinsAnotherMachine()) {
       // The workers start first, so that they keep their ports.
       startWorkers(settings.workers());
       startStandby();
@@ -146,7 +146,7 @@ public final class KittenServer implements Closeable {
     }
   }
 
-  private boolean joins() {
+  private boolean joinsAnotherMachine() {
     return settings.order() == ServerSettings.Order.WORKERS_FIRST;
   }
 
@@ -156,7 +156,7 @@ public final class KittenServer implements Closeable {
 
   private MasterServer startMaster() throws IOException {
     MasterServer started =
-        ofMaster.register(
+        masterCloser.register(
             MasterServer.start(
                 settings.master().orElseThrow(),
                 clock,
@@ -192,7 +192,7 @@ public final class KittenServer implements Closeable {
   private void startAndAwaitOne(List<WorkerSettings> some) throws IOException {
     workers.start(some);
     if (await(workers::whyNoneRuns)) {
-      workers.requireOne();
+      workers.throwIfAllFailed();
     }
   }
 
@@ -225,7 +225,7 @@ public final class KittenServer implements Closeable {
    * @return false if the server was closed, or a worker must stop
    */
   public boolean awaitReady() {
-    return await(joins() ? this::whyNotAccepted : master.orElseThrow()::whyNotReady);
+    return await(joinsAnotherMachine() ? this::whyNotAccepted : master.orElseThrow()::whyNotReady);
   }
 
   private Optional<String> whyNotAccepted() {
@@ -246,7 +246,7 @@ public final class KittenServer implements Closeable {
       if (now.isEmpty()) {
         break;
       }
-      if (polls.add(now.get(), 1) == QUIET.dividedBy(pause)) {
+      if (polls.add(now.get(), 1) == WAIT_REPORT_DELAY.dividedBy(pause)) {
         listener.waits(now.get());
       }
       boolean unused = machine.base().scheduler().awaitUninterruptibly(end, pause);
@@ -277,7 +277,7 @@ public final class KittenServer implements Closeable {
 
   /** This server's view of its cluster. */
   ClusterView view() {
-    return joins() ? workers.running().get(0).view() : master.orElseThrow().view();
+    return joinsAnotherMachine() ? workers.running().get(0).view() : master.orElseThrow().view();
   }
 
   /** Waits for the requests in flight, and frees all ports, directories and threads. Idempotent. */
@@ -286,7 +286,7 @@ public final class KittenServer implements Closeable {
     end.complete(null);
     // The workers report their stop first, and close last: the master's requests use their stores.
     try (workers;
-        ofMaster) {
+        masterCloser) {
       workers.deregister();
     } finally {
       machine.base().releaseThreads();

@@ -31,7 +31,7 @@ final class MinioVariables {
    * The variables that turn on a security feature of MinIO that KittenFS lacks, each with a regular
    * expression for the values that leave the feature off.
    */
-  private static final ImmutableMap<String, String> PROTECTIONS =
+  private static final ImmutableMap<String, String> UNSUPPORTED_PROTECTIONS =
       ImmutableMap.of(
           "MINIO_KMS_AUTO_ENCRYPTION",
           "off|false|0",
@@ -59,7 +59,7 @@ final class MinioVariables {
   /**
    * The suffixes of MinIO's variables for OpenID, each with the suffix of the variable of KittenFS.
    */
-  private static final ImmutableMap<String, String> OF_OPENID =
+  private static final ImmutableMap<String, String> OPENID_SUFFIXES =
       ImmutableMap.of(
           "CONFIG_URL",
           "ISSUER",
@@ -78,10 +78,10 @@ final class MinioVariables {
    * Matches the known variables for webhooks. Those for MinIO's event queue are accepted but
    * unused, because KittenFS reads undelivered events from its change feed.
    */
-  private static final Pattern OF_WEBHOOK =
+  private static final Pattern WEBHOOK_VARIABLE =
       Pattern.compile(WEBHOOK + "(ENABLE|ENDPOINT|AUTH_TOKEN|QUEUE_DIR|QUEUE_LIMIT|COMMENT)(_.+)?");
 
-  private static final String FILE = "_FILE";
+  private static final String FILE_SUFFIX = "_FILE";
 
   /** MinIO looks here for a file that is named without a directory. */
   private static final Path SECRETS = Path.of("/run/secrets");
@@ -106,7 +106,7 @@ final class MinioVariables {
       if (EnvironmentDefaults.read(environment, "KITTEN_OIDC_GROUPS").isEmpty()) {
         added.put("KITTEN_OIDC_CLAIM", "policy");
       }
-      OF_OPENID.forEach(
+      OPENID_SUFFIXES.forEach(
           (theirs, ours) ->
               read(environment, OPENID + theirs)
                   .ifPresent(value -> added.put("KITTEN_OIDC_" + ours, value)));
@@ -136,7 +136,7 @@ final class MinioVariables {
                     name.startsWith("MINIO_")
                         && !isKnown(name)
                         && !(hasProvider(environment)
-                            && OF_OPENID.containsKey(name.replace(OPENID, ""))))
+                            && OPENID_SUFFIXES.containsKey(name.replace(OPENID, ""))))
             .sorted()
             .toList();
     if (!ignored.isEmpty()) {
@@ -167,7 +167,7 @@ final class MinioVariables {
                             variable + " needs a URL in " + WEBHOOK + "ENDPOINT" + end + "."));
         added.merge("KITTEN_WEBHOOK", name + "=" + url, (others, one) -> others + "," + one);
         EnvironmentDefaults.read(environment, WEBHOOK + "AUTH_TOKEN" + end)
-            .ifPresent(token -> added.put(WebhookOptions.TOKEN + name, token));
+            .ifPresent(token -> added.put(WebhookOptions.TOKEN_VARIABLE_PREFIX + name, token));
       }
     }
     return added;
@@ -202,7 +202,7 @@ final class MinioVariables {
 
   /** Refuses variables that ask for protection which the store would not have. */
   static void refuseProtections(Map<String, String> environment) {
-    PROTECTIONS.forEach(
+    UNSUPPORTED_PROTECTIONS.forEach(
         (name, harmless) -> {
           if (EnvironmentDefaults.read(environment, name)
               .filter(value -> !Ascii.toLowerCase(value).matches(harmless))
@@ -216,15 +216,15 @@ final class MinioVariables {
   }
 
   private static boolean isKnown(String variable) {
-    return OF_WEBHOOK.matcher(variable).matches()
+    return WEBHOOK_VARIABLE.matcher(variable).matches()
         || NAMES.values().stream()
             .flatMap(List::stream)
-            .anyMatch(name -> variable.equals(name) || variable.equals(name + FILE));
+            .anyMatch(name -> variable.equals(name) || variable.equals(name + FILE_SUFFIX));
   }
 
   private static Optional<String> read(Map<String, String> environment, String name) {
     Optional<Path> file =
-        EnvironmentDefaults.read(environment, name + FILE)
+        EnvironmentDefaults.read(environment, name + FILE_SUFFIX)
             .map(Path::of)
             .map(path -> Files.exists(path) ? path : SECRETS.resolve(path));
     if (file.isEmpty()) {
@@ -234,7 +234,7 @@ final class MinioVariables {
       return Optional.of(TextFile.read(file.get()).strip()).filter(text -> !text.isEmpty());
     } catch (IOException e) {
       throw KittenException.invalid(
-          name + FILE + " names " + file.get() + ", which cannot be read.");
+          name + FILE_SUFFIX + " names " + file.get() + ", which cannot be read.");
     }
   }
 }

@@ -42,12 +42,12 @@ record NodeSettings(
     Map<String, String> variables,
     CommandSpec command) {
   /** Flags of a single node, which cannot apply to all nodes of a process. */
-  private static final List<String> OF_SINGLE_NODE =
+  private static final List<String> SINGLE_NODE_FLAGS =
       List.of(
           "--port", "--data", "--master", "--advertise", "--new-cluster", "--join", "--capacity");
 
   /** The flags that the help lists first. */
-  private static final List<String> COMMON =
+  private static final List<String> COMMON_FLAGS =
       List.of(
           "--allowed-host",
           "--replicas",
@@ -66,9 +66,10 @@ record NodeSettings(
         .flatMap(List::stream)
         .filter(option -> serve.findOption(option.longestName()) == null)
         .forEach(option -> missing.putIfAbsent(option.longestName(), copy(option)));
-    missing.keySet().removeAll(OF_SINGLE_NODE);
+    missing.keySet().removeAll(SINGLE_NODE_FLAGS);
     missing.remove("--data-pool");
-    serve.addArgGroup(group("Common settings", COMMON.stream().map(missing::remove).toList()));
+    serve.addArgGroup(
+        group("Common settings", COMMON_FLAGS.stream().map(missing::remove).toList()));
     serve.addArgGroup(group("Further settings", List.copyOf(missing.values())));
   }
 
@@ -124,7 +125,7 @@ record NodeSettings(
    * Replaces the names of environment variables in a message with the flags that the user gave for
    * them.
    */
-  static String namingFlags(String message, CommandSpec serve) {
+  static String replaceVariablesWithFlags(String message, CommandSpec serve) {
     String named = message;
     for (OptionSpec option : givenFlags(serve)) {
       String flag = option.longestName();
@@ -146,7 +147,7 @@ record NodeSettings(
       CommandSpec command)
       throws IOException {
     Map<String, String> variables = new HashMap<>(environment);
-    OF_SINGLE_NODE.forEach(flag -> variables.remove(EnvironmentDefaults.variable(flag)));
+    SINGLE_NODE_FLAGS.forEach(flag -> variables.remove(EnvironmentDefaults.variable(flag)));
     variables.remove(NodeProtection.SECRET);
     variables.put(NodeProtection.INSECURE, Boolean.toString(protection.trustsNetwork()));
     if (disks.areSeveral()
@@ -158,7 +159,7 @@ record NodeSettings(
       variables.put("KITTEN_ENGINE", "java");
     }
     // A fixed Raft port, so that a firewall can open it.
-    if (placement.hasList()
+    if (placement.joinsSeveralMachines()
         && flags.home().workers(0).size() == 1
         && EnvironmentDefaults.read(variables, "KITTEN_RAFT_PORT").isEmpty()) {
       variables.put("KITTEN_RAFT_PORT", Integer.toString(placement.workerPort() + 1));
@@ -183,7 +184,7 @@ record NodeSettings(
         founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
         Optional.of(master),
         workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")),
-        disks.set());
+        disks.diskSet());
   }
 
   /**
@@ -214,7 +215,8 @@ record NodeSettings(
             ? Optional.of(
                 master(flags.home().masters(placement.masterPort()).get(0), "--join=" + master))
             : Optional.empty();
-    return new ServerSettings(ServerSettings.Order.WORKERS_FIRST, standby, workers, disks.set());
+    return new ServerSettings(
+        ServerSettings.Order.WORKERS_FIRST, standby, workers, disks.diskSet());
   }
 
   private List<WorkerSettings> workers(int port, String masters) throws IOException {
@@ -253,7 +255,8 @@ record NodeSettings(
    * @param cluster the flag by which the master founds or joins a cluster
    */
   MasterSettings master(Home.Node place, String cluster) {
-    return parse(() -> io.kittenfs.master.Main.settings(variables, flags.with(place, cluster)));
+    return parse(
+        () -> io.kittenfs.master.Main.settings(variables, flags.argumentsFor(place, cluster)));
   }
 
   /**
@@ -264,7 +267,7 @@ record NodeSettings(
     if (!masters.isEmpty()) {
       own.add("--master=" + masters);
     }
-    String[] all = flags.with(place, own.toArray(String[]::new));
+    String[] all = flags.argumentsFor(place, own.toArray(String[]::new));
     return parse(() -> io.kittenfs.worker.Main.settings(variables, all));
   }
 
@@ -272,7 +275,8 @@ record NodeSettings(
     try {
       return settings.get();
     } catch (ParameterException e) {
-      throw new ParameterException(command.commandLine(), namingFlags(e.getMessage(), command), e);
+      throw new ParameterException(
+          command.commandLine(), replaceVariablesWithFlags(e.getMessage(), command), e);
     }
   }
 }

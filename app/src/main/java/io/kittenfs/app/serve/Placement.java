@@ -75,7 +75,9 @@ record Placement(
     boolean isList = join.contains(",");
     JoinList list = parse(join, isList ? given : usualPort);
     List<NodeUrl> here =
-        advertise.isPresent() ? list.addressesOf(advertise.get()) : list.here(host);
+        advertise.isPresent()
+            ? list.addressesOf(advertise.get())
+            : list.addressesOfThisMachine(host);
     if (!isList) {
       int workerPort = port == null ? usualPort + 1 : port;
       return new Placement(
@@ -124,7 +126,7 @@ record Placement(
   }
 
   /** Whether {@code --join} names several machines. */
-  boolean hasList() {
+  boolean joinsSeveralMachines() {
     return join.filter(list -> list.masters().size() > 1).isPresent();
   }
 
@@ -142,7 +144,7 @@ record Placement(
    */
   boolean isBeyondThisMachine() {
     return host == null
-        ? hasList()
+        ? joinsSeveralMachines()
         : advertise.isPresent() || !Set.of("127.0.0.1", "::1", "[::1]", "localhost").contains(host);
   }
 
@@ -155,7 +157,7 @@ record Placement(
    * Maps this machine's public address to its local one, for calls between its own nodes on these
    * ports. Many NAT routers do not send a machine its own packets back.
    */
-  UnaryOperator<InetSocketAddress> ownNodes(Set<Integer> ports) throws IOException {
+  UnaryOperator<InetSocketAddress> ownNodeAddressMapper(Set<Integer> ports) throws IOException {
     if (advertise.isEmpty()) {
       return UnaryOperator.identity();
     }
@@ -164,7 +166,7 @@ record Placement(
     // Label the local address with the public host name, because the TLS certificate is checked
     // against that name.
     InetAddress inside =
-        InetAddress.getByAddress(name, InetAddress.getByName(inside()).getAddress());
+        InetAddress.getByAddress(name, InetAddress.getByName(localAddress()).getAddress());
     return to ->
         ports.contains(to.getPort())
                 && (to.getHostString().equalsIgnoreCase(name)
@@ -176,11 +178,13 @@ record Placement(
   /** The URL at which this machine reaches its own node on a port. */
   String localUrl(NodeFlags flags, int port) throws IOException {
     NodeUrl.Scheme scheme = flags.hasTls() ? NodeUrl.Scheme.HTTPS : NodeUrl.Scheme.HTTP;
-    return advertise.isEmpty() ? flags.url(port) : new NodeUrl(scheme, inside(), port).toString();
+    return advertise.isEmpty()
+        ? flags.url(port)
+        : new NodeUrl(scheme, localAddress(), port).toString();
   }
 
   /** The address at which this machine reaches itself behind NAT. */
-  String inside() throws IOException {
+  String localAddress() throws IOException {
     return hasSingleAddress() ? host : "127.0.0.1";
   }
 

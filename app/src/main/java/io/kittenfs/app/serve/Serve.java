@@ -192,7 +192,7 @@ public final class Serve implements Callable<Integer> {
           .getOut()
           .println(plan.protection().describe(plan.nodes().flags().host()));
     } catch (KittenException e) {
-      throw wrong(NodeSettings.namingFlags(e.getMessage(), command));
+      throw wrong(NodeSettings.replaceVariablesWithFlags(e.getMessage(), command));
     } finally {
       hasBegun = true;
       warnings.forEach(command.commandLine().getErr()::println);
@@ -209,7 +209,7 @@ public final class Serve implements Callable<Integer> {
       CertificateRenewal.start(
           plan.nodes().flags().home(), InstantSource.system(), new SystemScheduler());
     }
-    return join == null || plan.placement().hasList() ? serve(plan) : join(plan);
+    return join == null || plan.placement().joinsSeveralMachines() ? serve(plan) : join(plan);
   }
 
   /** Runs a master and workers. */
@@ -323,7 +323,8 @@ public final class Serve implements Callable<Integer> {
 
   private static KittenServer start(Plan plan, ServerSettings settings, StartReport report)
       throws IOException {
-    SystemMachine machine = new SystemMachine(plan.placement().ownNodes(settings.ports()));
+    SystemMachine machine =
+        new SystemMachine(plan.placement().ownNodeAddressMapper(settings.ports()));
     KittenServer server =
         new KittenServer(settings, WorkerMachine.of(machine), InstantSource.system(), report);
     NodeProcess.runUntilExit(server);
@@ -353,7 +354,7 @@ public final class Serve implements Callable<Integer> {
     }
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
     List<Path> volumes = isMinio ? Ellipses.expandAll(typed) : typed;
-    List<Path> given = StoreDirectories.on(volumes, isMinio, this::warn);
+    List<Path> given = StoreDirectories.chooseOn(volumes, isMinio, this::warn);
     Capacities limits = Capacities.parse(capacities, given);
     ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
     Path directory = disks.home();
@@ -375,7 +376,9 @@ public final class Serve implements Callable<Integer> {
     }
     Optional<ChosenKeys> unused = S3Options.root(environment);
     for (Path disk : disks.used().values()) {
-      ForeignData.ofMinio(disk).or(() -> ForeignData.ofSingleNode(disk)).ifPresent(this::warn);
+      ForeignData.describeMinioData(disk)
+          .or(() -> ForeignData.describeSingleNodeData(disk))
+          .ifPresent(this::warn);
     }
     if (advertise != null
         && advertise.contains("://")
@@ -399,7 +402,7 @@ public final class Serve implements Callable<Integer> {
     NodeProtection protection = NodeProtection.decide(files.facts());
     NodeFlags flags = files.provide(protection);
     disks.prepare();
-    if (placement.hasList() && placement.own().isEmpty() && !before.hadJoined()) {
+    if (placement.joinsSeveralMachines() && placement.own().isEmpty() && !before.hadJoined()) {
       warnings.add(
           "This machine is in no entry of --join, so it joins those machines as a further one. If"
               + " an entry is its address behind NAT, name that with --advertise.");
@@ -423,7 +426,7 @@ public final class Serve implements Callable<Integer> {
       MinioVariables.refuseProtections(environment);
     }
     for (Path disk : disks.used().values()) {
-      Optional<String> old = ForeignData.ofMinio(disk);
+      Optional<String> old = ForeignData.describeMinioData(disk);
       if (old.isPresent() && (isNew || Files.exists(disk.resolve(".minio.sys")))) {
         throw KittenException.invalid("Nothing was changed: " + old.get());
       }

@@ -50,7 +50,7 @@ final class ServeProtection {
     Home own = new Home(directory);
     this.home =
         variable(SECRET_FILE)
-            .filter(file -> placement.hasList() || !Files.exists(own.secret()))
+            .filter(file -> placement.joinsSeveralMachines() || !Files.exists(own.secret()))
             .map(file -> new Home(directory, Path.of(file)))
             .orElse(own);
   }
@@ -67,11 +67,11 @@ final class ServeProtection {
 
   Set<Fact> facts() {
     Set<Fact> facts = NodeProtection.factsOf(environment);
-    facts.addAll(home.facts());
+    facts.addAll(home.protectionFacts());
     if (isPlain) {
       facts.add(Fact.PLAIN_HTTP);
     }
-    if (placement.hasList()) {
+    if (placement.joinsSeveralMachines()) {
       facts.add(Fact.MACHINE_LIST);
     }
     if (placement.isBeyondThisMachine() || joinsWithSecret()) {
@@ -118,7 +118,7 @@ final class ServeProtection {
               + " port only to these machines.");
     }
     boolean hasAddress =
-        placement.hasList()
+        placement.joinsSeveralMachines()
             || placement.advertise().isPresent()
             || (joinsUnencrypted && isPlain)
             || (placement.isBeyondThisMachine() && placement.hasSingleAddress());
@@ -137,7 +137,7 @@ final class ServeProtection {
       }
       Protection.requireTokens(home);
     } else if (variable(SECRET).isPresent() && maySecretChange()) {
-      Protection.keepSecret(home, NodeProtection.givenSecret(environment).orElseThrow());
+      Protection.saveSecret(home, NodeProtection.givenSecret(environment).orElseThrow());
     } else if (!Files.exists(home.secret())) {
       generateSecret();
     }
@@ -160,11 +160,11 @@ final class ServeProtection {
   }
 
   private void generateSecret() throws IOException {
-    if (Files.exists(home.tokensRequired())) {
+    if (Files.exists(home.tokensRequiredMarker())) {
       throw KittenException.invalid(
           "This store had a secret at an earlier start. Give it again with --cluster-secret-file,"
               + " or delete "
-              + home.tokensRequired()
+              + home.tokensRequiredMarker()
               + " to start without it.");
     }
     if (placement.join().isPresent()) {

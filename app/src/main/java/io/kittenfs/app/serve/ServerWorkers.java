@@ -28,11 +28,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * thread starts them, and any may close them.
  */
 final class ServerWorkers implements Closeable {
-  private static final String REMOVED =
+  private static final String REMOVED_MESSAGE =
       "Its worker was removed from the cluster, so you can take the disk out of the command.";
 
   /** The longest time for which the start of a worker delays the others. */
-  private static final Duration SLOW_DISK = Duration.ofSeconds(10);
+  private static final Duration WORKER_START_WAIT = Duration.ofSeconds(10);
 
   private final int count;
   private final Optional<DiskSet> disks;
@@ -63,7 +63,7 @@ final class ServerWorkers implements Closeable {
     this.clock = clock;
     this.listener = listener;
     this.whenNoneIsLeft = whenNoneIsLeft;
-    disks.ifPresent(set -> machine.local().addDisks(set::absent));
+    disks.ifPresent(set -> machine.local().addDisks(set::faultsOfAbsentDisks));
   }
 
   /**
@@ -82,7 +82,10 @@ final class ServerWorkers implements Closeable {
         continue;
       }
       worker.startSoon();
-      if (!machine.base().scheduler().awaitUninterruptibly(worker.firstStart(), SLOW_DISK)) {
+      if (!machine
+          .base()
+          .scheduler()
+          .awaitUninterruptibly(worker.firstStart(), WORKER_START_WAIT)) {
         listener.goesOnWithout(
             directory(settings), "It is still opening, and joins when it is open.");
       } else if (failureOf(worker) instanceof KittenException e && e.code() == ErrorCode.CONFLICT) {
@@ -110,7 +113,7 @@ final class ServerWorkers implements Closeable {
     @Override
     public void mustStop(String reason) {
       if (refused.incrementAndGet() < count) {
-        listener.goesOnWithout(data, worker.isRemoved() ? REMOVED : reason);
+        listener.goesOnWithout(data, worker.isRemoved() ? REMOVED_MESSAGE : reason);
       } else {
         listener.mustStop(reason);
         whenNoneIsLeft.run();
@@ -154,7 +157,7 @@ final class ServerWorkers implements Closeable {
   }
 
   /** Throws the failure of the last worker if all have failed, however long that has taken. */
-  void requireOne() throws IOException {
+  void throwIfAllFailed() throws IOException {
     if (workers.size() == count
         && running().isEmpty()
         && workers.stream().allMatch(worker -> failureOf(worker) != null)) {

@@ -80,7 +80,7 @@ final class StartReport implements KittenServer.Listener {
               && server.role().orElseThrow().kind() == Role.Kind.ACTING
               && server.view().tokens().isEmpty();
       String local = placement.localUrl(flags, server.address().port());
-      steps.printUse(url, local, list.orElse(url), before.generatesSecret() || needsToken);
+      steps.printClientSetup(url, local, list.orElse(url), before.generatesSecret() || needsToken);
     } else {
       out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
     }

@@ -30,10 +30,10 @@ final class StoreDirectories {
    * The store's directory on each volume. A failed drive of MinIO that the store never used is left
    * out.
    */
-  static List<Path> on(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
+  static List<Path> chooseOn(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
     Set<Path> listed =
         volumes.stream()
-            .map(it -> on(it, isMinio))
+            .map(it -> chooseOn(it, isMinio))
             .filter(StoreDirectories::hasStore)
             .flatMap(store -> ServerDisks.listedIn(store).stream())
             .collect(Collectors.toSet());
@@ -48,7 +48,7 @@ final class StoreDirectories {
       } else if (listed.contains(folder.toAbsolutePath().normalize())) {
         all.add(folder);
       } else if (!isBesideMinio) {
-        all.add(on(volume, isMinio));
+        all.add(chooseOn(volume, isMinio));
       } else if (Files.notExists(volume) || volume.toFile().list() != null) {
         // Use the folder also on an empty drive: MinIO would mistake the files of the store for
         // buckets.
@@ -60,7 +60,7 @@ final class StoreDirectories {
     return all;
   }
 
-  private static Path on(Path volume, boolean isMinio) {
+  private static Path chooseOn(Path volume, boolean isMinio) {
     return !hasStore(volume)
             && (Files.isDirectory(volume.resolve(FOLDER))
                 || (isMinio && MinioDrives.isDrive(volume)))

@@ -48,8 +48,8 @@ class AuthorityIT {
   @Test
   void oneInAFileStaysTheSame() throws Exception {
     Path file = directory.resolve("authority.p12");
-    Authority.in(file, random).issue(directory.resolve("a"), List.of("localhost"));
-    Authority.in(file, random).issue(directory.resolve("b"), List.of("localhost"));
+    Authority.loadOrCreate(file, random).issue(directory.resolve("a"), List.of("localhost"));
+    Authority.loadOrCreate(file, random).issue(directory.resolve("b"), List.of("localhost"));
 
     assertThat(MoreFiles.asByteSource(directory.resolve("a/ca.pem")).read())
         .isEqualTo(MoreFiles.asByteSource(directory.resolve("b/ca.pem")).read());
@@ -75,7 +75,7 @@ class AuthorityIT {
                     + " kittenfs -ext bc:critical=ca:true,pathlen:0 -ext ku:critical=keyCertSign"));
     assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
 
-    Authority.in(file, random).issue(directory.resolve("a"), List.of("localhost"));
+    Authority.loadOrCreate(file, random).issue(directory.resolve("a"), List.of("localhost"));
 
     PKIXParameters trust = new PKIXParameters(Set.of(new TrustAnchor(read("a", "ca.pem"), null)));
     trust.setRevocationEnabled(false);

@@ -57,7 +57,7 @@ class ProtectionOfServeTest {
   @BeforeEach
   void createSecretFile() throws IOException {
     elsewhere = new Home(scratch.resolve("elsewhere"));
-    Protection.keepSecret(elsewhere, SECRET);
+    Protection.saveSecret(elsewhere, SECRET);
   }
 
   /** An effort of 100 reaches all combinations. */
@@ -147,7 +147,7 @@ class ProtectionOfServeTest {
     Start first = new Start(directory);
     first.flags.add("--cluster-secret-file=" + elsewhere.secret());
     assertThat(first.plan().protection().hasTokens()).isTrue();
-    Path marker = new Home(directory).tokensRequired();
+    Path marker = new Home(directory).tokensRequiredMarker();
 
     assertThatThrownBy(new Start(directory)::plan).hasMessageContaining("delete " + marker);
     Files.delete(marker);

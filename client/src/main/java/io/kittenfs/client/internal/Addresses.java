@@ -21,7 +21,7 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
    * Matches the paths of a node that users often paste with its URL, and that are removed. Any
    * other path is kept as the path prefix of a proxy.
    */
-  private static final Pattern OWN_PATHS = Pattern.compile("(/kv|/ui)?/*$");
+  private static final Pattern NODE_PATH_SUFFIX = Pattern.compile("(/kv|/ui)?/*$");
 
   /**
    * Reads URLs or hosts, separated by commas.
@@ -63,7 +63,7 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
         .password("")
         .query(null)
         .fragment(null)
-        .encodedPath(OWN_PATHS.matcher(url.encodedPath()).replaceFirst("/"))
+        .encodedPath(NODE_PATH_SUFFIX.matcher(url.encodedPath()).replaceFirst("/"))
         .build();
   }
 

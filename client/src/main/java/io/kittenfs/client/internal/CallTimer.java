@@ -7,21 +7,21 @@ import java.time.Duration;
  * thread.
  */
 final class CallTimer {
-  private static final Duration DEFAULT_SILENCE = Duration.ofMinutes(1);
+  private static final Duration DEFAULT_NODE_TIMEOUT = Duration.ofMinutes(1);
 
   /** The shortest timeout. It is not zero, because OkHttp treats zero as no timeout. */
-  private static final Duration MIN_SILENCE = Duration.ofMillis(1);
+  private static final Duration MIN_NODE_TIMEOUT = Duration.ofMillis(1);
 
   /**
    * The time after its start during which a call may be retried. It is less than half of the ten
    * minutes for which nodes remember an idempotency key, because a retry may take as long as the
    * first attempt.
    */
-  private static final Duration MAX_AGE_OF_REPEATED = Duration.ofMinutes(4);
+  private static final Duration MAX_AGE_FOR_RETRY = Duration.ofMinutes(4);
 
   private final TimeLimit limit;
   private final int nodes;
-  private final long began;
+  private final long startedAtNanos;
   private long progressedAt;
   private Duration waited = Duration.ZERO;
   private int silentNodes;
@@ -30,8 +30,8 @@ final class CallTimer {
   CallTimer(TimeLimit limit, int nodes) {
     this.limit = limit;
     this.nodes = nodes;
-    this.began = now();
-    this.progressedAt = began;
+    this.startedAtNanos = now();
+    this.progressedAt = startedAtNanos;
   }
 
   long now() {
@@ -42,12 +42,12 @@ final class CallTimer {
    * Returns how long to wait for the next node. Each node gets an equal share of the timeout, so
    * that one silent node cannot use all of it.
    */
-  Duration silence() {
+  Duration timeoutForNextNode() {
     return limit
         .timeout()
         .map(all -> Math.min(all.toMillis() / nodes, all.minus(waited).toMillis()))
-        .map(millis -> Duration.ofMillis(Math.max(millis, MIN_SILENCE.toMillis())))
-        .orElse(DEFAULT_SILENCE);
+        .map(millis -> Duration.ofMillis(Math.max(millis, MIN_NODE_TIMEOUT.toMillis())))
+        .orElse(DEFAULT_NODE_TIMEOUT);
   }
 
   /** Records that more bytes of the request body were sent. */
@@ -56,7 +56,7 @@ final class CallTimer {
   }
 
   /** Called at the end of the body. From then on a node can apply the request. */
-  void sentWhole() {
+  void markBodySent() {
     wasSentWhole = true;
   }
 
@@ -86,6 +86,6 @@ final class CallTimer {
    * first attempt. Always true if the body was never sent completely.
    */
   boolean isRepetitionSafe() {
-    return !wasSentWhole || now() - began < MAX_AGE_OF_REPEATED.toNanos();
+    return !wasSentWhole || now() - startedAtNanos < MAX_AGE_FOR_RETRY.toNanos();
   }
 }

@@ -22,7 +22,7 @@ public final class CheckedStream extends InputStream {
   private long position;
 
   /** The digest of the bytes that were read; null until the end of the stream. */
-  private String found;
+  private String actualDigest;
 
   /**
    * @param length -1 if it is unknown
@@ -47,10 +47,10 @@ public final class CheckedStream extends InputStream {
       digest.update(buffer, offset, count);
       position += count;
     }
-    if (found == null && (count < 0 || position == length)) {
-      found = Sha256.headerValue(digest.digest());
+    if (actualDigest == null && (count < 0 || position == length)) {
+      actualDigest = Sha256.headerValue(digest.digest());
     }
-    if (found != null && !found.equals(expected)) {
+    if (actualDigest != null && !actualDigest.equals(expected)) {
       throw new DamagedException();
     }
     return count;

@@ -105,7 +105,7 @@ final class NodeCalls {
             || answer.header("Content-Type", "").startsWith("application/problem+json");
     throw RequestFailure.ofStatus(
         isOfNode ? Kind.REFUSED : Kind.FOREIGN,
-        isOfNode ? refusal(answer, detail) : foreignAnswer(node, answer, body),
+        isOfNode ? refusalMessage(answer, detail) : foreignAnswerMessage(node, answer, body),
         answer.code(),
         call.isWrite());
   }
@@ -145,7 +145,8 @@ final class NodeCalls {
   }
 
   private Response execute(HttpUrl node, Call call, CallTimer timer) {
-    Attempt attempt = new Attempt(timer.silence(), call.extraWait(), new AtomicBoolean());
+    Attempt attempt =
+        new Attempt(timer.timeoutForNextNode(), call.extraWait(), new AtomicBoolean());
     Request request = request(node, call, timer).tag(Attempt.class, attempt).build();
     while (!isCancelled()) {
       try {
@@ -210,7 +211,7 @@ final class NodeCalls {
   }
 
   /** What the refusal of a node means, and what to do. The answer to a HEAD has no detail. */
-  private String refusal(Response answer, Optional<String> detail) {
+  private String refusalMessage(Response answer, Optional<String> detail) {
     if (answer.code() == 401 && authorization.isEmpty()) {
       return "This cluster requires a token. Set " + names.token() + ".";
     }
@@ -226,7 +227,7 @@ final class NodeCalls {
    * Returns the error message, with a remedy, for an answer from a program other than KittenFS,
    * such as a proxy.
    */
-  private String foreignAnswer(HttpUrl node, Response answer, String body) {
+  private String foreignAnswerMessage(HttpUrl node, Response answer, String body) {
     if (answer.isRedirect()) {
       return "%s redirects to %s. Set %s to the new address of the cluster."
           .formatted(node, answer.header("Location"), names.url());

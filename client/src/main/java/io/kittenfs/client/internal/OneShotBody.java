@@ -24,7 +24,7 @@ final class OneShotBody extends RequestBody {
    * The most bytes that are written at once, because Okio copies a whole write into its buffer
    * before it sends any of it.
    */
-  private static final int STEP_BYTES = 64 << 10;
+  private static final int MAX_BYTES_PER_WRITE = 64 << 10;
 
   private final Body body;
   private final CallTimer timer;
@@ -58,7 +58,7 @@ final class OneShotBody extends RequestBody {
     Network out = new Network(sink);
     try {
       body.writeTo(out);
-      timer.sentWhole();
+      timer.markBodySent();
     } catch (IOException e) {
       if (out.hasFailed) {
         throw e;
@@ -89,7 +89,7 @@ final class OneShotBody extends RequestBody {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       for (int done = 0; done < length; ) {
-        int count = Math.min(length - done, STEP_BYTES);
+        int count = Math.min(length - done, MAX_BYTES_PER_WRITE);
         timer.progressed();
         hasFailed = true;
         sink.write(bytes, offset + done, count);

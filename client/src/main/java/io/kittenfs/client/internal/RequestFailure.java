@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 public final class RequestFailure extends KittenClientException {
   private static final long serialVersionUID = 1L;
 
-  private static final String MAY_BE_MADE = " The change may or may not have been made.";
+  private static final String UNKNOWN_OUTCOME_SUFFIX = " The change may or may not have been made.";
 
   /**
    * Matches the message with which a node reports that a request for many keys failed after it had
@@ -38,7 +38,7 @@ public final class RequestFailure extends KittenClientException {
   private final Kind kind;
 
   private RequestFailure(Kind kind, String message, int code, boolean mayHaveWritten) {
-    super(mayHaveWritten ? message + MAY_BE_MADE : message, code, mayHaveWritten);
+    super(mayHaveWritten ? message + UNKNOWN_OUTCOME_SUFFIX : message, code, mayHaveWritten);
     this.kind = kind;
   }
 

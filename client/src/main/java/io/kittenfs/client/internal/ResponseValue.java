@@ -45,7 +45,7 @@ final class ResponseValue implements Value {
 
   @Override
   public Instant modifiedAt() {
-    return time("Last-Modified").orElseThrow(() -> lacks("Last-Modified"));
+    return time("Last-Modified").orElseThrow(() -> missingHeaderFailure("Last-Modified"));
   }
 
   @Override
@@ -63,10 +63,10 @@ final class ResponseValue implements Value {
   }
 
   private String required(String name) {
-    return header(name).orElseThrow(() -> lacks(name));
+    return header(name).orElseThrow(() -> missingHeaderFailure(name));
   }
 
-  private static RequestFailure lacks(String name) {
+  private static RequestFailure missingHeaderFailure(String name) {
     return RequestFailure.of(
         RequestFailure.Kind.FOREIGN,
         "The answer lacks the header " + name + ". Has a proxy removed it?",

@@ -36,7 +36,7 @@ public final class Transport implements AutoCloseable {
    * The extra time to wait for the answer to a copy request, because a node sends nothing until the
    * whole value is copied.
    */
-  private static final Duration MAX_COPYING = Duration.ofHours(6);
+  private static final Duration MAX_COPY_DURATION = Duration.ofHours(6);
 
   private final Addresses addresses;
   private final List<HttpUrl> nodes;
@@ -48,7 +48,7 @@ public final class Transport implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** The position of the node that is asked first. */
-  private final AtomicInteger current = new AtomicInteger();
+  private final AtomicInteger firstNodeIndex = new AtomicInteger();
 
   private volatile boolean hasWritten;
 
@@ -70,7 +70,7 @@ public final class Transport implements AutoCloseable {
   /** A transport with the same settings and its own connections, which is closed separately. */
   public Transport fork() {
     Transport fork = new Transport(addresses, http, retries, limit, names);
-    fork.current.set(current.get());
+    fork.firstNodeIndex.set(firstNodeIndex.get());
     return fork;
   }
 
@@ -89,7 +89,7 @@ public final class Transport implements AutoCloseable {
 
   /** The URL of a percent-encoded path, with or without a query, on the node that answered last. */
   public String url(String target) {
-    return HttpUrl.get(nodes.get(current.get()) + target.substring(1)).toString();
+    return HttpUrl.get(nodes.get(firstNodeIndex.get()) + target.substring(1)).toString();
   }
 
   /** Whether a request that changes something has succeeded. */
@@ -173,7 +173,7 @@ public final class Transport implements AutoCloseable {
    * it waits for hours, because the node is silent while it copies.
    */
   public <T> T copy(Call copy, Class<T> type) {
-    return changeOnce(limit.timeout().isPresent() ? copy : copy.waiting(MAX_COPYING), type);
+    return changeOnce(limit.timeout().isPresent() ? copy : copy.waiting(MAX_COPY_DURATION), type);
   }
 
   private <T> T parse(Call call, Response answer, Class<T> type) throws IOException {
@@ -182,13 +182,13 @@ public final class Transport implements AutoCloseable {
         return null;
       }
       return Optional.ofNullable(JSON.readValue(answer.body().bytes(), type))
-          .orElseThrow(() -> foreign(call));
+          .orElseThrow(() -> foreignAnswerFailure(call));
     } catch (JsonProcessingException e) {
-      throw foreign(call).causedBy(e);
+      throw foreignAnswerFailure(call).causedBy(e);
     }
   }
 
-  private RequestFailure foreign(Call call) {
+  private RequestFailure foreignAnswerFailure(Call call) {
     return RequestFailure.of(
         Kind.FOREIGN,
         url(call.path()) + " does not answer as KittenFS does. Check " + names.url() + ".",
@@ -225,7 +225,7 @@ public final class Transport implements AutoCloseable {
 
     T run() {
       try {
-        return inRounds();
+        return tryInRounds();
       } catch (RequestFailure unknown) {
         isRepetition = true;
         if (!unknown.mayHaveWritten()
@@ -235,7 +235,7 @@ public final class Transport implements AutoCloseable {
           throw unknown;
         }
         try {
-          return inRounds();
+          return tryInRounds();
         } catch (RequestFailure | UncheckedIOException e) {
           // The first failure is reported, because the first attempt may still take effect,
           // however the retry failed.
@@ -258,10 +258,10 @@ public final class Transport implements AutoCloseable {
           && canSendAfter(pause);
     }
 
-    private T inRounds() {
+    private T tryInRounds() {
       for (int round = 1; ; round++) {
         try {
-          return atAnyNode();
+          return tryEachNode();
         } catch (RequestFailure e) {
           if (!mayRetry(e, RetryPolicy.PAUSE) || !awaitNext(policy, round)) {
             throw e;
@@ -271,8 +271,8 @@ public final class Transport implements AutoCloseable {
       }
     }
 
-    private T atAnyNode() {
-      int first = current.get();
+    private T tryEachNode() {
+      int first = firstNodeIndex.get();
       List<RequestFailure> failures = new ArrayList<>();
       for (int tried = 0; tried < nodes.size(); tried++) {
         int position = (first + tried) % nodes.size();
@@ -284,7 +284,7 @@ public final class Transport implements AutoCloseable {
             timer.countSilentNode();
           }
           if (e.isOutage() || e.mayHaveWritten()) {
-            current.compareAndSet(position, (position + 1) % nodes.size());
+            firstNodeIndex.compareAndSet(position, (position + 1) % nodes.size());
           }
           if (!mayRetry(e, Duration.ZERO)) {
             throw e;

@@ -58,7 +58,7 @@ final class RightFlags {
     if (rights != null || grants.isEmpty()) {
       fields.put(
           "rights",
-          words(
+          checkedNames(
               command,
               "--rights",
               Objects.requireNonNullElse(rights, List.of("read", "write")),
@@ -66,7 +66,8 @@ final class RightFlags {
     }
     if (!grants.isEmpty()) {
       if (!folders.isEmpty() || !grants.stream().allMatch(text -> text.contains(":"))) {
-        throw command.wrong("Write a grant as in --grant list,put:inbox, and leave --bucket out.");
+        throw command.usageError(
+            "Write a grant as in --grant list,put:inbox, and leave --bucket out.");
       }
       fields.put(
           "grants",
@@ -77,7 +78,7 @@ final class RightFlags {
                           "prefix",
                           prefixes.get(i),
                           "actions",
-                          words(
+                          checkedNames(
                               command,
                               "--grant",
                               Splitter.on(',')
@@ -95,12 +96,12 @@ final class RightFlags {
         Call.of("POST", "/tokens").withBody(Body.of(WireJson.write(fields))), Token.class);
   }
 
-  private static List<String> words(
+  private static List<String> checkedNames(
       ClientCommand command, String flag, List<String> given, WireName[] all) {
     List<String> known = Stream.of(all).map(WireName::wireName).toList();
     List<String> words = given.stream().map(word -> Ascii.toLowerCase(word.strip())).toList();
     if (!known.containsAll(words)) {
-      throw command.wrong(flag + " takes some of " + String.join(", ", known) + ".");
+      throw command.usageError(flag + " takes some of " + String.join(", ", known) + ".");
     }
     return words;
   }

@@ -133,12 +133,12 @@ public final class TokenCommands {
     final void checkProgram(List<String> prefixes) {
       program = Ascii.toLowerCase(program);
       if (!ClientSetup.PROGRAMS.contains(program)) {
-        throw wrong("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
+        throw usageError("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
       }
       if (!program.equals("kittenfs")
           && !prefixes.stream()
               .allMatch(prefix -> BucketName.isValid(prefix.substring(0, prefix.indexOf('/'))))) {
-        throw wrong(
+        throw usageError(
             "The name of a bucket has 3 to 63 lower-case letters, digits, dots and hyphens.");
       }
     }
@@ -155,7 +155,7 @@ public final class TokenCommands {
               made.accessKey(),
               made.secretKey(),
               Objects.requireNonNullElse(made.prefixes(), List.of()));
-      out().print(isJson ? WireJson.text(made) + "\n" : setup.of(program));
+      out().print(isJson ? WireJson.text(made) + "\n" : setup.scriptFor(program));
       return ExitCode.OK;
     }
   }
@@ -234,7 +234,9 @@ public final class TokenCommands {
               Token.class);
       messages()
           .println(
-              "The old keys work until " + Display.seconds(made.createdAt().plus(overlap)) + ".");
+              "The old keys work until "
+                  + Display.timeInSeconds(made.createdAt().plus(overlap))
+                  + ".");
       return print(keys, made);
     }
   }
@@ -259,7 +261,7 @@ public final class TokenCommands {
                 token.id(),
                 token.name(),
                 joined(token.rights()),
-                Optional.ofNullable(token.expiresAt()).map(Display::seconds).orElse("never"),
+                Optional.ofNullable(token.expiresAt()).map(Display::timeInSeconds).orElse("never"),
                 token.prefixes() != null
                     ? joined(token.prefixes())
                     : token.rights().isEmpty() ? "none" : "all",
@@ -285,7 +287,7 @@ public final class TokenCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       String id = idOf(keys, name);
-      return keys.use(
+      return keys.withClient(
           client -> {
             client.deleteToken(id);
             return ExitCode.OK;

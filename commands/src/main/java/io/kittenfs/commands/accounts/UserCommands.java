@@ -68,7 +68,7 @@ public final class UserCommands {
     if (terminal.isPresent()) {
       char[] first = terminal.get().readPassword("New password: ");
       if (first == null || !Arrays.equals(first, terminal.get().readPassword("Repeat it: "))) {
-        throw command.wrong("The two passwords differ. Nothing was changed.");
+        throw command.usageError("The two passwords differ. Nothing was changed.");
       }
       return new String(first);
     }
@@ -76,7 +76,7 @@ public final class UserCommands {
         new BufferedReader(new InputStreamReader(command.context().in(), StandardCharsets.UTF_8))
             .readLine();
     if (line == null) {
-      throw command.wrong("Type the password at a terminal, or give it on standard input.");
+      throw command.usageError("Type the password at a terminal, or give it on standard input.");
     }
     return CharMatcher.is((char) 0xfeff).trimLeadingFrom(line);
   }

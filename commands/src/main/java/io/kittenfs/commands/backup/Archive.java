@@ -41,23 +41,23 @@ final class Archive implements Closeable {
   static final String MANIFEST = "kittenfs-manifest";
 
   /** Prefix of the extended headers that hold the metadata of a value. */
-  static final String FIELD = "KITTENFS.";
+  static final String HEADER_PREFIX = "KITTENFS.";
 
-  static final String KEY = FIELD + "key";
-  static final String ETAG = FIELD + "etag";
-  static final String EXPIRES = FIELD + "expires";
-  static final String DIGEST = FIELD + "digest";
+  static final String KEY = HEADER_PREFIX + "key";
+  static final String ETAG = HEADER_PREFIX + "etag";
+  static final String EXPIRES = HEADER_PREFIX + "expires";
+  static final String DIGEST = HEADER_PREFIX + "digest";
 
   /**
    * The header with the version id of a value in {@link Section#HISTORY}. The versions of a key are
    * sorted by id, the newest first.
    */
-  static final String VERSION = FIELD + "version";
+  static final String VERSION = HEADER_PREFIX + "version";
 
   /**
    * The header that names the run of a value: see {@link Section#run}. Omitted in the first run.
    */
-  static final String RUN = FIELD + "run";
+  static final String RUN = HEADER_PREFIX + "run";
 
   static final String FIRST_RUN = "1";
 

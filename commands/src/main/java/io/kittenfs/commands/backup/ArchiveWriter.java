@@ -71,7 +71,7 @@ final class ArchiveWriter {
     entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest").orElseThrow());
     value.header("Expires").ifPresent(end -> entry.addPaxHeader(Archive.EXPIRES, end));
     for (String name : StoredFields.NAMES) {
-      value.header(name).ifPresent(text -> entry.addPaxHeader(Archive.FIELD + name, text));
+      value.header(name).ifPresent(text -> entry.addPaxHeader(Archive.HEADER_PREFIX + name, text));
     }
     tar.putArchiveEntry(entry);
     CountingOutputStream written = new CountingOutputStream(tar);

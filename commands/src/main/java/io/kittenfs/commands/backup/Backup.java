@@ -62,7 +62,7 @@ public final class Backup extends ClientCommand {
     if (!folder.isEmpty() && keys.isEmpty(folder)) {
       throw CommandFailure.nothingUnder(folder);
     }
-    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + folder));
+    new PatternCheck(this, keys, selection).requireRelativePatterns(List.of("kv:" + folder));
     if (selection.excludesAny()
         && !keys.isEmpty(folder)
         && !keys.hasAny(folder, key -> !selection.excludes(key, folder))) {
@@ -76,7 +76,7 @@ public final class Backup extends ClientCommand {
     try (Archive before = since == null ? null : Archive.read(since, context().in())) {
       BackupRun run = new BackupRun(keys, folder, selection, Optional.ofNullable(before), failures);
       if (selection.isDryRun()) {
-        run.preview(key -> Selection.would(this, "save", "kv:" + key));
+        run.preview(key -> Selection.printDryRunLine(this, "save", "kv:" + key));
         messages().println(run.summary());
       } else {
         Manifest manifest =
@@ -96,7 +96,8 @@ public final class Backup extends ClientCommand {
       return "";
     }
     if (!isRemote(places.get(0))) {
-      throw wrong("Name a folder such as kv:photos/ before the file, or none for all objects.");
+      throw usageError(
+          "Name a folder such as kv:photos/ before the file, or none for all objects.");
     }
     return RemoteKeys.folder(keyOrFolder(places.get(0)));
   }
@@ -109,7 +110,7 @@ public final class Backup extends ClientCommand {
     }
     Path file = localPath(name);
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw wrong(file + " exists.");
+      throw usageError(file + " exists.");
     }
     NodeDirectories.requireOutside(file);
     return Optional.of(file);

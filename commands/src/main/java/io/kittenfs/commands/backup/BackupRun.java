@@ -34,7 +34,7 @@ final class BackupRun {
   /** Limits the passes over the keys, because a busy cluster always has something new. */
   private static final int MAX_RUNS = 4;
 
-  private static final String NAME = "this backup";
+  private static final String NAME_IN_MESSAGES = "this backup";
 
   private final RemoteKeys keys;
   private final String folder;
@@ -72,7 +72,7 @@ final class BackupRun {
 
   /** Passes each key whose value {@link #write} would save to {@code names}, and saves nothing. */
   void preview(Consumer<String> names) throws IOException {
-    try (KeyList.Reader before = before()) {
+    try (KeyList.Reader before = openEarlierList()) {
       list(
           (line, size) -> {
             if (has(before, line)) {
@@ -89,22 +89,22 @@ final class BackupRun {
   Manifest write(ArchiveWriter archive, Instant begun) throws IOException {
     new KeyVersions(keys).requireHistories(folder);
     try (Closer lists = Closer.create()) {
-      KeyList present = lists.register(new KeyList(NAME));
-      run(archive, 1, lists.register(new KeyList(NAME)), present);
+      KeyList present = lists.register(new KeyList(NAME_IN_MESSAGES));
+      run(archive, 1, lists.register(new KeyList(NAME_IN_MESSAGES)), present);
       // Save the history before the further runs, which then find a held value that undo brings
       // back meanwhile.
-      KeyList former = lists.register(new KeyList(NAME));
-      history.run(archive, 1, new KeyList(NAME), former);
+      KeyList former = lists.register(new KeyList(NAME_IN_MESSAGES));
+      history.run(archive, 1, new KeyList(NAME_IN_MESSAGES), former);
       boolean hasNews = true;
       for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
         long before = requests;
-        KeyList next = lists.register(new KeyList(NAME));
+        KeyList next = lists.register(new KeyList(NAME_IN_MESSAGES));
         run(archive, number, present, next);
         present = next;
         hasNews = requests > before;
         if (hasNews) {
           // The values that the changed keys had before are old versions now.
-          KeyList all = lists.register(new KeyList(NAME));
+          KeyList all = lists.register(new KeyList(NAME_IN_MESSAGES));
           history.run(archive, number, former, all);
           former = all;
         }
@@ -113,13 +113,13 @@ final class BackupRun {
         omissions.add("the last changes of objects that kept changing");
       }
       Optional<SettingsDocument> settings = settings();
-      KeyList named = lists.register(new KeyList(NAME));
+      KeyList named = lists.register(new KeyList(NAME_IN_MESSAGES));
       if (!history.nameAuthors(present, named)) {
         omissions.add("who stored some objects (the store is damaged)");
       }
-      KeyList described = lists.register(new KeyList(NAME));
+      KeyList described = lists.register(new KeyList(NAME_IN_MESSAGES));
       history.describePresent(
-          named, settings.map(it -> it.withVersions().keySet()).orElse(Set.of()), described);
+          named, settings.map(it -> it.versionedBuckets().keySet()).orElse(Set.of()), described);
       Manifest manifest = manifest(settings, begun);
       archive.finish(manifest, former, described);
       return manifest;
@@ -131,7 +131,7 @@ final class BackupRun {
   }
 
   private void list(LineReader reader) throws IOException {
-    keys.salvage(
+    keys.listDespiteDamage(
         folder,
         entry -> {
           if (isWanted(entry.key())) {
@@ -145,8 +145,10 @@ final class BackupRun {
     return !key.startsWith(InternalKeys.EVENT_NOTES) && !selection.excludes(key, folder);
   }
 
-  private KeyList.Reader before() throws IOException {
-    return since.isPresent() ? since.get().list(Section.PRESENT) : new KeyList(NAME).open();
+  private KeyList.Reader openEarlierList() throws IOException {
+    return since.isPresent()
+        ? since.get().list(Section.PRESENT)
+        : new KeyList(NAME_IN_MESSAGES).open();
   }
 
   /**
@@ -169,7 +171,7 @@ final class BackupRun {
   private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
       throws IOException {
     try (KeyList.Reader known = soFar.open();
-        KeyList.Reader before = before();
+        KeyList.Reader before = openEarlierList();
         ReadAhead steps = new ReadAhead(keys)) {
       list(
           (listed, size) -> {
@@ -231,7 +233,7 @@ final class BackupRun {
       if (e.concernsAllKeys()) {
         throw e;
       }
-      if (e.is(ErrorCode.NOT_FOUND)) {
+      if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         // The key was deleted since it was listed.
         return former;
       }
@@ -285,7 +287,7 @@ final class BackupRun {
 
   private String cluster() {
     try {
-      return Strings.nullToEmpty(keys.about().cluster());
+      return Strings.nullToEmpty(keys.nodeInfo().cluster());
     } catch (IOException e) {
       // A proxy may block GET /. The backup works without the cluster id, which only helps a
       // restore to detect files from different stores.
@@ -303,8 +305,8 @@ final class BackupRun {
                 : "saved (%,d bytes)".formatted(bytes + history.bytes()),
             unchanged,
             since.map(Archive::toString).orElse("none"),
-            Restore.unlessZero(failures.count(), "failed"),
-            Restore.unlessZero(history.held(), "held versions")
-                + Restore.unlessZero(history.versions(), "old versions"));
+            Restore.countUnlessZero(failures.count(), "failed"),
+            Restore.countUnlessZero(history.held(), "held versions")
+                + Restore.countUnlessZero(history.versions(), "old versions"));
   }
 }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 final class HistoryCheck {
   private final RemoteKeys keys;
   private final Chain chain;
-  private final String named;
+  private final String wantedPrefix;
   private final boolean isOnlyMissing;
   private final Instant now;
 
@@ -35,13 +35,14 @@ final class HistoryCheck {
   private final SortedMap<String, Boolean> buckets = new TreeMap<>();
 
   /**
-   * @param named the prefix of the wanted keys
+   * @param wantedPrefix the prefix of the wanted keys
    */
-  HistoryCheck(RemoteKeys keys, Chain chain, String named, boolean isOnlyMissing, Instant now)
+  HistoryCheck(
+      RemoteKeys keys, Chain chain, String wantedPrefix, boolean isOnlyMissing, Instant now)
       throws IOException {
     this.keys = keys;
     this.chain = chain;
-    this.named = named;
+    this.wantedPrefix = wantedPrefix;
     this.isOnlyMissing = isOnlyMissing;
     this.now = now;
     for (Section part : List.of(Section.PRESENT, Section.HISTORY)) {
@@ -90,13 +91,13 @@ final class HistoryCheck {
         List<BucketSettings> both =
             List.of(settingsOf(name), coming.getOrDefault(name, BucketSettings.NONE));
         if (buckets.get(folder) && both.stream().noneMatch(it -> it.lock().enabled())) {
-          throw lacking(name, "object lock", "--lock DAYS");
+          throw missingFeatureFailure(name, "object lock", "--lock DAYS");
         }
         if (both.stream().allMatch(it -> it.versioning() == Versioning.OFF)) {
-          throw lacking(name, "versions", "--versions");
+          throw missingFeatureFailure(name, "versions", "--versions");
         }
         new KeyVersions(keys)
-            .history(named.startsWith(folder) ? named : folder, Map.of())
+            .history(wantedPrefix.startsWith(folder) ? wantedPrefix : folder, Map.of())
             .filter(entry -> entry.kind() != VersionEntry.Kind.UNDO)
             .forEach(new Merge(saved, present)::compare);
       }
@@ -108,8 +109,8 @@ final class HistoryCheck {
     try {
       keys.send(Call.of("HEAD", SavedValue.HELD_ROUTE).with("key", buckets.firstKey())).close();
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.NOT_FOUND)) {
-        throw e.is(ErrorCode.FORBIDDEN)
+      if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
+        throw e.hasStatusOf(ErrorCode.FORBIDDEN)
             ? refusal(
                 "The backup has versions, which this token cannot restore.",
                 "Use a token with the admin right")
@@ -120,17 +121,18 @@ final class HistoryCheck {
 
   private BucketSettings settingsOf(String bucket) throws IOException {
     try {
-      return keys.read(Call.of("GET", KvProtocol.BUCKETS + "/" + bucket), BucketInfo.class)
+      return keys.askWithRetries(
+              Call.of("GET", KvProtocol.BUCKETS + "/" + bucket), BucketInfo.class)
           .settings();
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.NOT_FOUND)) {
+      if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         throw e;
       }
       return BucketSettings.NONE;
     }
   }
 
-  private CommandFailure lacking(String bucket, String what, String flag) {
+  private CommandFailure missingFeatureFailure(String bucket, String what, String flag) {
     boolean isSaved = chain.last().manifest().flatMap(Manifest::settings).isPresent();
     return refusal(
         "The bucket %s has %s in the backup, but not in this store.".formatted(bucket, what),

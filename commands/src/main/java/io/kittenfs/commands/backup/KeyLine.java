@@ -27,8 +27,8 @@ import java.util.Optional;
  *     new version. Empty in backups that have only the header {@link Archive#EXPIRES}
  * @param ofFirstRun if the value was saved in a later run (pass over the keys), the key's line from
  *     the first run, which is all that earlier releases read; otherwise empty
- * @param fields the header fields of {@link VersionDetails#CHANGING} at the time when the list was
- *     written; empty if they are stored only in the value's tar entry
+ * @param fields the header fields of {@link VersionDetails#MUTABLE_FIELDS} at the time when the
+ *     list was written; empty if they are stored only in the value's tar entry
  * @param storedBy names the token that stored a value without a version; empty if that is unknown
  */
 @RecordBuilder
@@ -136,7 +136,7 @@ record KeyLine(
         details
             .map(VersionDetails::origin)
             .orElse(GivenOrigin.NONE)
-            .by(entry.storedBy(), entry.endedBy())
+            .withTokenNames(entry.storedBy(), entry.endedBy())
             .withHeld(entry.held() && is(GivenVersion.Kind.VERSION));
     return with()
         .times(times.with(times.version().orElseThrow().with(origin)))

@@ -118,7 +118,7 @@ public final class Restore extends ClientCommand {
         check(chain, contents, failures);
       } else {
         Settings settings = new Settings(keys, failures, omissions);
-        requirePlaceForVersions(keys, chain, named, settings);
+        requireStoreAcceptsVersions(keys, chain, named, settings);
         Optional<SavedSettings> rest = restoreSettings(settings, chain.last());
         boolean isWhole = restore(keys, chain, failures);
         if (rest.isPresent()) {
@@ -163,7 +163,7 @@ public final class Restore extends ClientCommand {
         .map(key -> key.substring(folder.length()));
   }
 
-  private void requirePlaceForVersions(
+  private void requireStoreAcceptsVersions(
       RemoteKeys keys, Chain chain, String named, Settings settings) throws IOException {
     if (isWithoutVersions) {
       omissions.add("old versions, ids and locks");
@@ -176,7 +176,7 @@ public final class Restore extends ClientCommand {
           chain.last().manifest().flatMap(Manifest::settings).filter(any -> includesSettings());
       check.require(
           saved.isPresent() && settings.wouldRestore(saved.get(), wantsSettings != null)
-              ? saved.get().withVersions()
+              ? saved.get().versionedBuckets()
               : Map.of());
     }
   }
@@ -198,9 +198,9 @@ public final class Restore extends ClientCommand {
     String folder = RemoteKeys.folder(named);
     for (ExcludePattern pattern : selection.excluded()) {
       Optional<String> missed =
-          pattern.isPath() ? missedBy(pattern, backup, folder) : Optional.empty();
+          pattern.isPath() ? keyMissedBy(pattern, backup, folder) : Optional.empty();
       if (missed.isPresent()) {
-        throw wrong(
+        throw usageError(
             printable(
                 "--exclude %s would not leave out kv:%s, because patterns begin below kv:%s. Nothing was restored."
                     .formatted(pattern.text(), missed.get(), folder)));
@@ -208,7 +208,7 @@ public final class Restore extends ClientCommand {
     }
   }
 
-  private static Optional<String> missedBy(ExcludePattern pattern, Archive backup, String folder)
+  private static Optional<String> keyMissedBy(ExcludePattern pattern, Archive backup, String folder)
       throws IOException {
     String saved = backup.manifest().orElse(Manifest.DAMAGED).folder();
     String outer = saved.startsWith(folder) ? saved : folder;
@@ -272,7 +272,7 @@ public final class Restore extends ClientCommand {
                     if (source.isPresent()) {
                       source.get().check();
                     } else if (!line.isSaved() && archive.equals(chain.last())) {
-                      throw RestoreRun.unsaved();
+                      throw RestoreRun.notInBackupFailure();
                     }
                   } catch (CommandFailure e) {
                     failures.add(archive + ": " + RestoreRun.name(line, part), e);
@@ -285,9 +285,9 @@ public final class Restore extends ClientCommand {
         .printf(
             "%,d objects checked%s%s%n",
             contents.keys(),
-            unlessZero(contents.held(), "held versions")
-                + unlessZero(contents.versions(), "old versions"),
-            unlessZero(failures.count(), "failed"));
+            countUnlessZero(contents.held(), "held versions")
+                + countUnlessZero(contents.versions(), "old versions"),
+            countUnlessZero(failures.count(), "failed"));
   }
 
   private Optional<SavedSettings> restoreSettings(Settings settings, Archive backup)
@@ -317,7 +317,7 @@ public final class Restore extends ClientCommand {
     RestoreRun run = new RestoreRun(chain, failures);
     // Restore the held values first, because the store accepts a held value only for a key that
     // does not exist.
-    Multiset<Outcome> held = run.forEach(Section.HELD, any -> true, target::hold);
+    Multiset<Outcome> held = run.forEach(Section.HELD, any -> true, target::storeAsHeld);
     Multiset<Outcome> present =
         run.forEach(
             Section.PRESENT,
@@ -326,7 +326,7 @@ public final class Restore extends ClientCommand {
               Outcome outcome =
                   target.store(isWithoutVersions ? value.withoutId().unlocked() : value);
               if (isDryRun && outcome == Outcome.RESTORED) {
-                Selection.would(this, "restore", "kv:" + value.key());
+                Selection.printDryRunLine(this, "restore", "kv:" + value.key());
               }
               return outcome;
             });
@@ -351,11 +351,11 @@ public final class Restore extends ClientCommand {
             "%,d objects %s%s%s%s%s%s%n",
             present.count(Outcome.RESTORED),
             isDryRun ? "would be restored" : "restored",
-            unlessZero(present.count(Outcome.THERE), "were there"),
-            unlessZero(present.count(Outcome.EXPIRED), "have expired"),
-            unlessZero(failures.count(), "failed"),
-            unlessZero(held.count(Outcome.RESTORED), "held versions")
-                + unlessZero(versions.count(Outcome.RESTORED), "old versions"),
+            countUnlessZero(present.count(Outcome.THERE), "were there"),
+            countUnlessZero(present.count(Outcome.EXPIRED), "have expired"),
+            countUnlessZero(failures.count(), "failed"),
+            countUnlessZero(held.count(Outcome.RESTORED), "held versions")
+                + countUnlessZero(versions.count(Outcome.RESTORED), "old versions"),
             failures.isStopped() ? "; any others were not tried" : "");
     int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
     if (leftOut > 0) {
@@ -387,7 +387,7 @@ public final class Restore extends ClientCommand {
         && !held.contains(Outcome.LEFT_OUT);
   }
 
-  static String unlessZero(long count, String what) {
+  static String countUnlessZero(long count, String what) {
     return count == 0 ? "" : ", %,d %s".formatted(count, what);
   }
 

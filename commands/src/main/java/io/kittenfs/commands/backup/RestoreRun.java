@@ -22,8 +22,9 @@ final class RestoreRun {
   }
 
   /** A key, and whether all its versions that were begun so far have been stored. */
-  private record OfKey(String key, CompletableFuture<Boolean> areStored) {
-    static final OfKey NONE = new OfKey("", CompletableFuture.completedFuture(true));
+  private record PendingVersions(String key, CompletableFuture<Boolean> areStored) {
+    static final PendingVersions NONE =
+        new PendingVersions("", CompletableFuture.completedFuture(true));
 
     /**
      * Wraps a step so that it first waits until the newer versions of this key are stored, if its
@@ -31,7 +32,7 @@ final class RestoreRun {
      */
     Step before(Step step) {
       return value -> {
-        if (value.followsNewerVersions() && !areStored.join()) {
+        if (value.mustWaitForNewerVersions() && !areStored.join()) {
           throw new CommandFailure("a newer version must be restored first. Repeat this.");
         }
         return step.apply(value);
@@ -55,7 +56,7 @@ final class RestoreRun {
         + line.key().text();
   }
 
-  static CommandFailure unsaved() {
+  static CommandFailure notInBackupFailure() {
     return new CommandFailure(
         "the backup could not read it. Restore an earlier one with --missing.");
   }
@@ -66,7 +67,7 @@ final class RestoreRun {
    */
   Multiset<Outcome> forEach(Section part, Predicate<KeyLine> which, Step step) throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
-    AtomicReference<OfKey> last = new AtomicReference<>(OfKey.NONE);
+    AtomicReference<PendingVersions> last = new AtomicReference<>(PendingVersions.NONE);
     try (BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
       chain.visit(
           part,
@@ -78,15 +79,16 @@ final class RestoreRun {
               SavedValue value =
                   line.is(GivenVersion.Kind.MARKER)
                       ? SavedValue.marker(line)
-                      : source.orElseThrow(RestoreRun::unsaved).read(line);
+                      : source.orElseThrow(RestoreRun::notInBackupFailure).read(line);
 
-              OfKey newer = last.get().key().equals(value.key()) ? last.get() : OfKey.NONE;
+              PendingVersions newer =
+                  last.get().key().equals(value.key()) ? last.get() : PendingVersions.NONE;
               CompletableFuture<Boolean> isStored =
                   CompletableFuture.supplyAsync(
                       () -> store(name(line, part), value, newer.before(step), outcomes),
-                      threads.taking(1));
+                      threads.withWeight(1));
               last.set(
-                  new OfKey(
+                  new PendingVersions(
                       value.key(), newer.areStored().thenCombine(isStored, Boolean::logicalAnd)));
             } catch (CommandFailure e) {
               failures.add(name(line, part), e);

@@ -55,8 +55,8 @@ final class RestoreTarget {
   private volatile boolean hasLostIds;
   private volatile boolean hasLostAuthors;
   private volatile boolean hasLostHolds;
-  private volatile boolean takesAuthors = true;
-  private Optional<Boolean> takesOrigins = Optional.empty();
+  private volatile boolean clusterAcceptsAuthors = true;
+  private Optional<Boolean> clusterAcceptsOrigins = Optional.empty();
 
   /** Empty until a node has reported whether undo is off. */
   private Optional<Boolean> isUndoOff = Optional.empty();
@@ -105,9 +105,9 @@ final class RestoreTarget {
   /** Stores a value as a new version. It keeps its author, if the cluster and the token allow. */
   private Outcome putObject(SavedValue value, Map<String, String> condition) throws IOException {
     boolean isRefused = false;
-    if (takesAuthors && !InternalKeys.isOfUpload(Key.of(value.key()))) {
+    if (clusterAcceptsAuthors && !InternalKeys.isUploadOrWebhookKey(Key.of(value.key()))) {
       try {
-        return put(value.asObject(), KvProtocol.VERSIONS, condition);
+        return put(value.asNewVersionWithAuthor(), KvProtocol.VERSIONS, condition);
       } catch (CommandFailure e) {
         if (!mayNeedUpgrade(e) && (e.concernsAllKeys() || !Settings.isNotOffered(e))) {
           throw e;
@@ -117,9 +117,9 @@ final class RestoreTarget {
     }
     Outcome outcome = put(value, "/kv", condition);
     if (isRefused) {
-      takesAuthors = false;
+      clusterAcceptsAuthors = false;
     }
-    if (outcome == Outcome.RESTORED && !takesAuthors && !value.storedBy().isEmpty()) {
+    if (outcome == Outcome.RESTORED && !clusterAcceptsAuthors && !value.storedBy().isEmpty()) {
       hasLostAuthors = true;
     }
     return outcome;
@@ -130,7 +130,8 @@ final class RestoreTarget {
    * cannot store some of the saved metadata.
    */
   private static boolean mayNeedUpgrade(CommandFailure refusal) {
-    return refusal.is(ErrorCode.CONFLICT) || refusal.is(ErrorCode.INVALID_REQUEST);
+    return refusal.hasStatusOf(ErrorCode.CONFLICT)
+        || refusal.hasStatusOf(ErrorCode.INVALID_REQUEST);
   }
 
   /**
@@ -155,7 +156,7 @@ final class RestoreTarget {
    */
   private Optional<Outcome> storeWithId(SavedValue value) throws IOException {
     Outcome outcome = addVersion(value);
-    if (outcome == Outcome.LEFT_OUT || (outcome == Outcome.THERE && !hasWithLock(value))) {
+    if (outcome == Outcome.LEFT_OUT || (outcome == Outcome.THERE && !existsAndEnsureLock(value))) {
       hasLostIds = true;
     } else if (outcome == Outcome.EXPIRED) {
       Outcome unused = addVersion(value.asExpired());
@@ -178,7 +179,7 @@ final class RestoreTarget {
     if (place.kind() == GivenVersion.Kind.HELD && isUndoOff()) {
       return Outcome.LEFT_OUT;
     }
-    if (place.kind() != GivenVersion.Kind.MARKER && hasWithLock(value)) {
+    if (place.kind() != GivenVersion.Kind.MARKER && existsAndEnsureLock(value)) {
       return Outcome.THERE;
     }
     Outcome outcome = isDryRun ? Outcome.RESTORED : addVersion(value);
@@ -189,7 +190,7 @@ final class RestoreTarget {
    * Whether the cluster has a version already. If its lock is weaker there, the saved lock is
    * applied.
    */
-  private boolean hasWithLock(SavedValue value) throws IOException {
+  private boolean existsAndEnsureLock(SavedValue value) throws IOException {
     ObjectLock there;
     try (Value head =
         keys.send(
@@ -217,19 +218,19 @@ final class RestoreTarget {
     if (value.times().equals(value.times().withoutOrigin())) {
       return value;
     }
-    if (takesOrigins.isEmpty()) {
-      takesOrigins =
+    if (clusterAcceptsOrigins.isEmpty()) {
+      clusterAcceptsOrigins =
           Optional.of(
               versions.firstPage(value.key(), Map.of("details", "true")).stream()
                   .flatMap(page -> page.gapsBelow(value.key()).stream())
                   .noneMatch(gap -> gap.span().to() == Span.OPEN));
     }
-    return takesOrigins.get() ? value : value.withoutOrigin();
+    return clusterAcceptsOrigins.get() ? value : value.withoutOrigin();
   }
 
   /** Whether versions were stored without their authors, because the cluster is not upgraded. */
   synchronized boolean hasLostOrigins() {
-    return !takesOrigins.orElse(true);
+    return !clusterAcceptsOrigins.orElse(true);
   }
 
   /**
@@ -258,8 +259,8 @@ final class RestoreTarget {
       }
       if (!e.concernsAllKeys()
           && (Settings.isNotOffered(e)
-              || e.is(ErrorCode.CONFLICT)
-              || (isPresent && e.is(ErrorCode.INVALID_REQUEST)))) {
+              || e.hasStatusOf(ErrorCode.CONFLICT)
+              || (isPresent && e.hasStatusOf(ErrorCode.INVALID_REQUEST)))) {
         return Outcome.LEFT_OUT;
       }
       throw e;
@@ -274,7 +275,7 @@ final class RestoreTarget {
     Map<String, String> condition;
     Optional<String> loss;
     try (Value present = keys.send("HEAD", value.key())) {
-      boolean isSame = value.isShownBy(present);
+      boolean isSame = value.matchesResponse(present);
       if (isSame && isReadable(value.key(), READ_ATTEMPTS)) {
         return Optional.of(Outcome.THERE);
       }
@@ -282,12 +283,12 @@ final class RestoreTarget {
         throw new CommandFailure("a proxy has removed its ETag. Set KITTEN_URL to a node.");
       }
       condition = Map.of("If-Match", present.etag());
-      loss = isSame ? lossByRepair(value.key()) : loss(present);
+      loss = isSame ? lossByRepair(value.key()) : lossByReplacement(present);
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.NOT_FOUND)) {
+      if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         return Optional.empty();
       }
-      if (!e.is(ErrorCode.FORBIDDEN)) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw e;
       }
       condition = Map.of();
@@ -307,7 +308,9 @@ final class RestoreTarget {
       RemoteKeys.copy(present, OutputStream.nullOutputStream());
       return true;
     } catch (CommandFailure e) {
-      if (e.concernsAllKeys() || e.is(ErrorCode.UNAVAILABLE) || e.is(ErrorCode.NOT_FOUND)) {
+      if (e.concernsAllKeys()
+          || e.hasStatusOf(ErrorCode.UNAVAILABLE)
+          || e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         throw e;
       }
       return attempts > 1 && isReadable(key, attempts - 1);
@@ -320,13 +323,13 @@ final class RestoreTarget {
    */
   private Optional<String> lossByRepair(String key) throws IOException {
     return versions
-        .keptFor(key)
+        .undoValueOf(key)
         .filter(former -> !KeyVersions.isHeld(former))
         .map(former -> "it cannot be read, and would displace the earlier version that undo keeps");
   }
 
   /** Why undo could not bring back the present value of a key after it was replaced. */
-  private Optional<String> loss(Value present) throws IOException {
+  private Optional<String> lossByReplacement(Value present) throws IOException {
     return present.header(KvProtocol.VERSION_ID).isEmpty() && isUndoOff()
         ? Optional.of("the store keeps nothing for undo")
         : Optional.empty();
@@ -346,9 +349,9 @@ final class RestoreTarget {
    * Stores a saved value as the held value of its key. This succeeds only if the cluster has
    * neither a current nor a former value for that key.
    */
-  Outcome hold(SavedValue value) throws IOException {
+  Outcome storeAsHeld(SavedValue value) throws IOException {
     try {
-      Optional<ListingEntry> former = versions.keptFor(value.key());
+      Optional<ListingEntry> former = versions.undoValueOf(value.key());
       if (former.isPresent()) {
         return value.hasContentOf(former.get()) ? Outcome.THERE : Outcome.LEFT_OUT;
       }
@@ -356,7 +359,8 @@ final class RestoreTarget {
           isUndoOff() ? Outcome.LEFT_OUT : put(value, SavedValue.HELD_ROUTE, Map.of());
       return outcome == Outcome.THERE ? Outcome.LEFT_OUT : outcome;
     } catch (CommandFailure e) {
-      if (!e.concernsAllKeys() && (Settings.isNotOffered(e) || e.is(ErrorCode.INVALID_REQUEST))) {
+      if (!e.concernsAllKeys()
+          && (Settings.isNotOffered(e) || e.hasStatusOf(ErrorCode.INVALID_REQUEST))) {
         return Outcome.LEFT_OUT;
       }
       throw e;
@@ -379,10 +383,10 @@ final class RestoreTarget {
       value.put(keys, route, condition);
       return Outcome.RESTORED;
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.GONE)) {
+      if (e.hasStatusOf(ErrorCode.GONE)) {
         return Outcome.EXPIRED;
       }
-      if (e.is(ErrorCode.PRECONDITION_FAILED)) {
+      if (e.hasStatusOf(ErrorCode.PRECONDITION_FAILED)) {
         return Outcome.THERE;
       }
       throw e;

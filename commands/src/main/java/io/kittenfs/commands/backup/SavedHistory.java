@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /** Saves the old versions, the delete markers and the held values of a backup. Not thread-safe. */
 final class SavedHistory {
-  private static final String NAME = "this backup";
+  private static final String NAME_IN_MESSAGES = "this backup";
 
   private final RemoteKeys keys;
   private final String folder;
@@ -81,7 +81,9 @@ final class SavedHistory {
     heldLeftOut = 0;
     try (KeyList.Reader known = soFar.open();
         KeyList.Reader before =
-            since.isPresent() ? since.get().list(Section.HISTORY) : new KeyList(NAME).open();
+            since.isPresent()
+                ? since.get().list(Section.HISTORY)
+                : new KeyList(NAME_IN_MESSAGES).open();
         ReadAhead steps = new ReadAhead(keys)) {
       list(folder, true, unused -> {})
           .filter(it -> isWanted.test(it.entry().key()) && isSavedAsHistory(it.entry()))
@@ -171,7 +173,7 @@ final class SavedHistory {
           .forEach(entry -> nameAuthor(entry, lines, named));
       return true;
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.INTERNAL)) {
+      if (!e.hasStatusOf(ErrorCode.INTERNAL)) {
         throw e;
       }
       return false;
@@ -203,7 +205,7 @@ final class SavedHistory {
         .forEach(
             listed -> {
               VersionEntry entry = listed.entry();
-              unsaved(listed)
+              unsavedSpans(listed)
                   .forEach(
                       span -> ofBackup.set(Gap.add(ofBackup.get(), Gap.of(entry.key(), span))));
               while (lines.isBefore(Key.of(entry.key()))) {
@@ -229,7 +231,7 @@ final class SavedHistory {
    * Returns the time spans in which this entry shows that its key had a value that a restore may be
    * unable to bring back. They become gaps in the saved history.
    */
-  private static List<Span> unsaved(Detailed listed) {
+  private static List<Span> unsavedSpans(Detailed listed) {
     List<Span> spans = new ArrayList<>();
     VersionEntry entry = listed.entry();
     listed.details().map(VersionDetails::lost).ifPresent(spans::add);
@@ -289,7 +291,7 @@ final class SavedHistory {
       if (e.concernsAllKeys()) {
         throw e;
       }
-      if (!e.is(ErrorCode.NOT_FOUND)) {
+      if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         failures.add(RestoreRun.name(line, Section.HISTORY), e);
       } else if (line.is(GivenVersion.Kind.HELD) && (heldLeftOut > 0 || isStillListed(line))) {
         heldLeftOut++;

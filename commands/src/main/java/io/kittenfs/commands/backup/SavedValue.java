@@ -61,11 +61,11 @@ record SavedValue(
   static SavedValue read(KeyLine line, TarArchiveEntry entry, InputStream content)
       throws IOException {
     Map<String, String> fields =
-        StoredFields.read(name -> entry.getExtraPaxHeader(Archive.FIELD + name));
+        StoredFields.read(name -> entry.getExtraPaxHeader(Archive.HEADER_PREFIX + name));
     line.fields()
         .ifPresent(
             latest -> {
-              fields.keySet().removeAll(VersionDetails.CHANGING);
+              fields.keySet().removeAll(VersionDetails.MUTABLE_FIELDS);
               fields.putAll(latest);
             });
     GivenTimes times =
@@ -100,7 +100,7 @@ record SavedValue(
   }
 
   /** This value as a new version that keeps the name of its author. */
-  SavedValue asObject() {
+  SavedValue asNewVersionWithAuthor() {
     return withTimes(times.with(GivenVersion.ofObject(storedBy)));
   }
 
@@ -133,7 +133,7 @@ record SavedValue(
    * Whether the newer versions of its key must be stored first. No version can be placed above a
    * locked one, and a version that shares the bytes of a newer one needs those bytes.
    */
-  boolean followsNewerVersions() {
+  boolean mustWaitForNewerVersions() {
     return fields.containsKey(RepresentationFields.LOCK)
         || times.version().filter(place -> !place.origin().sameAs().isEmpty()).isPresent();
   }
@@ -167,7 +167,7 @@ record SavedValue(
   }
 
   /** Whether the header of a response shows this value, with its fields and its expiry. */
-  boolean isShownBy(Value present) {
+  boolean matchesResponse(Value present) {
     Map<String, String> shown = StoredFields.of(present);
     shown.put(DIGEST, present.header(DIGEST).orElse(null));
     return shown.equals(Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)))
@@ -178,7 +178,7 @@ record SavedValue(
 
   /** Sends this value to a route, with the header fields of a condition. */
   void put(RemoteKeys keys, String route, Map<String, String> condition) throws IOException {
-    Map<String, String> headers = StoredFields.ofPut(fields, body.length());
+    Map<String, String> headers = StoredFields.putHeaders(fields, body.length());
     headers.putAll(condition);
     keys.put(Call.of("PUT", route).with("key", key).withHeaders(headers), body, times);
   }

@@ -39,18 +39,20 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
             ErrorCode.FORBIDDEN,
             ErrorCode.NOT_FOUND,
             ErrorCode.METHOD_NOT_ALLOWED)
-        .anyMatch(refusal::is);
+        .anyMatch(refusal::hasStatusOf);
   }
 
   private static String remedy(CommandFailure refusal) {
-    return refusal.is(ErrorCode.UNAUTHENTICATED) || refusal.is(ErrorCode.FORBIDDEN)
+    return refusal.hasStatusOf(ErrorCode.UNAUTHENTICATED)
+            || refusal.hasStatusOf(ErrorCode.FORBIDDEN)
         ? "they need a token with the admin right"
         : "KITTEN_URL must name a master of this release";
   }
 
   Optional<SettingsDocument> save() throws IOException {
     try {
-      return Optional.of(keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class));
+      return Optional.of(
+          keys.askWithRetries(Call.of("GET", "/settings:backup"), SettingsDocument.class));
     } catch (CommandFailure e) {
       if (isNotOffered(e)) {
         omissions.add(NAME + " (" + remedy(e) + ")");
@@ -78,7 +80,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     if (saved.isEmpty()) {
       return Optional.empty();
     }
-    Optional<SavedSettings> rest = saved.afterKeys();
+    Optional<SavedSettings> rest = saved.partRestoredAfterKeys();
     try {
       if (rest.isPresent()) {
         RestoreReport planned = send(rest.get(), isForced, true);
@@ -87,7 +89,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
           rest = Optional.empty();
         }
       }
-      print(send(saved.beforeKeys(), isForced, isDryRun), isDryRun, messages);
+      print(send(saved.partRestoredBeforeKeys(), isForced, isDryRun), isDryRun, messages);
       return rest;
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
@@ -119,7 +121,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   /** Whether {@link #restore} would bring the settings of buckets. Changes nothing. */
   boolean wouldRestore(SettingsDocument saved, boolean isForced) throws IOException {
     try {
-      return send(saved.beforeKeys(), isForced, true).needsForce().isEmpty();
+      return send(saved.partRestoredBeforeKeys(), isForced, true).needsForce().isEmpty();
     } catch (CommandFailure e) {
       if (e.concernsAllKeys() || !isNotOffered(e)) {
         throw e;
@@ -139,7 +141,8 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     try {
       Map<String, BucketSettings> there =
           Maps.filterKeys(
-              keys.read(Call.of("GET", "/settings:backup"), SettingsDocument.class).withVersions(),
+              keys.askWithRetries(Call.of("GET", "/settings:backup"), SettingsDocument.class)
+                  .versionedBuckets(),
               gaps::containsKey);
       RestoreReport unused =
           send(
@@ -167,7 +170,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       throws IOException {
     Call call =
         Transport.post("/settings:restore", settings).with("force", Boolean.toString(isForced));
-    return keys.read(isDryRun ? call.with("dry_run", true) : call, RestoreReport.class);
+    return keys.askWithRetries(isDryRun ? call.with("dry_run", true) : call, RestoreReport.class);
   }
 
   private void print(RestoreReport report, boolean isDryRun, PrintWriter messages) {

@@ -37,7 +37,7 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
   }
 
   /** The settings of the buckets that have versions. */
-  Map<String, BucketSettings> withVersions() {
+  Map<String, BucketSettings> versionedBuckets() {
     return Maps.filterValues(
         parsed().map(SavedSettings::buckets).orElse(Map.of()),
         it -> it.versioning() != Versioning.OFF);
@@ -50,7 +50,7 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
   /**
    * The settings that are restored after the keys: quotas and event rules. Empty if there are none.
    */
-  Optional<SavedSettings> afterKeys() {
+  Optional<SavedSettings> partRestoredAfterKeys() {
     return parsed()
         .filter(
             it ->
@@ -72,9 +72,9 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
   }
 
   /** The settings that are restored before the keys: all but quotas and event rules. */
-  SettingsDocument beforeKeys() {
+  SettingsDocument partRestoredBeforeKeys() {
     Map<String, Object> rest = new LinkedHashMap<>(members);
-    if (afterKeys().isPresent()) {
+    if (partRestoredAfterKeys().isPresent()) {
       rest.put(
           "buckets",
           Maps.transformValues(

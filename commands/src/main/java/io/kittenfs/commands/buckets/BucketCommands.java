@@ -50,11 +50,11 @@ public final class BucketCommands {
   }
 
   /** A command for one bucket. */
-  private abstract static class ForOne extends ClientCommand {
+  private abstract static class SingleBucketCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "Such as photos.")
     private String place;
 
-    ForOne(CommandContext context) {
+    SingleBucketCommand(CommandContext context) {
       super(context);
     }
 
@@ -68,7 +68,7 @@ public final class BucketCommands {
     final String nameIn(String argument) {
       String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(argument));
       if (!BucketName.isValid(name)) {
-        throw wrong(BucketName.RULE + ".");
+        throw usageError(BucketName.RULE + ".");
       }
       return name;
     }
@@ -86,7 +86,7 @@ public final class BucketCommands {
       name = "create",
       description =
           "Creates a bucket. Then give its application a token: kittenfs token create gallery --bucket photos")
-  private static final class Create extends ForOne {
+  private static final class Create extends SingleBucketCommand {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
 
@@ -104,7 +104,7 @@ public final class BucketCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       if (model != null && !(quota.isEmpty() && versions.isEmpty())) {
-        throw wrong("Give --like without other settings.");
+        throw usageError("Give --like without other settings.");
       }
       Call call = versions.addedTo(quota.addedTo(Call.of("POST", path())));
       keys.ask(model == null ? call : call.with("like", nameIn(model)));
@@ -135,7 +135,7 @@ public final class BucketCommands {
   }
 
   @Command(name = "info", description = "Shows what a bucket holds, and all its settings.")
-  private static final class Info extends ForOne {
+  private static final class Info extends SingleBucketCommand {
     @Option(names = "--json", description = "Print JSON instead.")
     private boolean isJson;
 
@@ -158,7 +158,7 @@ public final class BucketCommands {
       name = "set",
       description =
           "Changes the quota, the versions or the lock of a bucket. It has the flags of create. A lower quota deletes nothing.")
-  private static final class Change extends ForOne {
+  private static final class Change extends SingleBucketCommand {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
 
@@ -174,7 +174,7 @@ public final class BucketCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       if (quota.isEmpty() && versions.isEmpty()) {
-        throw wrong("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
+        throw usageError("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
       }
       if (!isSure && versions.keptDays().isPresent() && context().isAtTerminal().getAsBoolean()) {
         confirm(keys, versions.keptDays().get());
@@ -186,7 +186,7 @@ public final class BucketCommands {
         keys.ask(versions.addedTo(Call.of("PUT", path() + "/versions")));
       }
       if (versions.changesLock()) {
-        BucketInfo bucket = keys.read(Call.of("GET", path()), BucketInfo.class);
+        BucketInfo bucket = keys.askWithRetries(Call.of("GET", path()), BucketInfo.class);
         messages()
             .println(
                 bucket.settings().lock().mode() == null
@@ -201,14 +201,14 @@ public final class BucketCommands {
       String amount;
       try {
         DueTotals due =
-            keys.read(
+            keys.askWithRetries(
                 Call.of("GET", path() + "/due").with("noncurrent_days", days), DueTotals.class);
         if (due.versions() == 0) {
           return;
         }
         amount = "%,d old versions with %,d bytes".formatted(due.versions(), due.versionBytes());
       } catch (CommandFailure e) {
-        if (!e.is(ErrorCode.NOT_FOUND)) {
+        if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
           throw e;
         }
         // If the bucket exists, the store runs a release that cannot count the old versions.
@@ -227,7 +227,7 @@ public final class BucketCommands {
       name = "lock",
       description =
           "Gives the lock of a bucket to the objects that lack it, such as those from before --lock. Nobody can end that early.")
-  private static final class Protect extends ForOne {
+  private static final class Protect extends SingleBucketCommand {
     @Option(names = "--dry-run", description = "Only count them.")
     private boolean isDryRun;
 
@@ -237,7 +237,7 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Call call = Call.of("POST", KvProtocol.PROTECT).with("prefix", name() + "/");
+      Call call = Call.of("POST", KvProtocol.PROTECT_ROUTE).with("prefix", name() + "/");
       FolderTotals totals =
           isDryRun
               ? keys.ask(call.with("dry_run", true), FolderTotals.class)
@@ -258,7 +258,7 @@ public final class BucketCommands {
   @Command(
       name = "at",
       description = "Prints the name under which any client reads a bucket as it was at a time.")
-  private static final class At extends ForOne {
+  private static final class At extends SingleBucketCommand {
     @Parameters(index = "1", paramLabel = "TIME", description = "Such as yesterday.")
     private TimeOption time;
 
@@ -295,7 +295,7 @@ public final class BucketCommands {
       name = "drop-events",
       description =
           "Drops the events of a bucket that wait for a webhook, also after the bucket was deleted. Its rules stay.")
-  private static final class DropEvents extends ForOne {
+  private static final class DropEvents extends SingleBucketCommand {
     @Option(names = "--webhook", paramLabel = "NAME", description = "Only those for this webhook.")
     private String webhook;
 
@@ -341,7 +341,7 @@ public final class BucketCommands {
   @Command(
       name = "rm",
       description = "Deletes an empty bucket, with all its settings. Its tokens stay.")
-  private static final class Remove extends ForOne {
+  private static final class Remove extends SingleBucketCommand {
     Remove(CommandContext context) {
       super(context);
     }

@@ -45,7 +45,7 @@ final class BucketText {
     BucketSettings settings = bucket.settings();
     lines.put("bucket", bucket.name());
     Optional.ofNullable(bucket.createdAt())
-        .ifPresent(time -> lines.put("created", Display.seconds(time)));
+        .ifPresent(time -> lines.put("created", Display.timeInSeconds(time)));
     lines.put("objects", usage.map(it -> number(it.objects())).orElse(COUNTING));
     lines.put("size", usage.map(BucketText::size).orElse(COUNTING));
     lines.put("quota", quota(bucket));

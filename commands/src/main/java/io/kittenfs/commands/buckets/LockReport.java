@@ -47,7 +47,7 @@ record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
         return "The first %,d entries have no unprotected object. `kittenfs bucket lock %s --dry-run` checks all."
             .formatted(read, bucket.name());
       }
-      HistoryPage page = keys.read(first.withAll(place.get()), HistoryPage.class);
+      HistoryPage page = keys.askWithRetries(first.withAll(place.get()), HistoryPage.class);
       if (page.versions().stream()
           .anyMatch(entry -> ListedKey.isUnprotected(entry, bucket.settings().lock(), now))) {
         return "Some existing objects are unprotected. `kittenfs bucket lock %s` locks them."

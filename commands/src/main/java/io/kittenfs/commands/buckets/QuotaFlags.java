@@ -35,7 +35,7 @@ final class QuotaFlags {
     public Optional<String> remark(String text) {
       return text.matches("[1-9][0-9]{0,3}")
           ? Optional.of("Warning: %1$s is %1$s bytes. For gigabytes, write %1$sGB.".formatted(text))
-          : SizeText.remark(text);
+          : SizeText.interpretationNote(text);
     }
 
     @Override

@@ -51,7 +51,7 @@ final class VersionFlags {
 
     @Override
     public Optional<String> remark(String text) {
-      return DurationText.remark(text);
+      return DurationText.interpretationNote(text);
     }
   }
 

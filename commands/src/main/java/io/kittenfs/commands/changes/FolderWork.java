@@ -130,7 +130,7 @@ final class FolderWork implements Closeable {
         .filter(FolderStep::changes)
         .forEach(
             step ->
-                Selection.would(
+                Selection.printDryRunLine(
                     command, step.action() == Action.RESTORE ? "restore" : "delete", name(step)));
     long restored = sizes(step -> step.action() == Action.RESTORE).getCount();
     return new Result(restored, sizes(FolderStep::changes).getCount() - restored, 0, 0);

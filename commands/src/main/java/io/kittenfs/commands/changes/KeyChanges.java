@@ -39,7 +39,7 @@ final class KeyChanges {
   private static final int MAX_BYTES = 256 << 10;
 
   /** The errors with which a proxy refuses a whole batch, or a node refuses it for this token. */
-  private static final ImmutableSet<ErrorCode> NOT_OFFERED =
+  private static final ImmutableSet<ErrorCode> BATCH_REFUSALS =
       Sets.immutableEnumSet(
           ErrorCode.INVALID_REQUEST,
           ErrorCode.FORBIDDEN,
@@ -53,8 +53,8 @@ final class KeyChanges {
   private final PrintWriter messages;
   private long restored;
   private long deleted;
-  private long overtaken;
-  private long staying;
+  private long changedByOthers;
+  private long keptLockedOrHeld;
 
   /** False once a node of an earlier release has refused to hold a value. */
   private boolean canHold = true;
@@ -77,12 +77,12 @@ final class KeyChanges {
    * Adds a step to the current batch, and sends the batch if it is full.
    *
    * @param isConfirmed whether the user has confirmed the counted steps, which decides the
-   *     conditions in {@link FolderStep#line}
+   *     conditions in {@link FolderStep#toBatchLine}
    */
   void add(FolderStep step, boolean isConfirmed) throws IOException {
-    Map<String, Object> members = step.line(isConfirmed);
+    Map<String, Object> members = step.toBatchLine(isConfirmed);
     if (!canHold) {
-      members.remove(KvProtocol.HOLD);
+      members.remove(KvProtocol.HOLD_PARAMETER);
     }
     Change change = new Change(step, members, WireJson.write(members));
     waiting.add(change);
@@ -95,7 +95,7 @@ final class KeyChanges {
   /** Sends the waiting steps, and returns the totals. */
   FolderWork.Result finish() throws IOException {
     flush();
-    return new FolderWork.Result(restored, deleted, overtaken, staying);
+    return new FolderWork.Result(restored, deleted, changedByOthers, keptLockedOrHeld);
   }
 
   private void flush() throws IOException {
@@ -106,7 +106,10 @@ final class KeyChanges {
         if (!isUnchanged(e)) {
           throw e;
         }
-        count(refused, false, e.is(ErrorCode.PRECONDITION_FAILED) && keys.exists(refused.key()));
+        count(
+            refused,
+            false,
+            e.hasStatusOf(ErrorCode.PRECONDITION_FAILED) && keys.exists(refused.key()));
       }
     }
     waiting.clear();
@@ -116,8 +119,8 @@ final class KeyChanges {
   private void count(Change change, boolean hasChanged, boolean hasOtherValue) {
     if (!hasChanged) {
       Note why = change.step().ifUnchanged();
-      overtaken += hasOtherValue || why == Note.OVERTAKEN ? 1 : 0;
-      staying += why == Note.LOCKED || why == Note.HELD ? 1 : 0;
+      changedByOthers += hasOtherValue || why == Note.OVERTAKEN ? 1 : 0;
+      keptLockedOrHeld += why == Note.LOCKED || why == Note.HELD ? 1 : 0;
     } else if (change.step().action() == Action.RESTORE) {
       restored++;
     } else {
@@ -138,7 +141,7 @@ final class KeyChanges {
       keys.send(request(change)).close();
       return true;
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.INVALID_REQUEST)) {
+      if (!e.hasStatusOf(ErrorCode.INVALID_REQUEST)) {
         throw e;
       }
       if (action == Action.DESTROY_VERSION || action == Action.DESTROY_HELD) {
@@ -171,7 +174,8 @@ final class KeyChanges {
             case "undo", "delete" -> call;
             case "if_match" -> call.withHeaders(Map.of("If-Match", text));
             case "if_none_match" -> call.withHeaders(Map.of("If-None-Match", text));
-            case KvProtocol.HOLD -> canHold ? call.with(KvProtocol.HOLD, text) : call;
+            case KvProtocol.HOLD_PARAMETER ->
+                canHold ? call.with(KvProtocol.HOLD_PARAMETER, text) : call;
             default -> call.with(member.getKey(), text);
           };
     }
@@ -179,7 +183,8 @@ final class KeyChanges {
   }
 
   private static boolean isUnchanged(CommandFailure failure) {
-    return failure.is(ErrorCode.NOT_FOUND) || failure.is(ErrorCode.PRECONDITION_FAILED);
+    return failure.hasStatusOf(ErrorCode.NOT_FOUND)
+        || failure.hasStatusOf(ErrorCode.PRECONDITION_FAILED);
   }
 
   /**
@@ -196,7 +201,7 @@ final class KeyChanges {
     try {
       answer = keys.batch(body.toByteArray());
     } catch (CommandFailure e) {
-      if (NOT_OFFERED.stream().anyMatch(e::is)) {
+      if (BATCH_REFUSALS.stream().anyMatch(e::hasStatusOf)) {
         return waiting;
       }
       throw e;
@@ -213,12 +218,12 @@ final class KeyChanges {
         String line = Strings.nullToEmpty(lines.readLine());
         Answer answer = WireJson.read(line.getBytes(StandardCharsets.UTF_8), Answer.class);
         if (!change.key().equals(answer.key())) {
-          throw ProgressLines.brokenOff();
+          throw ProgressLines.incompleteAnswerFailure();
         }
         answers.add(answer);
       }
     } catch (IOException e) {
-      throw ProgressLines.brokenOff();
+      throw ProgressLines.incompleteAnswerFailure();
     }
     return answers;
   }

@@ -23,10 +23,10 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
 
   /** Removes the old versions, and returns whether there were any. Fails if some stay. */
   boolean remove(String place) throws IOException {
-    return (asks || selection.isDryRun()) ? byName(place) : atOnce(place);
+    return (asks || selection.isDryRun()) ? removeKeyByKey(place) : removeInOneRequest(place);
   }
 
-  private boolean atOnce(String place) throws IOException {
+  private boolean removeInOneRequest(String place) throws IOException {
     Call call =
         Call.of("DELETE", KvProtocol.VERSIONS).with(place.endsWith("/") ? "prefix" : "key", place);
     if (keys.ask(call.with("dry_run", true), FolderTotals.class).keys() == 0) {
@@ -35,12 +35,12 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
     FolderTotals done = keys.changeMany(call);
     report(done.deleted());
     if (done.locked() > 0) {
-      throw staying(place, done.locked());
+      throw remainingVersionsFailure(place, done.locked());
     }
     return true;
   }
 
-  private boolean byName(String place) throws IOException {
+  private boolean removeKeyByKey(String place) throws IOException {
     try (FolderWork work = new FolderWork(command, selection, place)) {
       work.addAll(plan(place));
       LongSummaryStatistics found = work.sizes(FolderStep::changes);
@@ -58,7 +58,7 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
         report(done.deleted());
       }
       if (done.staying() > 0) {
-        throw staying(place, done.staying());
+        throw remainingVersionsFailure(place, done.staying());
       }
       return true;
     }
@@ -76,7 +76,7 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
   /**
    * The failure for versions that stay. It mentions locks only if one of those versions is locked.
    */
-  private CommandFailure staying(String place, long count) throws IOException {
+  private CommandFailure remainingVersionsFailure(String place, long count) throws IOException {
     long locked;
     try (FolderWork left = new FolderWork(command, selection, place)) {
       left.addAll(plan(place));

@@ -94,18 +94,18 @@ public final class Rm extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    List<String> wanted = places.stream().map(this::wanted).distinct().toList();
+    List<String> wanted = places.stream().map(this::keyToDelete).distinct().toList();
     if ((since != null || isOnlyHeld) && !wanted.stream().allMatch(key -> key.endsWith("/"))) {
-      throw wrong("--since and --held are for folders, which end in a slash.");
+      throw usageError("--since and --held are for folders, which end in a slash.");
     }
     if (isOnlyOld && (isForever || isOnlyHeld || since != null || selection.excludesAny())) {
-      throw wrong("Give --old-versions without --forever, --held, --since and --exclude.");
+      throw usageError("Give --old-versions without --forever, --held, --since and --exclude.");
     }
     if (isOnlyHeld && selection.excludesAny()) {
-      throw wrong("--held works on whole folders, not with --exclude.");
+      throw usageError("--held works on whole folders, not with --exclude.");
     }
     new PatternCheck(this, keys, selection)
-        .requireBelow(wanted.stream().map(key -> "kv:" + key).toList());
+        .requireRelativePatterns(wanted.stream().map(key -> "kv:" + key).toList());
     if (wanted.size() == 1) {
       remove(keys, wanted.get(0));
       return ExitCode.OK;
@@ -122,10 +122,10 @@ public final class Rm extends ClientCommand {
   }
 
   /** The key in an argument, unless the user seems to mean a local file. */
-  private String wanted(String place) {
+  private String keyToDelete(String place) {
     String key = keyOrFolder(place);
     if (!isRemote(place) && isLocalFile(place)) {
-      throw wrong(
+      throw usageError(
           "%1$s is a local file, and kittenfs rm deletes only objects. For the key, write kv:%1$s"
               .formatted(printable(place)));
     }
@@ -148,7 +148,7 @@ public final class Rm extends ClientCommand {
         found |= removeKey(keys, key);
       } catch (CommandFailure e) {
         // The token may have rights only for the folder, and none for the key of that name.
-        if (!found || !e.is(ErrorCode.FORBIDDEN)) {
+        if (!found || !e.hasStatusOf(ErrorCode.FORBIDDEN)) {
           throw e;
         }
       }
@@ -169,7 +169,7 @@ public final class Rm extends ClientCommand {
     try {
       Optional<RemoteKeys.Entry> unused = keys.find(key);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN)) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw e;
       }
     }
@@ -187,9 +187,9 @@ public final class Rm extends ClientCommand {
       return delete(keys, key, isForever);
     }
     boolean exists =
-        keys.exists(key) || (isForever && new KeyVersions(keys).keptFor(key).isPresent());
+        keys.exists(key) || (isForever && new KeyVersions(keys).undoValueOf(key).isPresent());
     if (exists) {
-      Selection.would(this, "delete", "kv:" + key);
+      Selection.printDryRunLine(this, "delete", "kv:" + key);
     }
     return exists;
   }
@@ -199,7 +199,7 @@ public final class Rm extends ClientCommand {
       keys.send(deletion(forever).with("key", key)).close();
       return true;
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.NOT_FOUND)) {
+      if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         return false;
       }
       throw e;
@@ -210,9 +210,9 @@ public final class Rm extends ClientCommand {
     if (isOnlyOld) {
       return removeOldVersions(keys, folder);
     }
-    return (selection.needsNames() || needsConfirmation())
-        ? byName(keys, folder)
-        : atOnce(keys, folder);
+    return (selection.needsKeyListing() || needsConfirmation())
+        ? removeKeyByKey(keys, folder)
+        : removeInOneRequest(keys, folder);
   }
 
   private boolean removeOldVersions(RemoteKeys keys, String place) throws IOException {
@@ -223,10 +223,10 @@ public final class Rm extends ClientCommand {
     return !isSure && !isForced && !selection.isDryRun();
   }
 
-  private boolean atOnce(RemoteKeys keys, String folder) throws IOException {
+  private boolean removeInOneRequest(RemoteKeys keys, String folder) throws IOException {
     Call call = deletion(isForever).with("prefix", folder);
     if (isOnlyHeld) {
-      call = call.with(KvProtocol.HELD, "true");
+      call = call.with(KvProtocol.HELD_PARAMETER, "true");
     }
     if (since != null) {
       call = call.with("since", since.text());
@@ -239,7 +239,7 @@ public final class Rm extends ClientCommand {
     return keys.changeMany(call).deleted() > 0 || !isOnlyHeld;
   }
 
-  private boolean byName(RemoteKeys keys, String folder) throws IOException {
+  private boolean removeKeyByKey(RemoteKeys keys, String folder) throws IOException {
     Instant start = since == null ? Instant.EPOCH : since.time(context().clock());
     try (FolderWork work = new FolderWork(this, selection, folder)) {
       work.addAll(plan(keys, folder, start));

@@ -37,7 +37,7 @@ final class TokenTrace {
   VersionEntry before;
 
   /** When the first of those changes happened; null if there is none. */
-  Instant begun;
+  Instant firstChangeAt;
 
   /**
    * The end of the latest time span in which the key had a value that is no longer kept, and whose
@@ -68,7 +68,7 @@ final class TokenTrace {
     if (!hasEnded
         && entry.value() != null
         && entry.endedAt() != null
-        && note(entry.endedBy(), entry.endedAt())) {
+        && recordChange(entry.endedBy(), entry.endedAt())) {
       before = entry;
     }
     Origin.Added added = details.added();
@@ -78,7 +78,7 @@ final class TokenTrace {
         added != null
             && (isToken.test(added.by()) || details.storedAt(entry).toEpochMilli() >= added.at());
     if (!hasEnded
-        && note(
+        && recordChange(
             isAdded ? added.by() : entry.storedBy(),
             isAdded ? Instant.ofEpochMilli(added.at()) : details.storedAt(entry))) {
       before = null;
@@ -89,18 +89,18 @@ final class TokenTrace {
    * Takes the key's next change into account, going back in time, and returns whether the token
    * made it at or after the start time.
    */
-  private boolean note(String author, Instant time) {
+  private boolean recordChange(String author, Instant time) {
     if (author != null && isToken.test(author) && !time.isBefore(since)) {
-      begun = time;
+      firstChangeAt = time;
       return true;
     }
-    hasEnded = begun != null;
-    isOvertaken |= begun == null;
+    hasEnded = firstChangeAt != null;
+    isOvertaken |= firstChangeAt == null;
     return false;
   }
 
   Verdict verdict() {
-    if (begun == null) {
+    if (firstChangeAt == null) {
       return Verdict.UNTOUCHED;
     }
     if (before == null && !forgottenUntil.isBefore(since) && !hasEnded) {
@@ -119,7 +119,7 @@ final class TokenTrace {
    */
   private boolean isAlreadyRestored() {
     if (before == null) {
-      return present == null || (isOvertaken && present.modifiedAt().isBefore(begun));
+      return present == null || (isOvertaken && present.modifiedAt().isBefore(firstChangeAt));
     }
     return isOvertaken
         && present != null

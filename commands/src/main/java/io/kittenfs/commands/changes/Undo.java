@@ -101,18 +101,18 @@ public final class Undo extends ClientCommand {
       return undoChangesOfToken(keys);
     }
     if (place == null) {
-      throw wrong("Missing required parameter: 'kv:KEY'");
+      throw usageError("Missing required parameter: 'kv:KEY'");
     }
     String key = keyOrFolder(place);
-    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + key));
+    new PatternCheck(this, keys, selection).requireRelativePatterns(List.of("kv:" + key));
     if (Stream.of(at != null, version != null, since != null || withReplaced)
             .filter(given -> given)
             .count()
         > 1) {
-      throw wrong("Give only one of --at, --version-id, and --since or --replaced.");
+      throw usageError("Give only one of --at, --version-id, and --since or --replaced.");
     }
     if (version != null && key.endsWith("/")) {
-      throw wrong("--version-id is for one object. For a folder, use --at.");
+      throw usageError("--version-id is for one object. For a folder, use --at.");
     }
     if (at != null) {
       return new UndoToTime(this, keys, selection, at).run(key, isSure);
@@ -120,7 +120,7 @@ public final class Undo extends ClientCommand {
     if (key.endsWith("/")) {
       restoreFolder(keys, key);
     } else if (since != null) {
-      throw wrong("--since is for folders, which end in a slash.");
+      throw usageError("--since is for folders, which end in a slash.");
     } else if (!selection.excludes(key, key)) {
       restoreKey(keys, key);
     }
@@ -135,9 +135,9 @@ public final class Undo extends ClientCommand {
         || withReplaced
         || author.isBlank()
         || !RemoteKeys.folder(folder).equals(folder)) {
-      throw wrong("--by takes a name, --since, and at most a folder that ends in a slash.");
+      throw usageError("--by takes a name, --since, and at most a folder that ends in a slash.");
     }
-    new PatternCheck(this, keys, selection).requireBelow(List.of("kv:" + folder));
+    new PatternCheck(this, keys, selection).requireRelativePatterns(List.of("kv:" + folder));
     return new UndoOfToken(this, keys, selection, author, since.time(context().clock()))
         .run(folder, isSure);
   }
@@ -148,7 +148,7 @@ public final class Undo extends ClientCommand {
         throw new CommandFailure(
             "No version is kept for kv:" + key + ".", CommandFailure.NOT_FOUND);
       }
-      Selection.would(this, "restore", "kv:" + key);
+      Selection.printDryRunLine(this, "restore", "kv:" + key);
       return;
     }
     try {
@@ -176,7 +176,7 @@ public final class Undo extends ClientCommand {
 
   private boolean isKept(KeyVersions versions, String key) throws IOException {
     if (version == null) {
-      return versions.keptFor(key).isPresent();
+      return versions.undoValueOf(key).isPresent();
     }
     LongAdder found = new LongAdder();
     versions
@@ -187,7 +187,10 @@ public final class Undo extends ClientCommand {
   }
 
   private void restoreFolder(RemoteKeys keys, String folder) throws IOException {
-    Totals totals = selection.needsNames() ? byName(keys, folder) : atOnce(keys, folder);
+    Totals totals =
+        selection.needsKeyListing()
+            ? restoreKeyByKey(keys, folder)
+            : restoreInOneRequest(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages()
           .printf(
@@ -233,13 +236,13 @@ public final class Undo extends ClientCommand {
     return call;
   }
 
-  private Totals atOnce(RemoteKeys keys, String folder) throws IOException {
+  private Totals restoreInOneRequest(RemoteKeys keys, String folder) throws IOException {
     FolderTotals totals = keys.changeMany(request(folder));
     return new Totals(
         totals.restored(), totals.notOlder(), totals.lost(), totals.olderHeld(), totals.gaps());
   }
 
-  private Totals byName(RemoteKeys keys, String folder) throws IOException {
+  private Totals restoreKeyByKey(RemoteKeys keys, String folder) throws IOException {
     FolderUndo undo =
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);

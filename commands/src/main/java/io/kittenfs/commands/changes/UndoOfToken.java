@@ -46,7 +46,7 @@ final class UndoOfToken {
   private final Instant since;
   private final Multiset<Verdict> verdicts = EnumMultiset.create(Verdict.class);
   private final Set<Gap> gaps = new LinkedHashSet<>();
-  private final Set<String> others = new TreeSet<>();
+  private final Set<String> otherAuthors = new TreeSet<>();
 
   /**
    * The tokens in the history that match the given name, each as its name and id. Several tokens
@@ -57,7 +57,7 @@ final class UndoOfToken {
   private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
 
   /** When the oldest entry without a version id was stored. */
-  private Instant oldestPlain = Instant.MAX;
+  private Instant oldestUnversionedAt = Instant.MAX;
 
   private TokenTrace trace;
 
@@ -89,7 +89,8 @@ final class UndoOfToken {
               .filter(
                   gap ->
                       gap.to().isAfter(since)
-                          && (gap.from().isAfter(Instant.EPOCH) || oldestPlain.isBefore(gap.to())))
+                          && (gap.from().isAfter(Instant.EPOCH)
+                              || oldestUnversionedAt.isBefore(gap.to())))
               .toList();
       PastKeys.report(blind, new FailureLog(command.messages()));
       if (verdicts.size() == verdicts.count(Verdict.UNTOUCHED)) {
@@ -97,9 +98,9 @@ final class UndoOfToken {
             "The history shows no change by %s since then. %s"
                 .formatted(
                     name,
-                    others.isEmpty()
+                    otherAuthors.isEmpty()
                         ? "Only an admin sees who made changes, and only in a store with tokens."
-                        : "It has changes by " + String.join(", ", others) + "."),
+                        : "It has changes by " + String.join(", ", otherAuthors) + "."),
             blind.isEmpty() ? CommandFailure.NOT_FOUND : ExitCode.SOFTWARE);
       }
       if (namesakes.size() > 1) {
@@ -155,7 +156,8 @@ final class UndoOfToken {
                   trace = new TokenTrace(entry.key(), this::isToken, since);
                 }
                 if (entry.nullVersion() && !entry.key().startsWith(PartKey.PREFIX)) {
-                  oldestPlain = Comparators.min(oldestPlain, page.details().get(i).storedAt(entry));
+                  oldestUnversionedAt =
+                      Comparators.min(oldestUnversionedAt, page.details().get(i).storedAt(entry));
                 }
                 trace.add(entry, page.details().get(i));
               }
@@ -170,8 +172,8 @@ final class UndoOfToken {
     }
     // An access key that a user has created has a name such as ann/laptop.
     boolean isOwnKey = RequestNotes.Sender.nameIn(author).startsWith(name + "/");
-    if (!isIt && !isOwnKey && others.size() < MAX_NAMES) {
-      others.add(RequestNotes.Sender.nameIn(author));
+    if (!isIt && !isOwnKey && otherAuthors.size() < MAX_NAMES) {
+      otherAuthors.add(RequestNotes.Sender.nameIn(author));
     }
     return isIt || isOwnKey;
   }
@@ -194,13 +196,13 @@ final class UndoOfToken {
                   trace.before.version(),
                   Optional.ofNullable(trace.present)));
       case DELETE -> steps.add(FolderStep.deletingNewer(trace.present));
-      case OVERTAKEN -> left("somebody else has changed it since");
-      case LOST -> left("what it had before is no longer kept");
+      case OVERTAKEN -> reportUnchanged("somebody else has changed it since");
+      case LOST -> reportUnchanged("what it had before is no longer kept");
       default -> {}
     }
   }
 
-  private void left(String why) {
+  private void reportUnchanged(String why) {
     command.messages().printf("kv:%s stays: %s.%n", ClientCommand.printable(trace.key), why);
   }
 
@@ -211,7 +213,7 @@ final class UndoOfToken {
    */
   private boolean isInGap() throws IOException {
     Predicate<Gap> covers =
-        gap -> gap.concerns(trace.key) && gap.contains(trace.begun.minusMillis(1));
+        gap -> gap.concerns(trace.key) && gap.contains(trace.firstChangeAt.minusMillis(1));
     Optional<String> bucket = BucketName.of(Key.of(trace.key));
     if (gaps.stream().noneMatch(covers) || bucket.isEmpty()) {
       return gaps.stream().anyMatch(covers);

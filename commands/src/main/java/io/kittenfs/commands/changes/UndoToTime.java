@@ -51,7 +51,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
     try (FolderWork work = new FolderWork(command, selection, place)) {
       RemoteLists lists = new RemoteLists(keys, place);
       Iterator<FolderStep> plan = new FolderPlans(lists).restoreTo(time, lists::isInGap);
-      if (asks || selection.needsNames() || !place.endsWith("/")) {
+      if (asks || selection.needsKeyListing() || !place.endsWith("/")) {
         work.addAll(plan);
         if (asks) {
           confirm(place, work, isFinal);
@@ -65,12 +65,12 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
                 done.overtaken(),
                 lists.gaps(selection));
       } else {
-        totals = atOnce(place);
+        totals = restoreInOneRequest(place);
         if (totals.lost() > 0) {
           work.addAll(plan);
         }
       }
-      nameLeft(work, totals.gaps(), unknown);
+      reportUnrestoredKeys(work, totals.gaps(), unknown);
     }
     if (totals.equals(new Totals(0, 0, 0, 0, List.of()))
         && (place.endsWith("/")
@@ -128,7 +128,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
     }
   }
 
-  private Totals atOnce(String folder) throws IOException {
+  private Totals restoreInOneRequest(String folder) throws IOException {
     FolderTotals totals =
         keys.changeMany(Call.of("POST", "/kv:undo").with("prefix", folder).with("at", at.text()));
     return new Totals(
@@ -143,13 +143,13 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
    * Reports the keys that stay as they are. Before the history begins, all keys are unknown; the
    * gap is then reported once instead.
    */
-  private static void nameLeft(FolderWork work, List<Gap> gaps, FailureLog unknown)
+  private static void reportUnrestoredKeys(FolderWork work, List<Gap> gaps, FailureLog unknown)
       throws IOException {
     work.steps()
         .forEach(
             step -> {
               if (step.note() == Note.LOST) {
-                unknown.add("kv:" + step.key(), PastKeys.LOST);
+                unknown.add("kv:" + step.key(), PastKeys.LOST_MESSAGE);
               } else if (step.note() == Note.UNKNOWN
                   && gaps.stream()
                       .noneMatch(

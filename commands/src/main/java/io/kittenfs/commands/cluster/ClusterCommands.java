@@ -152,7 +152,7 @@ public final class ClusterCommands {
     protected int run(RemoteKeys keys) throws IOException {
 
       if (copies != 1 && copies != 3) {
-        throw wrong("A cluster keeps 1 copy, or 3.");
+        throw usageError("A cluster keeps 1 copy, or 3.");
       }
       new ClusterWork(keys, messages()).setCopies(copies);
       messages().println("Each object has " + (copies == 1 ? "one copy." : "three copies."));

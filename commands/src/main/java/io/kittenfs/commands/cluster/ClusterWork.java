@@ -74,7 +74,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   }
 
   private <T> T read(String path, Class<T> type) throws IOException {
-    return cluster.read(Call.of("GET", path), type);
+    return cluster.askWithRetries(Call.of("GET", path), type);
   }
 
   private List<GroupSummary> groups() throws IOException {
@@ -166,11 +166,11 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
         cluster.ask(Call.of("DELETE", "/workers/" + index).with("discard", discards));
         return;
       } catch (CommandFailure e) {
-        if (e.is(ErrorCode.NOT_FOUND)) {
+        if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
           // The master itself removes a worker whose place another has taken.
           return;
         }
-        if (!e.is(ErrorCode.CONFLICT) || attempt == REMOVAL_ATTEMPTS) {
+        if (!e.hasStatusOf(ErrorCode.CONFLICT) || attempt == REMOVAL_ATTEMPTS) {
           throw e;
         }
       }

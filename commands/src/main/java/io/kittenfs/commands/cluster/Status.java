@@ -80,7 +80,7 @@ public final class Status extends ClientCommand {
 
   private int check(RemoteKeys keys) throws IOException {
     if (isWatched) {
-      throw wrong("--check and --watch exclude each other.");
+      throw usageError("--check and --watch exclude each other.");
     }
     Report now = read(keys);
     List<ClusterProblem> problems =
@@ -114,7 +114,7 @@ public final class Status extends ClientCommand {
       Integer fillsFirst) {}
 
   private static Report read(RemoteKeys keys) throws IOException {
-    ClusterStatus status = keys.use(KittenClient::status);
+    ClusterStatus status = keys.withClient(KittenClient::status);
     Map<Boolean, List<ClusterProblem>> isWarning =
         Stream.of(
                 keys.ask(

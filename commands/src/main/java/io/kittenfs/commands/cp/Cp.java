@@ -66,16 +66,16 @@ public final class Cp extends ClientCommand {
     List<String> sources = places.subList(0, places.size() - 1);
     String to = places.get(places.size() - 1);
     if (places.contains("")) {
-      throw wrong("An argument is empty. Write . for the current folder.");
+      throw usageError("An argument is empty. Write . for the current folder.");
     }
     new PatternCheck(this, keys, flags.selection())
-        .requireBelow(
+        .requireRelativePatterns(
             sources,
             isRemote(to) || to.equals(StandardOutput.NAME)
                 ? sources
                 : Stream.concat(sources.stream(), Stream.of(to)).toList());
     if (at != null && !sources.stream().allMatch(ClientCommand::isRemote)) {
-      throw wrong("--at is for copies from the store.");
+      throw usageError("--at is for copies from the store.");
     }
     if (places.stream().allMatch(ClientCommand::isRemote)) {
       FailureLog failures = new FailureLog(messages());
@@ -83,25 +83,25 @@ public final class Cp extends ClientCommand {
           .run(places, walker(keys, failures), failures);
     }
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
-      throw wrong(
+      throw usageError(
           isRemote(to)
               ? "Copy either files or objects, not both at once."
               : "Either FROM or TO must be in the store, such as kv:photos.");
     }
     if (!isRemote(to)) {
       if (sources.size() > 1) {
-        throw wrong("Copy one object or folder at a time from the store.");
+        throw usageError("Copy one object or folder at a time from the store.");
       }
       return download(keys, sources.get(0), to);
     }
     TargetKeys target = TargetKeys.of(this, keys, to, flags.isSure());
     if (sources.contains(StandardOutput.NAME)) {
       if (sources.size() > 1 || target.isFolder()) {
-        throw wrong("Standard input goes to one key, as in: kittenfs cp - kv:dumps/monday");
+        throw usageError("Standard input goes to one key, as in: kittenfs cp - kv:dumps/monday");
       }
       target.requireNoFolderOfThatName();
       if (flags.selection().isDryRun()) {
-        Selection.would(this, "copy", StandardOutput.NAME);
+        Selection.printDryRunLine(this, "copy", StandardOutput.NAME);
       } else {
         PipeUpload.store(keys, context().in(), target.to());
       }
@@ -120,7 +120,7 @@ public final class Cp extends ClientCommand {
    * Builds the request for the value to print to standard output: the current one, or the version
    * at the time of {@code --at}.
    */
-  private Call printed(RemoteKeys keys, String method, String source) throws IOException {
+  private Call requestToPrint(RemoteKeys keys, String method, String source) throws IOException {
     return at == null
         ? Call.ofKey(method, source)
         : Call.ofVersion(
@@ -133,10 +133,10 @@ public final class Cp extends ClientCommand {
     Selection selection = flags.selection();
     if (isPrinted) {
       if (selection.isDryRun()) {
-        keys.send(printed(keys, "HEAD", source)).close();
-        Selection.would(this, "copy", from);
+        keys.send(requestToPrint(keys, "HEAD", source)).close();
+        Selection.printDryRunLine(this, "copy", from);
       } else {
-        Download.write(keys, printed(keys, "GET", source), new StandardOutput());
+        Download.write(keys, requestToPrint(keys, "GET", source), new StandardOutput());
       }
       return ExitCode.OK;
     }
@@ -150,7 +150,7 @@ public final class Cp extends ClientCommand {
 
   private int upload(RemoteKeys keys, List<Path> sources, TargetKeys target) throws IOException {
     if (sources.size() > 1 && !target.isFolder()) {
-      throw wrong("To copy several files, end TO with a slash: kv:" + target.to() + "/");
+      throw usageError("To copy several files, end TO with a slash: kv:" + target.to() + "/");
     }
     FailureLog failures = new FailureLog(messages());
     try (UploadPlan plan = new UploadPlan(keys, flags.selection(), failures)) {

@@ -136,7 +136,7 @@ final class DownloadPlan implements Closeable {
   private Optional<Path> file(RemoteKeys.Entry entry) {
     return Download.isFolder(entry) && entry.key().equals(RemoteKeys.folder(source))
         ? Optional.of(target)
-        : folder.place(name(entry));
+        : folder.fileFor(name(entry));
   }
 
   @Override

@@ -37,10 +37,10 @@ public final class Mv extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (!places.stream().allMatch(ClientCommand::isRemote)) {
-      throw wrong("All arguments begin with kv:. For local files, use kittenfs cp.");
+      throw usageError("All arguments begin with kv:. For local files, use kittenfs cp.");
     }
     new PatternCheck(this, keys, flags.selection())
-        .requireBelow(places.subList(0, places.size() - 1));
+        .requireRelativePatterns(places.subList(0, places.size() - 1));
     return new RemoteCopies(this, keys, flags, true)
         .run(places, keys::walk, new FailureLog(messages()));
   }

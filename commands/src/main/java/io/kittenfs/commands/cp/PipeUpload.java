@@ -41,7 +41,7 @@ final class PipeUpload implements Body {
   private final Duration maxSilence;
   private final CountDownLatch interrupted;
   private final byte[] first;
-  private volatile boolean isSpent;
+  private volatile boolean hasConsumedInput;
 
   /** Waits for the first block, so that no request is open before the producer has written it. */
   PipeUpload(InputStream input, Duration maxSilence, CountDownLatch interrupted) {
@@ -84,7 +84,7 @@ final class PipeUpload implements Body {
 
   @Override
   public boolean canSend() {
-    return !isSpent;
+    return !hasConsumedInput;
   }
 
   @Override
@@ -94,7 +94,7 @@ final class PipeUpload implements Body {
     try {
       byte[] held = first;
       while (held.length == BLOCK_BYTES) {
-        isSpent = true;
+        hasConsumedInput = true;
         held = send(ByteBuffer.wrap(held), reader.submit(this::nextBlock), sink);
       }
       sink.write(held);

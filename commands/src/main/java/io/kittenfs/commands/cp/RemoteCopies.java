@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Plans and runs a {@code cp} or {@code mv} within the cluster. */
 record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boolean isMove) {
   /** The smallest age at which a lifecycle rule can delete an object. */
-  private static final Duration RULE_MINIMUM = Duration.ofDays(1);
+  private static final Duration MIN_LIFECYCLE_AGE = Duration.ofDays(1);
 
   /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
   int run(List<String> places, RemoteKeys.Walker values, FailureLog failures) throws IOException {
@@ -32,10 +32,10 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
         places.subList(0, places.size() - 1).stream().map(command::keyOrFolder).toList();
     TargetKeys target = TargetKeys.of(command, keys, Iterables.getLast(places), flags.isSure());
     if (sources.size() > 1 && !target.isFolder()) {
-      throw command.wrong("For several objects, end TO with a slash: kv:" + target.to() + "/");
+      throw command.usageError("For several objects, end TO with a slash: kv:" + target.to() + "/");
     }
     if (isMove && target.to().isEmpty() && !flags.isSure()) {
-      throw command.wrong(
+      throw command.usageError(
           "kv: is the top of the store; is a variable empty? If you mean it, add --yes.");
     }
     try (SortedSpool<Planned> plan =
@@ -150,7 +150,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
   private void requireOutside(RemoteCopy copy, Set<String> folders) {
     for (String folder : folders) {
       if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
-        throw command.wrong(
+        throw command.usageError(
             ClientCommand.printable(
                 "kv:%s cannot go into itself, as kv:%s would. Choose another target, or leave it out with --exclude."
                     .formatted(folder, copy.target())));
@@ -163,7 +163,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
    * the rules, so it warns wherever one might apply.
    */
   private void warnOfOldValues(Sequence<RemoteCopy> moves) throws IOException {
-    Instant limit = command.context().clock().instant().minus(RULE_MINIMUM);
+    Instant limit = command.context().clock().instant().minus(MIN_LIFECYCLE_AGE);
     AtomicReference<Instant> oldest = new AtomicReference<>(limit);
     moves
         .filter(move -> !parent(move.source().key()).equals(parent(move.target())))

@@ -28,7 +28,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
 
   @Override
   public boolean isNeeded() throws IOException {
-    return isMove || (hasTarget() && !exists(present()));
+    return isMove || (hasTarget() && !isAlreadyCopied(currentTarget()));
   }
 
   @Override
@@ -38,7 +38,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
       try {
         keys.delete(source);
       } catch (CommandFailure e) {
-        throw e.after("copied to kv:" + target + ", but deleting it failed.");
+        throw e.afterPartialWork("copied to kv:" + target + ", but deleting it failed.");
       }
     }
     return isCopied || isMove;
@@ -54,8 +54,8 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
    * out of undo.
    */
   private boolean copyIfMissing() throws IOException {
-    Optional<Present> present = present();
-    if (exists(present)) {
+    Optional<Present> present = currentTarget();
+    if (isAlreadyCopied(present)) {
       return false;
     }
     GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
@@ -74,7 +74,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
    * Reads the current metadata of the target key. Empty if the key does not exist, or if the token
    * may not read it.
    */
-  private Optional<Present> present() throws IOException {
+  private Optional<Present> currentTarget() throws IOException {
     try (Value head = keys.send("HEAD", target)) {
       return Optional.of(
           new Present(
@@ -83,7 +83,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
               head.modifiedAt(),
               head.expiresAt()));
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.FORBIDDEN)) {
+      if (e.hasStatusOf(ErrorCode.NOT_FOUND) || e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         return Optional.empty();
       }
       // A failed HEAD has no body with a reason, so let a listing throw the failure.
@@ -105,7 +105,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
     return time.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private boolean exists(Optional<Present> present) throws IOException {
+  private boolean isAlreadyCopied(Optional<Present> present) throws IOException {
     Optional<Instant> expires = isMove ? source.times().expires() : Optional.empty();
     return present.isPresent()
         && source.hasDigest(present.get().digest())
@@ -132,7 +132,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
     try {
       keys.copy(source, target, times);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN) || times.modified().isEmpty()) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN) || times.modified().isEmpty()) {
         throw e;
       }
       // A safe_write token may not set an earlier modification time, so copy without it.

@@ -25,7 +25,7 @@ public final class TargetFile {
 
   /** Whether a file is the part file of a download that runs, or was killed. */
   static boolean isUnfinished(Path file) {
-    return PartFile.isOne(file);
+    return PartFile.isPartFile(file);
   }
 
   static void write(Path file, Content content) throws IOException {

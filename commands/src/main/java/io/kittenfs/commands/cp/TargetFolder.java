@@ -44,7 +44,7 @@ public final class TargetFolder {
   }
 
   /** The file with this relative name; empty if no file can have it. */
-  public Optional<Path> place(String name) {
+  public Optional<Path> fileFor(String name) {
     Path file = root;
     for (String part : Splitter.on('/').split(name)) {
       if (!isFileName(part)) {
@@ -66,13 +66,13 @@ public final class TargetFolder {
       return name.getRoot() == null
           && name.getNameCount() == 1
           && name.toString().equals(part)
-          && !PartFile.isOne(name);
+          && !PartFile.isPartFile(name);
     } catch (InvalidPathException e) {
       return false;
     }
   }
 
-  /** Whether a result of {@link #place} exists under exactly that name. */
+  /** Whether a result of {@link #fileFor} exists under exactly that name. */
   public boolean has(Path file) throws IOException {
     for (Path part = file; !isRoot(part); part = part.getParent()) {
       if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS) || !hasExactName(part)) {
@@ -83,8 +83,8 @@ public final class TargetFolder {
   }
 
   /**
-   * Creates the folders between the root and a result of {@link #place}, and runs the write. Writes
-   * of names that may mean the same file never run at the same time.
+   * Creates the folders between the root and a result of {@link #fileFor}, and runs the write.
+   * Writes of names that may mean the same file never run at the same time.
    */
   public boolean write(Path file, Write write) throws IOException {
     Lock lock = locks.get(folded(file.toString()));

@@ -29,7 +29,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
       throws IOException {
     String to = ClientCommand.key(place).isEmpty() ? "" : command.keyOrFolder(place);
     if (to.startsWith("//") && !isSure) {
-      throw command.wrong("Write kv:KEY without //. For keys that do begin so, add --yes.");
+      throw command.usageError("Write kv:KEY without //. For keys that do begin so, add --yes.");
     }
     if (!isSure) {
       command.requireNoEmptyName(keys, to);
@@ -52,12 +52,12 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
   void requireNoFolderOfThatName() throws IOException {
     try {
       if (!isFolder() && !isSure && !keys.isEmpty(to + "/") && keys.find(to).isEmpty()) {
-        throw command.wrong(
+        throw command.usageError(
             "kv:%1$s is a folder. Write kv:%1$s/ to put the object into it, or add --yes for a key beside it."
                 .formatted(ClientCommand.printable(to)));
       }
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN)) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw e;
       }
     }
@@ -83,13 +83,13 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
                     losses.positions.cardinality(), ClientCommand.printable(losses.first)))) {
       return transfers;
     }
-    at(transfers, losses.positions::get)
+    atPositions(transfers, losses.positions::get)
         .forEach(
             transfer ->
                 failures.add(
                     "kv:" + target.apply(transfer),
                     "not overwritten, because undo could not bring it back. Add --yes."));
-    return at(transfers, position -> !losses.positions.get(position));
+    return atPositions(transfers, position -> !losses.positions.get(position));
   }
 
   /**
@@ -130,7 +130,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     return losses;
   }
 
-  private static <T> Sequence<T> at(Sequence<T> all, IntPredicate positions) {
+  private static <T> Sequence<T> atPositions(Sequence<T> all, IntPredicate positions) {
     return visitor -> {
       AtomicInteger next = new AtomicInteger();
       all.filter(any -> positions.test(next.getAndIncrement())).forEach(visitor);

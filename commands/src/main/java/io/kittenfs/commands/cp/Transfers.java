@@ -21,7 +21,7 @@ final class Transfers {
 
   private final PrintWriter messages;
   private final AtomicInteger copied = new AtomicInteger();
-  private final AtomicInteger there = new AtomicInteger();
+  private final AtomicInteger alreadyPresent = new AtomicInteger();
   private final AtomicInteger skipped = new AtomicInteger();
 
   private final FailureLog failures;
@@ -56,16 +56,16 @@ final class Transfers {
     transfers.forEach(transfer -> bytes.add(transfer.size()));
     try (ProgressBar progress = progress(bytes.sum());
         BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
-      transfers.forEach(transfer -> threads.taking(1).execute(() -> run(transfer, progress)));
+      transfers.forEach(transfer -> threads.withWeight(1).execute(() -> run(transfer, progress)));
     }
     messages.printf(
         "%,d %s, %,d there already, %,d failed%n",
-        copied.get(), verb, there.get(), failures.count());
+        copied.get(), verb, alreadyPresent.get(), failures.count());
     if (skipped.get() > 0) {
       messages.printf("Stopped: %,d more were not tried.%n", skipped.get());
     }
     return copied.get() > 0
-        ? CommandFailure.afterChanges(failures.exitCode())
+        ? CommandFailure.exitCodeAfterChanges(failures.exitCode())
         : failures.exitCode();
   }
 
@@ -80,7 +80,7 @@ final class Transfers {
         transfer -> {
           try {
             if (transfer.isNeeded()) {
-              Selection.would(command, verb, transfer.name());
+              Selection.printDryRunLine(command, verb, transfer.name());
             }
           } catch (IOException e) {
             failures.add(transfer.name(), e);
@@ -108,7 +108,7 @@ final class Transfers {
 
   private void run(Transfer transfer, ProgressBar progress) {
     try {
-      (failures.isStopped() ? skipped : transfer.run() ? copied : there).incrementAndGet();
+      (failures.isStopped() ? skipped : transfer.run() ? copied : alreadyPresent).incrementAndGet();
     } catch (IOException | RuntimeException | Error e) {
       failures.addFromTask(transfer.name(), e);
     } finally {

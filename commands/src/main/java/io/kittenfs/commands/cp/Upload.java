@@ -52,7 +52,7 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
   @Override
   public boolean run() throws IOException {
     Path source = Spool.rereadable(file);
-    List<Object> before = stamp(source);
+    List<Object> before = sizeAndTime(source);
     Body body = Body.of(source);
     if (exists(HashCode.fromBytes(body.sha256().orElseThrow()))) {
       return false;
@@ -61,24 +61,26 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
       keys.put(key, body, Map.of(), GivenTimes.NONE);
     } catch (UncheckedIOException e) {
       throw e.getCause() instanceof EOFException || e.getCause() instanceof FileSystemException
-          ? changed()
+          ? fileChangedFailure()
           : e.getCause();
     } catch (CommandFailure e) {
-      throw e.is(ErrorCode.INVALID_REQUEST) && !stamp(source).equals(before) ? changed() : e;
+      throw e.hasStatusOf(ErrorCode.INVALID_REQUEST) && !sizeAndTime(source).equals(before)
+          ? fileChangedFailure()
+          : e;
     }
-    if (!stamp(source).equals(before)) {
-      throw changed();
+    if (!sizeAndTime(source).equals(before)) {
+      throw fileChangedFailure();
     }
     return true;
   }
 
   /** The size and the time of a file, which change with its content. */
-  private static List<Object> stamp(Path source) throws IOException {
+  private static List<Object> sizeAndTime(Path source) throws IOException {
     BasicFileAttributes now = Files.readAttributes(source, BasicFileAttributes.class);
     return List.of(now.size(), now.lastModifiedTime());
   }
 
-  private static CommandFailure changed() {
+  private static CommandFailure fileChangedFailure() {
     return new CommandFailure("changed while it was read; copy it again");
   }
 }

@@ -139,7 +139,7 @@ final class UploadPlan implements Closeable {
     found.forEach(
         file -> {
           if (last.get() != null && last.get().key().equals(file.key())) {
-            refuseSecond(last.get(), file);
+            refuseDuplicateKey(last.get(), file);
             return;
           }
           last.set(file);
@@ -161,7 +161,7 @@ final class UploadPlan implements Closeable {
                 file.there() == null ? null : file.there().entry()));
   }
 
-  private void refuseSecond(File first, File second) {
+  private void refuseDuplicateKey(File first, File second) {
     try {
       if (!Files.isSameFile(path(first), path(second))) {
         throw new CommandFailure(

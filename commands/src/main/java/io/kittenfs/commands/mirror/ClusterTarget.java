@@ -46,11 +46,11 @@ final class ClusterTarget implements MirrorTarget {
     T run() throws IOException;
   }
 
-  private static <T> T there(Call<T> call) throws IOException {
+  private static <T> T onTargetCluster(Call<T> call) throws IOException {
     try {
       return call.run();
     } catch (CommandFailure e) {
-      throw e.ofTarget();
+      throw e.withTargetVariableNames();
     }
   }
 
@@ -102,7 +102,7 @@ final class ClusterTarget implements MirrorTarget {
               : new GivenTimes(
                   value.header("Last-Modified").map(any -> value.modifiedAt()), value.expiresAt());
       Body body = new Relay(value);
-      Map<String, String> headers = StoredFields.ofPut(StoredFields.of(value), body.length());
+      Map<String, String> headers = StoredFields.putHeaders(StoredFields.of(value), body.length());
       headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST).orElse(""));
       put(prefix + name, body, headers, setsModified() ? times : times.withoutModified());
       return true;
@@ -115,7 +115,7 @@ final class ClusterTarget implements MirrorTarget {
 
   private synchronized boolean setsModified() throws IOException {
     if (setsModified == null) {
-      setsModified = there(() -> keys.maySetModified(prefix + MirrorState.NAME));
+      setsModified = onTargetCluster(() -> keys.maySetModified(prefix + MirrorState.NAME));
     }
     return setsModified;
   }
@@ -129,10 +129,10 @@ final class ClusterTarget implements MirrorTarget {
   }
 
   private Optional<Value> head(String key) throws IOException {
-    try (Value answer = there(() -> keys.send("HEAD", key))) {
+    try (Value answer = onTargetCluster(() -> keys.send("HEAD", key))) {
       return Optional.of(answer);
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.NOT_FOUND)) {
+      if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         return Optional.empty();
       }
       throw e;
@@ -171,7 +171,7 @@ final class ClusterTarget implements MirrorTarget {
     if (!contains(name)) {
       return false;
     }
-    there(() -> keys.send("DELETE", prefix + name)).close();
+    onTargetCluster(() -> keys.send("DELETE", prefix + name)).close();
     return true;
   }
 
@@ -182,11 +182,11 @@ final class ClusterTarget implements MirrorTarget {
 
   @Override
   public Optional<byte[]> readState() throws IOException {
-    if (there(() -> keys.find(prefix + MirrorState.NAME)).isEmpty()) {
+    if (onTargetCluster(() -> keys.find(prefix + MirrorState.NAME)).isEmpty()) {
       stateCondition = Map.of("If-None-Match", "*");
       return Optional.empty();
     }
-    try (Value state = there(() -> keys.send("GET", prefix + MirrorState.NAME))) {
+    try (Value state = onTargetCluster(() -> keys.send("GET", prefix + MirrorState.NAME))) {
       stateCondition = Map.of("If-Match", state.header("ETag").orElse(""));
       try {
         return Optional.of(state.stream().readAllBytes());
@@ -217,7 +217,7 @@ final class ClusterTarget implements MirrorTarget {
     try {
       keys.put(key, body, headers, times);
     } catch (CommandFailure e) {
-      throw e.ofTarget();
+      throw e.withTargetVariableNames();
     }
   }
 }

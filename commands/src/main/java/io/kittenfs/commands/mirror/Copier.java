@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.LongAdder;
  * name is a key without the mirrored prefix. Used by one thread.
  */
 final class Copier implements AutoCloseable {
-  static final int BATCH = 500;
+  static final int BATCH_SIZE = 500;
 
   private static final int PARALLELISM = 8;
 
@@ -35,7 +35,7 @@ final class Copier implements AutoCloseable {
    * Once this many failed names are recorded, further ones that the target lacks are only counted.
    * A later listing of the source finds them again.
    */
-  private static final int MAX_MISSING = 100;
+  private static final int MAX_RECORDED_MISSING = 100;
 
   private static final int MAX_FAILED = 1_000;
 
@@ -49,7 +49,7 @@ final class Copier implements AutoCloseable {
   private final LongAdder copied = new LongAdder();
   private final LongAdder deleted = new LongAdder();
 
-  /** The names that have failed since {@link #makeAllDue}, and since the last deletion. */
+  /** The names that have failed since {@link #markAllForRetry}, and since the last deletion. */
   private final Set<String> justFailed = ConcurrentHashMap.newKeySet();
 
   /**
@@ -99,7 +99,7 @@ final class Copier implements AutoCloseable {
     } catch (CommandFailure e) {
       // Ignore the failure if the key was deleted or has expired meanwhile, because the feed will
       // report that change too.
-      if (!(e.is(ErrorCode.NOT_FOUND) || e.is(ErrorCode.GONE))
+      if (!(e.hasStatusOf(ErrorCode.NOT_FOUND) || e.hasStatusOf(ErrorCode.GONE))
           || feed.keys().find(entry.key()).equals(Optional.of(entry))) {
         throw e;
       }
@@ -107,7 +107,7 @@ final class Copier implements AutoCloseable {
   }
 
   /** Makes the next {@link #retry} include all that has failed until now. */
-  void makeAllDue() {
+  void markAllForRetry() {
     justFailed.clear();
     isCountFresh = moreFailed.get() == 0;
   }
@@ -153,7 +153,7 @@ final class Copier implements AutoCloseable {
               if (!scope.skips(name) && !failed.contains(name) && mayBeMissing(name)) {
                 batch.put(name, entry);
               }
-              if (batch.size() == BATCH) {
+              if (batch.size() == BATCH_SIZE) {
                 copy(batch);
                 batch.clear();
               }
@@ -198,20 +198,20 @@ final class Copier implements AutoCloseable {
       }
     } catch (IOException | RuntimeException e) {
       try {
-        note(name, CommandFailure.of(e));
+        recordFailure(name, CommandFailure.of(e));
       } catch (IOException ofAll) {
         common.set(CommandFailure.of(ofAll));
       }
     }
   }
 
-  private synchronized void note(String name, CommandFailure failure) throws IOException {
+  private synchronized void recordFailure(String name, CommandFailure failure) throws IOException {
     if (failure.isTransient() || failure.concernsAllKeys()) {
       throw failure;
     }
     hasUnknownOutcome |= failure.exitCode() == CommandFailure.UNKNOWN;
     if (!failed.contains(name)) {
-      if (failed.size() >= MAX_MISSING && mayBeMissing(name)) {
+      if (failed.size() >= MAX_RECORDED_MISSING && mayBeMissing(name)) {
         moreFailed.incrementAndGet();
         return;
       }

@@ -44,9 +44,11 @@ record Feed(RemoteKeys keys, String prefix) {
   Page next(String since, boolean waits) throws IOException {
     ChangePage page;
     try {
-      page = keys.use(client -> client.changes(prefix, since, Duration.ofSeconds(waits ? 20 : 0)));
+      page =
+          keys.withClient(
+              client -> client.changes(prefix, since, Duration.ofSeconds(waits ? 20 : 0)));
     } catch (CommandFailure e) {
-      throw e.is(ErrorCode.NOT_FOUND)
+      throw e.hasStatusOf(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
               "The store of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
           : e;

@@ -77,7 +77,7 @@ final class FolderTarget implements MirrorTarget {
     lock = Optional.of(new FolderLock(root));
     new FolderWalk(
             (path, name) -> {
-              if (PartFile.isOne(path)) {
+              if (PartFile.isPartFile(path)) {
                 PartFile.removeIfAbandoned(path);
               }
             },
@@ -92,7 +92,7 @@ final class FolderTarget implements MirrorTarget {
     }
     return name.isEmpty()
         ? Optional.of(root)
-        : folder.place(name.endsWith("/") ? name.substring(0, name.length() - 1) : name);
+        : folder.fileFor(name.endsWith("/") ? name.substring(0, name.length() - 1) : name);
   }
 
   private Path file(RemoteKeys.Entry entry, String name) throws CommandFailure {
@@ -217,7 +217,7 @@ final class FolderTarget implements MirrorTarget {
     if (isBelowRoot(left)
         && !isBehindLink(left)
         && folder.has(left.getParent())
-        && !NodeDirectories.contain(left)) {
+        && !NodeDirectories.containsPath(left)) {
       removeEmptyFoldersAbove(left);
     }
     return false;
@@ -255,7 +255,7 @@ final class FolderTarget implements MirrorTarget {
     if (Files.isDirectory(root)) {
       new FolderWalk(
               (path, name) -> {
-                if (!PartFile.isOne(path) && !RESERVED.matcher(name).matches()) {
+                if (!PartFile.isPartFile(path) && !RESERVED.matcher(name).matches()) {
                   names.accept(name);
                 }
               },

@@ -26,7 +26,7 @@ record LastChanges(List<KeyState> all) {
    * How many stored values are remembered, and how many deletions. A change is forgotten when its
    * key changes again, so one alone would not be enough.
    */
-  private static final int KEPT = 16;
+  private static final int MAX_REMEMBERED = 16;
 
   /** A later value has a greater number in its ETag. */
   private static final Comparator<KeyState> BY_AGE =
@@ -75,8 +75,8 @@ record LastChanges(List<KeyState> all) {
                 both.stream()
                     .filter(it -> !it.etag().isEmpty())
                     .sorted(BY_AGE.reversed())
-                    .limit(KEPT),
-                both.stream().filter(it -> it.etag().isEmpty()).limit(KEPT))
+                    .limit(MAX_REMEMBERED),
+                both.stream().filter(it -> it.etag().isEmpty()).limit(MAX_REMEMBERED))
             .toList());
   }
 
@@ -87,7 +87,7 @@ record LastChanges(List<KeyState> all) {
       if (!change.etag().isEmpty()
           && all.stream()
               .anyMatch(it -> it.key().equals(change.key()) && BY_AGE.compare(it, change) > 0)) {
-        throw setBack(change.key());
+        throw rollbackFailure(change.key());
       }
     }
   }
@@ -96,7 +96,7 @@ record LastChanges(List<KeyState> all) {
    * Fails if the source was rolled back: a remembered key now has another state there, and the feed
    * after the cursor reports no change of that key.
    */
-  void requireIn(Feed feed, String cursor) throws IOException {
+  void requireNotRolledBack(Feed feed, String cursor) throws IOException {
     Set<String> unexplained = new HashSet<>();
     for (KeyState change : all) {
       if (!feed.keys()
@@ -113,13 +113,13 @@ record LastChanges(List<KeyState> all) {
       if (!unexplained.isEmpty() && !page.more()) {
         throw page.delayed()
             .map(CommandFailure::unavailable)
-            .orElseGet(() -> setBack(unexplained.iterator().next()));
+            .orElseGet(() -> rollbackFailure(unexplained.iterator().next()));
       }
       since = page.cursor();
     }
   }
 
-  private static CommandFailure setBack(String key) {
+  private static CommandFailure rollbackFailure(String key) {
     return new CommandFailure(
         "The source was set back: it lacks changes that the copy has, such as that of kv:"
             + ClientCommand.printable(key)

@@ -69,13 +69,14 @@ public final class Mirror extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (!isRemote(from) || to.isEmpty()) {
-      throw wrong(
+      throw usageError(
           "Name a folder of the store and a place for its copy, as in: kittenfs mirror kv:photos/ photos");
     }
     if (follows && selection.isDryRun()) {
-      throw wrong("--dry-run and --follow exclude each other.");
+      throw usageError("--dry-run and --follow exclude each other.");
     }
-    new PatternCheck(this, keys, selection).requireBelow(List.of(from), List.of(from, to));
+    new PatternCheck(this, keys, selection)
+        .requireRelativePatterns(List.of(from), List.of(from, to));
     Feed feed = new Feed(keys, RemoteKeys.folder(key(from)));
     Scope scope = new Scope(feed.prefix(), selection, deletes);
     try (MirrorTarget target =
@@ -123,16 +124,16 @@ public final class Mirror extends ClientCommand {
     String id;
     try {
       second = targetCluster();
-      id = second.about().cluster();
+      id = second.nodeInfo().cluster();
     } catch (CommandFailure e) {
-      throw e.ofTarget();
+      throw e.withTargetVariableNames();
     }
     if (!isSure) {
       requireNoEmptyName(second, prefix);
     }
     if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
-        && Objects.equals(id, source.keys().about().cluster())) {
-      throw wrong("KITTEN_TO_URL names the same store, and one folder is inside the other.");
+        && Objects.equals(id, source.keys().nodeInfo().cluster())) {
+      throw usageError("KITTEN_TO_URL names the same store, and one folder is inside the other.");
     }
     return new ClusterTarget(source.keys(), second, prefix);
   }
@@ -165,7 +166,9 @@ public final class Mirror extends ClientCommand {
       }
       return steps.hasDoneAll() ? ExitCode.OK : copier.failureCode();
     } catch (CommandFailure e) {
-      throw e.isTransient() && copier.hasChangedAny() ? e.after("The copy is not complete.") : e;
+      throw e.isTransient() && copier.hasChangedAny()
+          ? e.afterPartialWork("The copy is not complete.")
+          : e;
     } finally {
       messages().println(selection.isDryRun() ? "Dry run: nothing was changed." : steps.report());
     }

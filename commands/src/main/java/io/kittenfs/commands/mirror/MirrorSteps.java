@@ -35,7 +35,7 @@ final class MirrorSteps {
   private String cursor;
   private Extras extras;
   private List<String> excluded;
-  private LastChanges last;
+  private LastChanges lastChanges;
   private Instant completeAt;
 
   private boolean isRetryDue;
@@ -61,7 +61,7 @@ final class MirrorSteps {
     cursor = state.cursor();
     extras = state.extras();
     excluded = state.excluded();
-    last = new LastChanges(state.lastChanges());
+    lastChanges = new LastChanges(state.lastChanges());
     completeAt = state.completeAt();
   }
 
@@ -69,7 +69,7 @@ final class MirrorSteps {
   Feed.Page step(boolean waits, boolean retriesFailed) throws IOException {
     if (retriesFailed) {
       isRetryDue = true;
-      copier.makeAllDue();
+      copier.markAllForRetry();
     }
     Instant askedAt = clock.instant();
     Feed.Page page = next(waits);
@@ -83,7 +83,7 @@ final class MirrorSteps {
       expectExtras();
     }
     if (!changes.isEmpty() || !saved.exists()) {
-      printChanges(changes);
+      saveStateBeforeChanges(changes);
     }
     copier.apply(changes);
     if (page.isComplete() && scope.deletes() && extras != Extras.NONE && keptBecauseOfDoubt == 0) {
@@ -102,7 +102,8 @@ final class MirrorSteps {
    * Saves the state before the copy is changed. Saving verifies that the target is still the same
    * copy, and records the newest changes that it is about to receive.
    */
-  private void printChanges(Map<String, Optional<RemoteKeys.Entry>> changes) throws IOException {
+  private void saveStateBeforeChanges(Map<String, Optional<RemoteKeys.Entry>> changes)
+      throws IOException {
     try {
       save(cursor, completeAt);
     } catch (IOException e) {
@@ -134,7 +135,7 @@ final class MirrorSteps {
             copier.failed(),
             copier.moreFailed(),
             excluded,
-            last.all(),
+            lastChanges.all(),
             newCompleteAt));
     cursor = newCursor;
     completeAt = newCompleteAt;
@@ -152,7 +153,7 @@ final class MirrorSteps {
     try {
       page = read(waits);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.GONE)) {
+      if (!e.hasStatusOf(ErrorCode.GONE)) {
         throw e;
       }
       messages.println(
@@ -181,13 +182,14 @@ final class MirrorSteps {
     }
     cluster = page.cluster();
     if (!cursor.equals(Feed.START)) {
-      last.requireNoOlder(page.changes());
+      lastChanges.requireNoOlder(page.changes());
     }
     // A feed that is read from the start reports no deletions.
-    LastChanges older = cursor.equals(Feed.START) ? LastChanges.NONE : last.without(page.changes());
+    LastChanges older =
+        cursor.equals(Feed.START) ? LastChanges.NONE : lastChanges.without(page.changes());
     try {
       if (page.delayed().isEmpty()) {
-        older.requireIn(feed, page.cursor());
+        older.requireNotRolledBack(feed, page.cursor());
         older = older.with(changesInScope(page));
       }
     } catch (CommandFailure e) {
@@ -197,7 +199,7 @@ final class MirrorSteps {
         throw e;
       }
     }
-    last = older;
+    lastChanges = older;
     return page;
   }
 
@@ -209,7 +211,7 @@ final class MirrorSteps {
     copier.listExtras(
         name -> {
           found.increment();
-          if (isSafe && batch.add(name) && batch.size() == Copier.BATCH) {
+          if (isSafe && batch.add(name) && batch.size() == Copier.BATCH_SIZE) {
             deleteExtras(batch, position);
           }
         });
@@ -232,7 +234,7 @@ final class MirrorSteps {
     if (feed.next(position, false).delayed().isPresent()) {
       throw CommandFailure.unavailable("A part of the source cannot be read.");
     }
-    last.requireIn(feed, position);
+    lastChanges.requireNotRolledBack(feed, position);
     saved.verify();
     copier.delete(names);
     names.clear();

@@ -41,7 +41,7 @@ final class SavedState {
     Optional<byte[]> present = target.readState();
     if (!Arrays.equals(present.orElse(null), known.orElse(null))
         && !Arrays.equals(present.orElse(null), attempted.orElse(null))) {
-      throw changed();
+      throw stateChangedFailure();
     }
     known = present;
   }
@@ -52,12 +52,12 @@ final class SavedState {
     try {
       target.writeState(attempted.get());
     } catch (CommandFailure e) {
-      throw e.is(ErrorCode.PRECONDITION_FAILED) ? changed() : e;
+      throw e.hasStatusOf(ErrorCode.PRECONDITION_FAILED) ? stateChangedFailure() : e;
     }
     known = attempted;
   }
 
-  private CommandFailure changed() {
+  private CommandFailure stateChangedFailure() {
     return new CommandFailure(
         target.describe(MirrorState.NAME)
             + " is gone or has changed: the copy is away or was replaced, or a second mirror runs. When the right copy is there, repeat the command.");

@@ -62,7 +62,7 @@ public final class Watch extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (webhook != null && (file == null || HttpUrl.parse(webhook) == null)) {
-      throw wrong(
+      throw usageError(
           "--post needs a URL with http:// or https://, and --cursor FILE, so that a restart loses no change.");
     }
     if (file != null) {
@@ -108,7 +108,8 @@ public final class Watch extends ClientCommand {
         retries.succeeded();
         return page;
       } catch (CommandFailure e) {
-        if (e.is(ErrorCode.GONE) || (file != null && e.is(ErrorCode.INVALID_REQUEST))) {
+        if (e.hasStatusOf(ErrorCode.GONE)
+            || (file != null && e.hasStatusOf(ErrorCode.INVALID_REQUEST))) {
           throw new CommandFailure(
               e.getMessage()
                   + " To start over, "

@@ -33,7 +33,7 @@ public final class Cat extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (version != null && places.size() > 1) {
-      throw wrong("--version-id is for one object.");
+      throw usageError("--version-id is for one object.");
     }
     FailureLog failures = new FailureLog(messages());
     for (String key : places.stream().map(this::keyOrFolder).toList()) {

@@ -46,7 +46,7 @@ public final class Du extends ClientCommand {
    */
   private String current = "";
 
-  private LongSummaryStatistics ofCurrent = new LongSummaryStatistics();
+  private LongSummaryStatistics currentFolderSizes = new LongSummaryStatistics();
 
   public Du(CommandContext context) {
     super(context);
@@ -63,13 +63,13 @@ public final class Du extends ClientCommand {
               entry
                   .key()
                   .substring(0, entry.key().indexOf('/', RemoteKeys.folder(top).length()) + 1));
-          ofCurrent.accept(entry.size());
+          currentFolderSizes.accept(entry.size());
           total.accept(entry.size());
         });
     enter("");
     if (total.getCount() == 0 && !top.isEmpty()) {
       if (top.equals("/")) {
-        throw namesNothing(place);
+        throw emptyNameError(place);
       }
       throw CommandFailure.nothingUnder(top);
     }
@@ -80,10 +80,10 @@ public final class Du extends ClientCommand {
   private void enter(String folder) {
     if (!folder.equals(current)) {
       if (!current.isEmpty() && !isOnlyTotal) {
-        print(ofCurrent, current);
+        print(currentFolderSizes, current);
       }
       current = folder;
-      ofCurrent = new LongSummaryStatistics();
+      currentFolderSizes = new LongSummaryStatistics();
     }
   }
 

@@ -98,7 +98,7 @@ public final class Ls extends ClientCommand {
       }
     }
     if (Stream.of(listsDeleted, listsVersions, at != null).filter(given -> given).count() > 1) {
-      throw wrong("Give only one of --deleted, --versions and --at.");
+      throw usageError("Give only one of --deleted, --versions and --at.");
     }
     if (listsVersions || at != null) {
       Optional.ofNullable(at)
@@ -120,7 +120,7 @@ public final class Ls extends ClientCommand {
   private void listOwnFolders(RemoteKeys keys, CommandFailure refusal) throws IOException {
     Self self;
     try {
-      self = refusal.is(ErrorCode.FORBIDDEN) ? keys.ask("/whoami", Self.class) : null;
+      self = refusal.hasStatusOf(ErrorCode.FORBIDDEN) ? keys.ask("/whoami", Self.class) : null;
     } catch (CommandFailure e) {
       refusal.addSuppressed(e);
       throw refusal;
@@ -145,7 +145,7 @@ public final class Ls extends ClientCommand {
           && after.isEmpty()
           && page.keys().isEmpty()
           && page.prefixes().isEmpty()) {
-        throw namesNothing(place);
+        throw emptyNameError(place);
       }
       page.prefixes().forEach(this::printFolder);
       page.keys().forEach(this::printKey);
@@ -177,7 +177,7 @@ public final class Ls extends ClientCommand {
 
   private void printVersion(VersionEntry entry, FailureLog failures) {
     if (entry.kind() == VersionEntry.Kind.LOST) {
-      failures.add("kv:" + entry.key(), PastKeys.LOST);
+      failures.add("kv:" + entry.key(), PastKeys.LOST_MESSAGE);
     } else if (isJson) {
       out().println(WireJson.text(entry));
     } else if (at != null) {
@@ -186,8 +186,8 @@ public final class Ls extends ClientCommand {
       out()
           .printf(
               "%15s  %s  %s  %-7s  %s%s%n",
-              entry.value() == null ? "" : sizes.of(entry.value().size()),
-              Display.seconds(entry.storedAt()),
+              entry.value() == null ? "" : sizes.format(entry.value().size()),
+              Display.timeInSeconds(entry.storedAt()),
               entry.version(),
               state(entry),
               printable(entry.key()),
@@ -254,7 +254,7 @@ public final class Ls extends ClientCommand {
         listed.deletedAt() != null
             ? new GivenTimes(Optional.of(listed.deletedAt()), entry.times().expires())
             : entry.times();
-    print(sizes.of(entry.size()), times, entry.key());
+    print(sizes.format(entry.size()), times, entry.key());
   }
 
   private void print(String size, GivenTimes times, String key) {
@@ -266,9 +266,12 @@ public final class Ls extends ClientCommand {
           .printf(
               "%15s  %20s  %s%s%n",
               size,
-              times.modified().map(Display::seconds).orElse(""),
+              times.modified().map(Display::timeInSeconds).orElse(""),
               printable(key),
-              times.expires().map(end -> "  (expires " + Display.seconds(end) + ")").orElse(""));
+              times
+                  .expires()
+                  .map(end -> "  (expires " + Display.timeInSeconds(end) + ")")
+                  .orElse(""));
     } else {
       out().printf("%15s  %s%n", size, printable(key));
     }

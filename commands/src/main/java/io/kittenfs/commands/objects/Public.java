@@ -40,10 +40,10 @@ public final class Public extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     if (place == null ? isListed || isOff : isListed && isOff) {
-      throw wrong("Name a folder, with at most one of --list and --off.");
+      throw usageError("Name a folder, with at most one of --list and --off.");
     }
     if (place == null) {
-      open(keys)
+      publicRightsByPrefix(keys)
           .asMap()
           .forEach(
               (prefix, rights) ->
@@ -53,7 +53,9 @@ public final class Public extends ClientCommand {
     String folder = keyOrFolder(place);
     Call call = Call.of(isOff ? "DELETE" : "PUT", PATH).with("prefix", folder);
     if (isOff) {
-      boolean wasOpen = open(keys).keySet().stream().anyMatch(prefix -> prefix.startsWith(folder));
+      boolean wasOpen =
+          publicRightsByPrefix(keys).keySet().stream()
+              .anyMatch(prefix -> prefix.startsWith(folder));
       keys.ask(call);
       if (!wasOpen) {
         throw new CommandFailure(
@@ -69,7 +71,7 @@ public final class Public extends ClientCommand {
   }
 
   /** What anyone may do, by prefix. */
-  private static Multimap<String, String> open(RemoteKeys keys) throws IOException {
+  private static Multimap<String, String> publicRightsByPrefix(RemoteKeys keys) throws IOException {
     PublicPrefixes open = keys.ask(PATH, PublicPrefixes.class);
     Multimap<String, String> rights = MultimapBuilder.treeKeys().arrayListValues().build();
     open.read().forEach(prefix -> rights.put(prefix, "read"));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "share",
     description = "Prints a URL that lets anyone read an object for some time.")
 public final class Share extends ClientCommand {
-  private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+  private static final Duration CLOCK_SKEW_TOLERANCE = Duration.ofMinutes(1);
 
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
   private String place;
@@ -45,16 +45,16 @@ public final class Share extends ClientCommand {
   protected int run(RemoteKeys keys) throws IOException {
     String key = keyOrFolder(place);
     if (key.endsWith("/")) {
-      throw wrong("A folder has no URL. Share its objects one by one.");
+      throw usageError("A folder has no URL. Share its objects one by one.");
     }
     // Fails if the key is missing, because its URL would be useless.
     keys.send("HEAD", key).close();
     SignedUrl signed;
     try {
-      signed = keys.use(client -> client.sign("GET", key, validity));
+      signed = keys.withClient(client -> client.sign("GET", key, validity));
     } catch (CommandFailure e) {
-      boolean isPublic = e.is(ErrorCode.UNAUTHENTICATED);
-      if (keys.hasToken() || !(isPublic || e.is(ErrorCode.CONFLICT))) {
+      boolean isPublic = e.hasStatusOf(ErrorCode.UNAUTHENTICATED);
+      if (keys.hasToken() || !(isPublic || e.hasStatusOf(ErrorCode.CONFLICT))) {
         throw e;
       }
       // The key can be read without a token, so anyone can read it.
@@ -68,10 +68,12 @@ public final class Share extends ClientCommand {
     }
     out().println(signed.url());
     Instant end = signed.expiresAt();
-    if (end.plus(CLOCKS_APART).isBefore(context().clock().instant().plus(validity))) {
+    if (end.plus(CLOCK_SKEW_TOLERANCE).isBefore(context().clock().instant().plus(validity))) {
       messages()
           .println(
-              "The URL works only until " + Display.seconds(end) + ", when your token expires.");
+              "The URL works only until "
+                  + Display.timeInSeconds(end)
+                  + ", when your token expires.");
     }
     return ExitCode.OK;
   }

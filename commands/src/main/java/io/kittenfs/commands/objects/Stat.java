@@ -38,7 +38,7 @@ public final class Stat extends ClientCommand {
     try (Value head = keys.send("HEAD", key)) {
       print(key, head);
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.NOT_FOUND) && kept.isPresent()) {
+      if (e.hasStatusOf(ErrorCode.NOT_FOUND) && kept.isPresent()) {
         throw new CommandFailure(
             e.getMessage() + " Undo keeps " + kept.get() + ".", CommandFailure.NOT_FOUND);
       }
@@ -56,8 +56,8 @@ public final class Stat extends ClientCommand {
                 () -> new CommandFailure("The answer is not that of a store. Check KITTEN_URL."));
     print("Key", key);
     print("Size", Long.toString(value.size()));
-    print("Modified", Display.seconds(value.modifiedAt()));
-    value.expiresAt().ifPresent(end -> print("Expires", Display.seconds(end)));
+    print("Modified", Display.timeInSeconds(value.modifiedAt()));
+    value.expiresAt().ifPresent(end -> print("Expires", Display.timeInSeconds(end)));
     print("ETag", value.etag());
     print("SHA-256", Metadata.parseReprDigest(digest).toString());
     for (String name : RepresentationFields.NAMES) {
@@ -80,9 +80,9 @@ public final class Stat extends ClientCommand {
   /** The value that undo keeps for a key; empty also if the token may not list. */
   private static Optional<ListingEntry> kept(RemoteKeys keys, String key) throws IOException {
     try {
-      return new KeyVersions(keys).keptFor(key);
+      return new KeyVersions(keys).undoValueOf(key);
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.FORBIDDEN) || e.is(ErrorCode.UNAUTHENTICATED)) {
+      if (e.hasStatusOf(ErrorCode.FORBIDDEN) || e.hasStatusOf(ErrorCode.UNAUTHENTICATED)) {
         return Optional.empty();
       }
       throw e;
@@ -92,6 +92,8 @@ public final class Stat extends ClientCommand {
   private static String describe(ListingEntry kept) {
     return "%d bytes from %s, deleted or replaced at %s"
         .formatted(
-            kept.size(), Display.seconds(kept.modifiedAt()), Display.seconds(kept.deletedAt()));
+            kept.size(),
+            Display.timeInSeconds(kept.modifiedAt()),
+            Display.timeInSeconds(kept.deletedAt()));
   }
 }

@@ -46,7 +46,7 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
             further.set(name);
           }
           if (mayBeLiteral.get() && further.get() != null) {
-            throw command.wrong(
+            throw command.usageError(
                 ClientCommand.printable(
                     "--exclude %s has two readings, and only one leaves out %s. Nothing was changed. For names that contain %s itself, write --exclude %s. For a choice, write --exclude %s."
                         .formatted(
@@ -55,13 +55,13 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
                             pattern.choices().get(0),
                             ClientCommand.quoted(literal.text()),
                             ClientCommand.quoted(
-                                pattern.rewritten(AmbiguousPatterns::inOtherWords)))));
+                                pattern.rewritten(AmbiguousPatterns::unambiguousSpelling)))));
           }
         });
   }
 
   /** The same choice, rewritten so that it no longer looks like a part of a file name. */
-  private static String inOtherWords(String choice) {
+  private static String unambiguousSpelling(String choice) {
     String inner = choice.substring(1, choice.length() - 1);
     if (WORD.matcher(choice).matches() || inner.matches("[\\p{L}\\p{N}]{2}")) {
       return inner

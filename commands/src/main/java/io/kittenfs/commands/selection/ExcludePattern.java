@@ -29,7 +29,7 @@ public record ExcludePattern(String text, Pattern regex) {
   private static final String BRACES = "(?s)\\{[^{}]*,[^{}]*}";
 
   /** Regular expressions for the syntax of other programs, each with the advice for the user. */
-  private static final List<Map.Entry<String, String>> FOREIGN =
+  private static final List<Map.Entry<String, String>> FOREIGN_SYNTAX =
       List.of(
           Map.entry(
               "^(?i:kv:)|^~/|(^|/)\\.\\.(/|$)|./\\.(/|$)",
@@ -59,7 +59,7 @@ public record ExcludePattern(String text, Pattern regex) {
     if (glob.isEmpty() || glob.equals(".")) {
       throw new TypeConversionException("the pattern is empty");
     }
-    for (Map.Entry<String, String> foreign : FOREIGN) {
+    for (Map.Entry<String, String> foreign : FOREIGN_SYNTAX) {
       if (Pattern.compile(foreign.getKey(), Pattern.DOTALL).matcher(text).find()) {
         throw refused(text, foreign.getValue());
       }

@@ -27,7 +27,7 @@ public final class KeyLookup {
   public static final Comparator<String> ORDER = KeyLookup::compare;
 
   private static final int MIN_ENTRIES = 8;
-  private static final int ENTRIES_PER_ANSWER = 16;
+  private static final int ENTRIES_PER_LOOKUP = 16;
 
   private final RemoteKeys keys;
   private final String prefix;
@@ -38,7 +38,7 @@ public final class KeyLookup {
   private Optional<String> next = Optional.of("");
 
   /** How many lookups the present page has served. */
-  private int answers;
+  private int lookupsOnPage;
 
   /**
    * @param prefix of all keys that are asked for
@@ -59,7 +59,7 @@ public final class KeyLookup {
         page.remove();
       }
       if (!page.isEmpty() || next.isEmpty()) {
-        answers++;
+        lookupsOnPage++;
         return Optional.ofNullable(page.peek()).filter(entry -> entry.key().equals(key));
       }
       fetch(Comparators.max(next.get(), shortlyBefore(key), ORDER));
@@ -74,7 +74,7 @@ public final class KeyLookup {
     try {
       return find(key);
     } catch (CommandFailure e) {
-      if (!e.is(ErrorCode.FORBIDDEN)) {
+      if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw e;
       }
       next = Optional.empty();
@@ -85,12 +85,14 @@ public final class KeyLookup {
   private void fetch(String after) throws IOException {
     Map<String, String> query = new HashMap<>(parameters);
     int limit =
-        answers <= 1 ? MIN_ENTRIES : Math.min(RemoteKeys.PAGE, answers * ENTRIES_PER_ANSWER);
+        lookupsOnPage <= 1
+            ? MIN_ENTRIES
+            : Math.min(RemoteKeys.PAGE_SIZE, lookupsOnPage * ENTRIES_PER_LOOKUP);
     query.put("limit", Integer.toString(limit));
     KeyPage fetched = keys.page(prefix, Optional.of(after).filter(it -> !it.isEmpty()), query);
     page.addAll(fetched.keys());
     next = Optional.ofNullable(fetched.next());
-    answers = 0;
+    lookupsOnPage = 0;
   }
 
   /**

@@ -40,7 +40,7 @@ public record KeyVersions(RemoteKeys keys) {
   public static Call firstCall(String prefix, Map<String, String> parameters) {
     return Call.of("GET", KvProtocol.VERSIONS)
         .with("prefix", prefix)
-        .with("limit", RemoteKeys.PAGE)
+        .with("limit", RemoteKeys.PAGE_SIZE)
         .withAll(parameters);
   }
 
@@ -66,7 +66,7 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   static Call firstCallOf(String key) {
-    return Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE);
+    return Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE_SIZE);
   }
 
   private static Sequence<VersionEntry> entries(Sequence<HistoryPage> pages) {
@@ -91,9 +91,9 @@ public record KeyVersions(RemoteKeys keys) {
 
   HistoryPage read(Call call) throws IOException {
     try {
-      return keys.read(call, HistoryPage.class);
+      return keys.askWithRetries(call, HistoryPage.class);
     } catch (CommandFailure e) {
-      throw e.is(ErrorCode.NOT_FOUND)
+      throw e.hasStatusOf(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
               "The store of KITTEN_URL has no list of versions. If it runs a release before 1.1.0, upgrade it, or use the kittenfs of that release.")
           : e;
@@ -131,7 +131,7 @@ public record KeyVersions(RemoteKeys keys) {
               .withAll(parameters);
       return Optional.of(read(call));
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.FORBIDDEN)) {
+      if (e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         return Optional.empty();
       }
       throw e;
@@ -163,7 +163,7 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /** The value that undo would bring back for one key. */
-  public Optional<ListingEntry> keptFor(String key) throws IOException {
+  public Optional<ListingEntry> undoValueOf(String key) throws IOException {
     return keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).keys().stream()
         .filter(first -> first.key().equals(key))
         .findAny();
@@ -175,9 +175,11 @@ public record KeyVersions(RemoteKeys keys) {
    */
   public Optional<Boolean> isUndoOff() throws IOException {
     try {
-      return Optional.of(Objects.equals(keys.about().keepDeletedSeconds(), 0L));
+      return Optional.of(Objects.equals(keys.nodeInfo().keepDeletedSeconds(), 0L));
     } catch (CommandFailure e) {
-      return e.isTransient() || e.is(ErrorCode.INTERNAL) ? Optional.empty() : Optional.of(false);
+      return e.isTransient() || e.hasStatusOf(ErrorCode.INTERNAL)
+          ? Optional.empty()
+          : Optional.of(false);
     }
   }
 }

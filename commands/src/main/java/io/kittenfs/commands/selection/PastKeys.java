@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.LongAdder;
  * thread-safe.
  */
 public final class PastKeys {
-  public static final String LOST = "its version of that time is no longer kept";
+  public static final String LOST_MESSAGE = "its version of that time is no longer kept";
 
   private final KeyVersions versions;
   private final Map<String, String> parameters;
@@ -100,7 +100,7 @@ public final class PastKeys {
         + (last.span().to() == Span.OPEN ? "all machines are upgraded" : last.to());
   }
 
-  private CommandFailure unknown(String key) {
+  private CommandFailure unknownStateFailure(String key) {
     return new CommandFailure("kv:" + ClientCommand.printable(key) + ": " + describe(gaps));
   }
 
@@ -113,7 +113,7 @@ public final class PastKeys {
           entry -> {
             found.increment();
             if (entry.value() == null) {
-              failures.add("kv:" + entry.key(), LOST);
+              failures.add("kv:" + entry.key(), LOST_MESSAGE);
             } else {
               reader.read(RemoteKeys.entry(entry.value(), entry.version()));
             }
@@ -123,7 +123,7 @@ public final class PastKeys {
       Sequence.of(itself).forEach(visitor);
       below(folder).forEach(visitor);
       if (found.sum() == 0 && !gaps.isEmpty()) {
-        throw unknown(key);
+        throw unknownStateFailure(key);
       }
       // If only the key itself was found, it is no folder, so gaps below its name do not matter.
       if (itself.isEmpty() || found.sum() > 1) {
@@ -139,11 +139,11 @@ public final class PastKeys {
             .orElseThrow(
                 () ->
                     isUnknown(key)
-                        ? unknown(key)
+                        ? unknownStateFailure(key)
                         : new CommandFailure(
                             "This object did not exist at that time.", CommandFailure.NOT_FOUND));
     if (then.value() == null) {
-      throw new CommandFailure("kv:" + ClientCommand.printable(key) + ": " + LOST);
+      throw new CommandFailure("kv:" + ClientCommand.printable(key) + ": " + LOST_MESSAGE);
     }
     return then.version();
   }

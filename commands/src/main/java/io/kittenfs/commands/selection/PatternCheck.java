@@ -31,8 +31,8 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
    *
    * @param sources kv:KEY, or a local path
    */
-  public void requireBelow(List<String> sources) throws IOException {
-    requireBelow(sources, sources);
+  public void requireRelativePatterns(List<String> sources) throws IOException {
+    requireRelativePatterns(sources, sources);
   }
 
   /**
@@ -40,7 +40,8 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
    *
    * @param places the sources and that target
    */
-  public void requireBelow(List<String> sources, List<String> places) throws IOException {
+  public void requireRelativePatterns(List<String> sources, List<String> places)
+      throws IOException {
     new AmbiguousPatterns(command, selection)
         .refuseFor(
             visitor -> {
@@ -57,7 +58,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
           throw refusal(pattern, place, below.get());
         }
         if (sources.size() > 1 && matchesItself(pattern, place)) {
-          throw command.wrong(
+          throw command.usageError(
               ClientCommand.printable(
                   "--exclude %s applies only below %s, not to that folder itself. Nothing was changed. Do not name the folder."
                       .formatted(pattern.text(), place)));
@@ -101,7 +102,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
   }
 
   private ParameterException refusal(ExcludePattern pattern, String place, String below) {
-    return command.wrong(
+    return command.usageError(
         ClientCommand.printable(
             "--exclude %s would spare nothing, because patterns begin below %s. Nothing was changed. Write --exclude /%s"
                 .formatted(pattern.text(), place, below)));
@@ -175,7 +176,7 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
     } catch (InvalidPathException e) {
       return false;
     } catch (CommandFailure e) {
-      if (e.is(ErrorCode.FORBIDDEN)) {
+      if (e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         return false;
       }
       throw e;

@@ -29,7 +29,7 @@ public final class Selection {
    * Whether the command must list the keys and handle them one by one. A dry run and {@code
    * --exclude} need their names, but a single request for a whole folder only returns counts.
    */
-  public boolean needsNames() {
+  public boolean needsKeyListing() {
     return isDryRun || excludesAny();
   }
 
@@ -58,7 +58,7 @@ public final class Selection {
   }
 
   /** Prints the line of a dry run, such as "would copy cat.jpg". */
-  public static void would(ClientCommand command, String verb, String name) {
+  public static void printDryRunLine(ClientCommand command, String verb, String name) {
     command.out().println("would " + verb + " " + ClientCommand.printable(name));
   }
 

@@ -43,7 +43,7 @@ public record Account(
    * The name of the note that marks an access key as disabled by its owner, not by an admin. The
    * owner may enable such a key again.
    */
-  private static final String OWNER_DISABLED = "disabledByOwner";
+  private static final String DISABLED_BY_OWNER_NOTE = "disabledByOwner";
 
   /** The account of a token that has only rights and prefixes. */
   public static final Account NONE = new Account(0, null, null, null, null, null, null, null);
@@ -96,18 +96,18 @@ public record Account(
   /** Disables or enables the token, and records whether an admin has disabled it. */
   public Account withStatus(boolean isDisabled, boolean byAdmin) {
     Map<String, String> all = new TreeMap<>(notes);
-    all.compute(OWNER_DISABLED, (name, old) -> isDisabled && !byAdmin ? "true" : null);
+    all.compute(DISABLED_BY_OWNER_NOTE, (name, old) -> isDisabled && !byAdmin ? "true" : null);
     return with(Flag.DISABLED, isDisabled).withNotes(all);
   }
 
   /** Whether only an admin may enable, change or delete the token. */
   public boolean wasDisabledByAdmin() {
-    return is(Flag.DISABLED) && !notes.containsKey(OWNER_DISABLED);
+    return is(Flag.DISABLED) && !notes.containsKey(DISABLED_BY_OWNER_NOTE);
   }
 
   /** The single sign-on user that this token represents; empty for any other token. */
   public Optional<Person> person() {
-    return Person.in(notes);
+    return Person.fromNotes(notes);
   }
 
   /** A copy of this account that makes its token represent this single sign-on user. */

@@ -35,7 +35,7 @@ public record ChosenKeys(
    */
   public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
     requireAccessKey(name);
-    return new ChosenKeys(name, Credential.newText(random), PasswordHash.of(password, random));
+    return new ChosenKeys(name, Credential.newTokenText(random), PasswordHash.of(password, random));
   }
 
   /** Throws a {@link KittenException} with INVALID_REQUEST for keys that clients could not send. */

@@ -28,7 +28,7 @@ public record ClientSetup(
    * The shell lines that configure one of the {@link #PROGRAMS}. The last line is a shell comment
    * with an example command to try.
    */
-  public String of(String program) {
+  public String scriptFor(String program) {
     String place = prefixes.isEmpty() ? "backups/" : prefixes.get(0);
     String keys =
         export("AWS_ACCESS_KEY_ID", accessKey)

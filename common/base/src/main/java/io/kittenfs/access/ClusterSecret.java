@@ -73,7 +73,7 @@ public final class ClusterSecret {
   }
 
   /** Whether a node of this cluster sent this value of {@code Authorization}. */
-  public boolean isOfNode(String authorization) {
+  public boolean matchesNodeCredentials(String authorization) {
     // A constant-time comparison, so that the timing reveals nothing.
     return MessageDigest.isEqual(
         nodeCredentials.getBytes(StandardCharsets.US_ASCII),

@@ -54,7 +54,7 @@ public record Credential(
   private static final int ID_DIGITS = 12;
 
   /** The id of the root user. */
-  public static final String ROOT = "0".repeat(ID_DIGITS);
+  public static final String ROOT_ID = "0".repeat(ID_DIGITS);
 
   /**
    * A Jackson filter that omits an empty account, so that the JSON of such a token stays as it is
@@ -134,8 +134,9 @@ public record Credential(
   }
 
   /** A token without any rights, whose text nobody knows. */
-  public static Credential blank(String name, Instant createdAt, RandomGenerator random) {
-    return of(hashOf(newText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
+  public static Credential withoutRights(String name, Instant createdAt, RandomGenerator random) {
+    return of(
+        hashOf(newTokenText(random)), name, List.of(), List.of(), createdAt, Optional.empty());
   }
 
   /**
@@ -143,7 +144,7 @@ public record Credential(
    * is never shown.
    */
   public static Credential ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
-    return blank(asName(keys.accessKey()), createdAt, random).with(keys);
+    return withoutRights(asName(keys.accessKey()), createdAt, random).with(keys);
   }
 
   /**
@@ -200,7 +201,7 @@ public record Credential(
   }
 
   /** A copy of this token with another expiry time; null for never. */
-  public Credential until(Instant end) {
+  public Credential expiringAt(Instant end) {
     return with().expiresAt(end).grants(null).build();
   }
 
@@ -213,7 +214,7 @@ public record Credential(
   }
 
   /** A copy of this token for the holder of a session, who signs with the session's secret key. */
-  public Credential as(Session.Keys held) {
+  public Credential forSession(Session.Keys held) {
     return with().sha256(held.secretKey()).session(held).build();
   }
 
@@ -281,11 +282,11 @@ public record Credential(
    * A copy of this token with a new text that nobody knows, so that its signed URLs stop working.
    */
   public Credential renewed(RandomGenerator random) {
-    return with().sha256(hashOf(newText(random)).toString()).grants(null).build();
+    return with().sha256(hashOf(newTokenText(random)).toString()).grants(null).build();
   }
 
   /** The secret text of a new token, from an unpredictable source. */
-  public static String newText(RandomGenerator random) {
+  public static String newTokenText(RandomGenerator random) {
     byte[] bytes = new byte[32];
     random.nextBytes(bytes);
     return "kfs_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
@@ -293,14 +294,14 @@ public record Credential(
 
   /** Whether this token is a user, which has a name and a password, and no parent. */
   public boolean belongsToUser() {
-    return keys != null && account.parent() == null && !id.equals(ROOT);
+    return keys != null && account.parent() == null && !id.equals(ROOT_ID);
   }
 
   /**
    * Whether this token is a user with a password, or a single sign-on user. Both can create their
    * own access keys.
    */
-  public boolean ownsKeys() {
+  public boolean canOwnAccessKeys() {
     return belongsToUser() || account.person().isPresent();
   }
 
@@ -328,7 +329,7 @@ public record Credential(
   /** The token of a node's root user. Its id tells nothing of the password. */
   public static Credential ofRoot(ChosenKeys root) {
     return new Credential(
-        ROOT,
+        ROOT_ID,
         root.accessKey(),
         root.hash().toString(),
         List.of(Right.ADMIN),
@@ -354,12 +355,12 @@ public record Credential(
   }
 
   /** Whether its owner may do something with all keys that have a prefix. */
-  public boolean mayForAll(Action action, String prefix) {
+  public boolean isAllowedForAllKeys(Action action, String prefix) {
     return grants.allow(action, prefix, false);
   }
 
   /** Whether its owner may use any key with this prefix. */
-  public boolean isForAnyOf(String start) {
+  public boolean mayUseAnyKeyUnder(String start) {
     return grants.allowAny(any -> true, start);
   }
 

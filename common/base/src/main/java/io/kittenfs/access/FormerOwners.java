@@ -26,7 +26,8 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   /** Nobody. */
   public static final FormerOwners NONE = new FormerOwners(Set.of());
 
-  private static final Set<Action> ON_KEYS = Action.all(it -> it.isOfObject() || it.isList());
+  private static final Set<Action> ACTIONS_ON_KEYS =
+      Action.all(it -> it.isOfObject() || it.isList());
 
   /** Copies the set. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -62,7 +63,7 @@ public record FormerOwners(@JsonValue Set<String> digests) {
 
   /** A hash of a token's id and its rights in a bucket; empty if it has no rights there. */
   private static Optional<String> digest(Credential token, String bucket) {
-    Grant whole = new Grant(bucket + "/", false, ON_KEYS);
+    Grant whole = new Grant(bucket + "/", false, ACTIONS_ON_KEYS);
     List<String> rights = describe(token.grants().all(), whole);
     List<String> denied = describe(token.grants().denied(), whole);
     Hasher hasher = Hashing.sha256().newHasher().putBoolean(token.mayDestroy());

@@ -38,7 +38,7 @@ public record Grant(
     if (pattern.part() == KeyPattern.Part.OBJECT) {
       return new Grant("", false, actions).withPatterns(List.of(pattern));
     }
-    Grant plain = new Grant(pattern.start(), pattern.isExact(), actions);
+    Grant plain = new Grant(pattern.literalPrefix(), pattern.isExact(), actions);
     return pattern.isExact() || pattern.isPrefix() ? plain : plain.withPatterns(List.of(pattern));
   }
 

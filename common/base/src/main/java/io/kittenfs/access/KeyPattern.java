@@ -27,7 +27,7 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
   }
 
   /** The text before the first wildcard. */
-  public String start() {
+  public String literalPrefix() {
     return new String(
         Bytes.toArray(symbols.subArray(0, firstWildcard()).asList()), StandardCharsets.UTF_8);
   }
@@ -75,7 +75,7 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
       return matches(text);
     }
     for (int i = 0; i < text.length; i++) {
-      if (i == symbols.length() || !(symbols.get(i) == ANY || fits(i, text[i]))) {
+      if (i == symbols.length() || !(symbols.get(i) == ANY || symbolMatches(i, text[i]))) {
         return false;
       } else if (symbols.get(i) == ANY) {
         return true;
@@ -95,7 +95,7 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private boolean fits(int index, byte next) {
+  private boolean symbolMatches(int index, byte next) {
     return symbols.get(index) == ONE || symbols.get(index) == Byte.toUnsignedInt(next);
   }
 
@@ -111,7 +111,7 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
       if (index < symbols.length() && symbols.get(index) == ANY) {
         lastStar = index++;
         endOfStar = position;
-      } else if (index < symbols.length() && fits(index, text[position])) {
+      } else if (index < symbols.length() && symbolMatches(index, text[position])) {
         index++;
         position++;
       } else if (lastStar >= 0) {

@@ -27,7 +27,7 @@ public record Person(
   /** The prefix of the token name of every person. Other names cannot have a colon. */
   public static final String PREFIX = "sso:";
 
-  static Optional<Person> in(Map<String, String> notes) {
+  static Optional<Person> fromNotes(Map<String, String> notes) {
     return Optional.ofNullable(notes.get("subject"))
         .map(
             subject ->

@@ -63,7 +63,7 @@ public final class Directories {
             + " "
             + directory
             + " cannot be used: "
-            + why(cause)
+            + describeFailure(cause)
             + where
             + ". The user of this node must be able to create and change files there: change its"
             + " owner or mode, or choose another directory with "
@@ -73,7 +73,7 @@ public final class Directories {
   }
 
   /** Why the system refuses a path, in words. */
-  public static String why(FileSystemException refusal) {
+  public static String describeFailure(FileSystemException refusal) {
     if (refusal instanceof AccessDeniedException) {
       return "permission denied";
     }

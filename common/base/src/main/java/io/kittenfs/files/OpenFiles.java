@@ -15,12 +15,13 @@ import java.util.regex.Pattern;
  */
 public record OpenFiles(OptionalInt limit) {
   private static final Path LIMITS = Path.of("/proc/self/limits");
-  private static final Pattern SOFT = Pattern.compile("Max open files +([0-9]{1,9}) ");
+  private static final Pattern SOFT_LIMIT_PATTERN =
+      Pattern.compile("Max open files +([0-9]{1,9}) ");
 
   /** The limit of this process; known on Linux only. */
   public static OpenFiles read() {
     try {
-      Matcher soft = SOFT.matcher(Files.readString(LIMITS));
+      Matcher soft = SOFT_LIMIT_PATTERN.matcher(Files.readString(LIMITS));
       return new OpenFiles(
           soft.find() ? OptionalInt.of(Integer.parseInt(soft.group(1))) : OptionalInt.empty());
     } catch (IOException e) {

@@ -17,7 +17,7 @@ public final class PrivateDirectory {
   private static final String MODE = "unix:mode";
   private static final String GROUP_ID = "unix:gid";
 
-  private static final int ALL = 07777;
+  private static final int ALL_MODE_BITS = 07777;
   private static final int SETGID = 02000;
   private static final int GROUP = 0070;
   private static final int OTHERS = 0007;
@@ -36,7 +36,7 @@ public final class PrivateDirectory {
     try {
       int mode = modeOf(directory);
       if ((mode & OTHERS) != 0) {
-        int removed = isGivenToGroup(directory, mode) ? OTHERS : GROUP | OTHERS;
+        int removed = hasDeliberateGroupAccess(directory, mode) ? OTHERS : GROUP | OTHERS;
         Files.setAttribute(directory, MODE, mode & ~removed);
       }
       if ((modeOf(directory) & OTHERS) == 0) {
@@ -52,7 +52,7 @@ public final class PrivateDirectory {
   }
 
   private static int modeOf(Path directory) throws IOException {
-    return (int) Files.getAttribute(directory, MODE) & ALL;
+    return (int) Files.getAttribute(directory, MODE) & ALL_MODE_BITS;
   }
 
   /**
@@ -60,7 +60,7 @@ public final class PrivateDirectory {
    * group or by giving it more permissions than other users have. Otherwise the group is just the
    * default for new files, which may include all users, as on macOS.
    */
-  private static boolean isGivenToGroup(Path directory, int mode) throws IOException {
+  private static boolean hasDeliberateGroupAccess(Path directory, int mode) throws IOException {
     if ((mode & SETGID) != 0 || ((mode >> 3) & ~mode & OTHERS) != 0) {
       return true;
     }

@@ -50,19 +50,19 @@ public final class RunningFile {
   }
 
   /** Records durably that the database or log is open. Call this before the first write. */
-  public void begin() throws IOException {
+  public void markOpen() throws IOException {
     SyncedFile.write(file, bootId.orElse(UNKNOWN));
   }
 
   /** Records a clean close. If a power failure undoes that, it costs only a needless check. */
-  public void end() throws IOException {
+  public void markClosed() throws IOException {
     Files.deleteIfExists(file);
   }
 
   /**
    * Records that the disk failed, so that the next opening checks as much as after a power failure.
    */
-  public void fail() throws IOException {
+  public void markDiskFailed() throws IOException {
     SyncedFile.write(file, UNKNOWN);
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  */
 public final class SpaceGuard {
   private static final long MEBIBYTE = 1 << 20;
-  private static final long ASKED_AFTER_MILLIS = 10;
+  private static final long FREE_SPACE_CACHE_MILLIS = 10;
 
   /** Shorter than the time for which other nodes wait for the answer to a write. */
   private static final Duration MAKE_ROOM_TIMEOUT = Duration.ofSeconds(5);
@@ -42,9 +42,9 @@ public final class SpaceGuard {
    */
   private final AtomicBoolean isChoosing = new AtomicBoolean();
 
-  private volatile LongConsumer cache = bytes -> {};
+  private volatile LongConsumer cacheEvictor = bytes -> {};
 
-  private volatile LongConsumer givenUp = size -> {};
+  private volatile LongConsumer erasedValueListener = size -> {};
 
   private volatile Health health = new Health() {};
 
@@ -134,7 +134,7 @@ public final class SpaceGuard {
   public static SpaceGuard of(Path directory, long minFree) {
     return new SpaceGuard(
         Suppliers.memoizeWithExpiration(
-                directory.toFile()::getUsableSpace, ASKED_AFTER_MILLIS, TimeUnit.MILLISECONDS)
+                directory.toFile()::getUsableSpace, FREE_SPACE_CACHE_MILLIS, TimeUnit.MILLISECONDS)
             ::get,
         minFree);
   }
@@ -172,7 +172,7 @@ public final class SpaceGuard {
    * Whether space is running low: the {@link #room} left for writes is smaller than the minimum
    * free space.
    */
-  public boolean isShort() {
+  public boolean isLowOnSpace() {
     return room() < minFree;
   }
 
@@ -198,7 +198,7 @@ public final class SpaceGuard {
 
   private void requireRoom(long more) {
     if (room() < more) {
-      throw full(
+      throw diskFullError(
           "Add disk space, lower --min-free, or delete something",
           (reserves.stream().anyMatch(Reserve::holdsValues) ? Remedies.removeHeld("BUCKET") : "")
               + (reserves.stream().anyMatch(Reserve::hasVersions)
@@ -211,20 +211,20 @@ public final class SpaceGuard {
    * Throws DISK_FULL only if less than half of the minimum free space is left. Replaces {@link
    * #check} for a write that makes as much space reclaimable as it takes.
    */
-  public void checkUrgent() {
+  public void requireHalfOfMinFree() {
     requireRoom(-minFree / 2);
   }
 
   /**
    * Waits up to a few seconds for compactions to free the rows that earlier writes have replaced,
-   * if that is needed to pass {@link #checkUrgent}, and then runs that check.
+   * if that is needed to pass {@link #requireHalfOfMinFree}, and then runs that check.
    */
-  public void awaitUrgent(Scheduler scheduler) {
+  public void awaitHalfOfMinFree(Scheduler scheduler) {
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
     while (room() < -minFree / 2 && scheduler.nanoTime() - end < 0 && reclaimNow()) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
-    checkUrgent();
+    requireHalfOfMinFree();
   }
 
   /** Returns whether a compaction is about to free space. */
@@ -236,7 +236,7 @@ public final class SpaceGuard {
     return isReclaiming;
   }
 
-  private KittenException full(String remedy, String destructive) {
+  private KittenException diskFullError(String remedy, String destructive) {
     return new KittenException(
         ErrorCode.DISK_FULL,
         "The disk that would store this is nearly full (less than "
@@ -260,7 +260,7 @@ public final class SpaceGuard {
    * Registers the cache on this disk, with a function that frees the given number of bytes at once.
    */
   public void onShortage(LongConsumer free) {
-    cache = free;
+    cacheEvictor = free;
   }
 
   /**
@@ -270,18 +270,18 @@ public final class SpaceGuard {
   public void shrinkCache(long more) {
     long missing = LongMath.saturatedSubtract(more, bytesForCache());
     if (missing > 0) {
-      cache.accept(missing);
+      cacheEvictor.accept(missing);
     }
   }
 
   /** Sets the listener that receives the size of each kept value that was erased to make room. */
-  public void onGivenUp(LongConsumer listener) {
-    givenUp = listener;
+  public void onKeptValueErased(LongConsumer listener) {
+    erasedValueListener = listener;
   }
 
   /** Reports that a store has erased a kept value of this size to make room. */
-  public void gaveUp(long size) {
-    givenUp.accept(size);
+  public void reportKeptValueErased(long size) {
+    erasedValueListener.accept(size);
   }
 
   /** Sets the health check of the disk, which can also refuse writes. */
@@ -330,35 +330,35 @@ public final class SpaceGuard {
     shrinkCache(more);
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
     while (room() < more) {
-      if (!alone(() -> makeRoom(more))) {
+      if (!runUnlessAlreadyChoosing(() -> makeRoom(more))) {
         check(more);
         return;
       }
       if (scheduler.nanoTime() - end >= 0) {
-        throw full("The space of deleted values is being freed. Try again shortly", "");
+        throw diskFullError("The space of deleted values is being freed. Try again shortly", "");
       }
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
   }
 
   /**
-   * Erases the oldest values kept for undo, as far as space would be {@linkplain #isShort short}
-   * even after the dead rows are compacted. Doing this in advance means that writes seldom wait for
-   * room. Nothing is erased if the disk would refuse writes even without these values, as when
-   * another program has filled it.
+   * Erases the oldest values kept for undo, as far as space would be {@linkplain #isLowOnSpace
+   * short} even after the dead rows are compacted. Doing this in advance means that writes seldom
+   * wait for room. Nothing is erased if the disk would refuse writes even without these values, as
+   * when another program has filled it.
    *
    * @return whether to call this again soon
    */
-  public boolean relieve() {
+  public boolean freeSpaceInAdvance() {
     shrinkCache(0);
-    return isShort()
+    return isLowOnSpace()
         && shortage(0) > 0
         && keptBytes() > 0
         && wouldTakeWrites()
-        && alone(
+        && runUnlessAlreadyChoosing(
             () ->
                 isRemoving()
-                    || giveUp(
+                    || eraseOldestKeptValues(
                         shortage(reserves.stream().mapToLong(Reserve::temporaryBytes).sum())));
   }
 
@@ -380,7 +380,7 @@ public final class SpaceGuard {
    * Runs the choice of kept values to give up, and returns its result. Returns true without running
    * it while another thread is choosing.
    */
-  private boolean alone(BooleanSupplier choice) {
+  private boolean runUnlessAlreadyChoosing(BooleanSupplier choice) {
     if (!isChoosing.compareAndSet(false, true)) {
       return true;
     }
@@ -411,14 +411,14 @@ public final class SpaceGuard {
       return false;
     }
     boolean isReclaiming = reclaimNow() || backlog > 0;
-    return giveUp(missing - dead) || isReclaiming;
+    return eraseOldestKeptValues(missing - dead) || isReclaiming;
   }
 
   /**
    * Starts erasing the oldest values kept for undo, up to about this many bytes; returns whether
    * there were any.
    */
-  private boolean giveUp(long bytes) {
+  private boolean eraseOldestKeptValues(long bytes) {
     if (bytes <= 0) {
       return false;
     }

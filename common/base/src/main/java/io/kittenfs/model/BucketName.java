@@ -13,15 +13,17 @@ public final class BucketName {
 
   private static final int MIN_LENGTH = 3;
   private static final int MAX_LENGTH = 63;
-  private static final CharMatcher END =
+  private static final CharMatcher EDGE_CHARACTERS =
       CharMatcher.inRange('a', 'z').or(CharMatcher.inRange('0', '9')).precomputed();
-  private static final CharMatcher INNER = END.or(CharMatcher.anyOf(".-")).precomputed();
+  private static final CharMatcher INNER_CHARACTERS =
+      EDGE_CHARACTERS.or(CharMatcher.anyOf(".-")).precomputed();
 
   /**
    * Names that a new bucket cannot have: two dots in a row, a dot beside a hyphen, or an IP
    * address.
    */
-  private static final Pattern NOT_NEW = Pattern.compile(".*(\\.[.-]|-\\.).*|\\d+(\\.\\d+){3}");
+  private static final Pattern FORBIDDEN_FOR_NEW_BUCKETS =
+      Pattern.compile(".*(\\.[.-]|-\\.).*|\\d+(\\.\\d+){3}");
 
   private BucketName() {}
 
@@ -29,9 +31,9 @@ public final class BucketName {
   public static boolean isValid(String name) {
     return name.length() >= MIN_LENGTH
         && name.length() <= MAX_LENGTH
-        && INNER.matchesAllOf(name)
-        && END.matches(name.charAt(0))
-        && END.matches(name.charAt(name.length() - 1));
+        && INNER_CHARACTERS.matchesAllOf(name)
+        && EDGE_CHARACTERS.matches(name.charAt(0))
+        && EDGE_CHARACTERS.matches(name.charAt(name.length() - 1));
   }
 
   /**
@@ -39,7 +41,7 @@ public final class BucketName {
    * Objects can be stored under any valid name.
    */
   public static boolean canBeCreated(String name) {
-    return isValid(name) && !NOT_NEW.matcher(name).matches();
+    return isValid(name) && !FORBIDDEN_FOR_NEW_BUCKETS.matcher(name).matches();
   }
 
   /** Returns a valid name, and refuses any other with INVALID_REQUEST. */

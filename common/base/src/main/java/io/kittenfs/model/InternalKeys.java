@@ -19,7 +19,7 @@ public final class InternalKeys {
    * Whether this is an internal key that holds the description, a part or the result of a multipart
    * upload, or a master's note about a webhook.
    */
-  public static boolean isOfUpload(Key key) {
+  public static boolean isUploadOrWebhookKey(Key key) {
     return key.text().startsWith(PartKey.PREFIX) && !key.text().startsWith(BUCKETS);
   }
 

@@ -64,13 +64,13 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
   }
 
   /** A scope for the same keys that lists another kind of value. */
-  public ListScope as(Kind other) {
+  public ListScope withKind(Kind other) {
     return new ListScope(prefix, delimiter, other, salvage);
   }
 
   /** The same keys, as they were at a time. */
   public ListScope at(Instant time) {
-    long end = LongMath.saturatedMultiply(time.toEpochMilli() + 1, Metadata.PER_MILLI);
+    long end = LongMath.saturatedMultiply(time.toEpochMilli() + 1, Metadata.VERSIONS_PER_MILLI);
     return new ListScope(prefix, delimiter, Kind.AT, false, end);
   }
 
@@ -118,7 +118,7 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
    * The stored key behind an entry of the listing. It differs from the listed name only for
    * uploads, where it is the key of the upload's description.
    */
-  public Key storedAs(Key listed) {
+  public Key storedKeyOf(Key listed) {
     return kind == Kind.UPLOADS ? UploadName.parse(listed).description() : listed;
   }
 
@@ -127,8 +127,8 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
    * prefix, after all keys with that prefix. Appending 0xff skips those keys, because UTF-8 never
    * contains that byte.
    */
-  public byte[] behind(Key listed) {
-    return beginning(listed)
+  public byte[] positionAfter(Key listed) {
+    return commonPrefixOf(listed)
         .map(beginning -> Bytes.concat(beginning.utf8(), new byte[] {(byte) 0xff}))
         .orElseGet(() -> Bytes.concat(listed.utf8(), new byte[1]));
   }
@@ -137,7 +137,7 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
    * The common prefix, up to and including the delimiter, that is listed in place of this key;
    * empty when the key itself is listed.
    */
-  public Optional<Key> beginning(Key key) {
+  public Optional<Key> commonPrefixOf(Key key) {
     String text =
         kind == Kind.UPLOADS
             ? key.text().substring(0, UploadName.endOfHead(key.text()))

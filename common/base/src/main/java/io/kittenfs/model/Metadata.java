@@ -34,7 +34,7 @@ public record Metadata(
    * The number of versions for each millisecond, so that about a million writes per millisecond
    * stay in order.
    */
-  public static final int PER_MILLI = 1 << 20;
+  public static final int VERSIONS_PER_MILLI = 1 << 20;
 
   private static final String DIGEST_PREFIX = "sha-256=:";
 
@@ -92,7 +92,7 @@ public record Metadata(
    * the value {@linkplain #hasOwnDates records them separately}.
    */
   public static Instant timeOf(long version) {
-    return Instant.ofEpochMilli(version / PER_MILLI);
+    return Instant.ofEpochMilli(version / VERSIONS_PER_MILLI);
   }
 
   /** The type of the value. */
@@ -141,7 +141,8 @@ public record Metadata(
 
   /** A copy with these times, in milliseconds since 1970. */
   public Metadata withDates(long stored, long written) {
-    boolean areShown = stored == id() / PER_MILLI && written == version / PER_MILLI;
+    boolean areShown =
+        stored == id() / VERSIONS_PER_MILLI && written == version / VERSIONS_PER_MILLI;
     return withOrigin(
         origin.withDates(areShown ? Origin.Dates.NONE : new Origin.Dates(stored, written)));
   }
@@ -154,7 +155,7 @@ public record Metadata(
   /**
    * Whether this is an entity tag of this value: the usual one, or its MD5, which S3 clients use.
    */
-  public boolean isTagged(String tag) {
+  public boolean matchesEtag(String tag) {
     return tag.equals(etag()) || fields.isMd5Tag(tag);
   }
 

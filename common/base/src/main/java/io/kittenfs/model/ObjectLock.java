@@ -59,7 +59,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
    */
   public static ObjectLock of(Metadata value) {
     ObjectLock lock = of(value.fields());
-    return lock.isNone() || InternalKeys.isOfUpload(value.key()) ? NONE : lock;
+    return lock.isNone() || InternalKeys.isUploadOrWebhookKey(value.key()) ? NONE : lock;
   }
 
   /** Reads {@link #text}, and refuses anything else with INVALID_REQUEST. */

@@ -103,7 +103,7 @@ public record Origin(
    * A copy for a value restored from a backup: {@code by} names the token that originally stored
    * the value, and {@code request} is the request that restored it.
    */
-  public Origin withSaved(String by, Added request) {
+  public Origin withBackupOrigin(String by, Added request) {
     return with().storedBy(by).added(request).build();
   }
 

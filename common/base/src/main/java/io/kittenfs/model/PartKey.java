@@ -17,8 +17,8 @@ public record PartKey(String upload, int number) {
   /** The prefix of all keys of uploads. */
   public static final String PREFIX = ".s3/";
 
-  private static final String CREDIT = "replaces=";
-  private static final String TYPE = "application/octet-stream; bucket=";
+  private static final String QUOTA_CREDIT_PREFIX = "replaces=";
+  private static final String CONTENT_TYPE_PREFIX = "application/octet-stream; bucket=";
 
   private static final Pattern FORM = Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
 
@@ -38,13 +38,14 @@ public record PartKey(String upload, int number) {
    * does not.
    */
   public static String typeFor(String bucket) {
-    return TYPE + bucket;
+    return CONTENT_TYPE_PREFIX + bucket;
   }
 
   /** The bucket in a content type from {@link #typeFor}. Parts of earlier releases have none. */
   public static Optional<String> bucketIn(String contentType) {
-    return contentType.startsWith(TYPE)
-        ? Optional.of(contentType.substring(TYPE.length())).filter(BucketName::isValid)
+    return contentType.startsWith(CONTENT_TYPE_PREFIX)
+        ? Optional.of(contentType.substring(CONTENT_TYPE_PREFIX.length()))
+            .filter(BucketName::isValid)
         : Optional.empty();
   }
 
@@ -53,7 +54,9 @@ public record PartKey(String upload, int number) {
    * replace. The bucket may exceed its quota by that much until the upload completes.
    */
   public static RepresentationFields withCredit(RepresentationFields fields, long bytes) {
-    return bytes == 0 ? fields : fields.with(RepresentationFields.METADATA, CREDIT + bytes);
+    return bytes == 0
+        ? fields
+        : fields.with(RepresentationFields.METADATA, QUOTA_CREDIT_PREFIX + bytes);
   }
 
   /**
@@ -65,8 +68,8 @@ public record PartKey(String upload, int number) {
         key.text().startsWith(PREFIX) && of(key).isPresent()
             ? fields.values().get(RepresentationFields.METADATA)
             : null;
-    return note != null && note.matches(CREDIT + "[0-9]{1,18}")
-        ? Long.parseLong(note.substring(CREDIT.length()))
+    return note != null && note.matches(QUOTA_CREDIT_PREFIX + "[0-9]{1,18}")
+        ? Long.parseLong(note.substring(QUOTA_CREDIT_PREFIX.length()))
         : 0;
   }
 
@@ -84,7 +87,7 @@ public record PartKey(String upload, int number) {
    * The key of this part with the first numeric suffix that makes it hash to the given slot. The
    * search takes about a thousand attempts, or a millisecond.
    */
-  public Key in(int slot) {
+  public Key keyInSlot(int slot) {
     String prefix = prefix();
     return IntStream.iterate(0, i -> i + 1)
         .mapToObj(i -> Key.of(prefix + i))

@@ -43,7 +43,7 @@ public sealed interface Precondition {
       return present.isPresent();
     }
     if (this instanceof Matches matches) {
-      return present.isPresent() && matches.etags().stream().anyMatch(present.get()::isTagged);
+      return present.isPresent() && matches.etags().stream().anyMatch(present.get()::matchesEtag);
     }
     return true;
   }

@@ -18,7 +18,7 @@ public final class RequestId {
    * The smallest number with ten digits in base 36. Generated ids start here, so that they all have
    * the same length, and the length of an error response does not vary with its id.
    */
-  private static final long FIRST = Long.parseLong("1000000000", 36);
+  private static final long MIN_GENERATED_ID = Long.parseLong("1000000000", 36);
 
   private RequestId() {}
 
@@ -37,6 +37,7 @@ public final class RequestId {
 
   /** A new id. Only logs depend on it, so no source of randomness is passed in. */
   public static String make() {
-    return Long.toString(ThreadLocalRandom.current().nextLong(FIRST, 36 * FIRST), 36);
+    return Long.toString(
+        ThreadLocalRandom.current().nextLong(MIN_GENERATED_ID, 36 * MIN_GENERATED_ID), 36);
   }
 }

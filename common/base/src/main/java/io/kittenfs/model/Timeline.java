@@ -47,7 +47,7 @@ public record Timeline(List<Span> earlier, long since, Span lost, long expiringS
   }
 
   /** Adds a span for which the value of the key is no longer kept. */
-  public Timeline losing(Span span) {
+  public Timeline withLostSpan(Span span) {
     return new Timeline(earlier, since, lost.hull(span), expiringSince);
   }
 

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  */
 public record UploadName(String head, boolean isCut, String id) {
 
-  private static final char WHOLE = 0;
-  private static final char CUT = 1;
+  private static final char WHOLE_TARGET_MARK = 0;
+  private static final char TRUNCATED_TARGET_MARK = 1;
 
   /**
    * A target is truncated after the character that reaches this many bytes, which leaves room in
@@ -36,7 +36,9 @@ public record UploadName(String head, boolean isCut, String id) {
   public static UploadName of(String target, String id) {
     int end = 0;
     int bytes = 0;
-    while (end < target.length() && bytes < HEAD_BYTES && target.charAt(end) > CUT) {
+    while (end < target.length()
+        && bytes < HEAD_BYTES
+        && target.charAt(end) > TRUNCATED_TARGET_MARK) {
       int next = target.offsetByCodePoints(end, 1);
       bytes += target.substring(end, next).getBytes(StandardCharsets.UTF_8).length;
       end = next;
@@ -49,7 +51,9 @@ public record UploadName(String head, boolean isCut, String id) {
     String text = name.text();
     int mark = endOfHead(text);
     return new UploadName(
-        text.substring(0, mark), text.charAt(mark) == CUT, text.substring(mark + 1));
+        text.substring(0, mark),
+        text.charAt(mark) == TRUNCATED_TARGET_MARK,
+        text.substring(mark + 1));
   }
 
   /**
@@ -57,7 +61,7 @@ public record UploadName(String head, boolean isCut, String id) {
    * separator, or the whole length if there is none.
    */
   static int endOfHead(String name) {
-    int mark = CharMatcher.inRange(WHOLE, CUT).indexIn(name);
+    int mark = CharMatcher.inRange(WHOLE_TARGET_MARK, TRUNCATED_TARGET_MARK).indexIn(name);
     return mark < 0 ? name.length() : mark;
   }
 
@@ -73,7 +77,7 @@ public record UploadName(String head, boolean isCut, String id) {
 
   /** This name encoded as a key, the form in which listings sort and return it. */
   public Key key() {
-    return Key.of(head + (isCut ? CUT : WHOLE) + id);
+    return Key.of(head + (isCut ? TRUNCATED_TARGET_MARK : WHOLE_TARGET_MARK) + id);
   }
 
   /** The key that describes the upload. */

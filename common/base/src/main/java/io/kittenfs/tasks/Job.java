@@ -11,7 +11,7 @@ public final class Job implements AutoCloseable {
 
   private final TaskQueue queue;
   private final Scheduler scheduler;
-  private final Duration retry;
+  private final Duration retryDelay;
   private final Step step;
 
   // Guarded by the queue's monitor.
@@ -19,7 +19,7 @@ public final class Job implements AutoCloseable {
   private Scheduler.Timer timer = () -> {};
 
   /** The delay with which the next run was planned; null while none is planned. */
-  private Duration planned;
+  private Duration plannedDelay;
 
   /** One run of a job. */
   @FunctionalInterface
@@ -28,10 +28,10 @@ public final class Job implements AutoCloseable {
     Duration run() throws IOException;
   }
 
-  Job(TaskQueue queue, Scheduler scheduler, Duration retry, Step step) {
+  Job(TaskQueue queue, Scheduler scheduler, Duration retryDelay, Step step) {
     this.queue = queue;
     this.scheduler = scheduler;
-    this.retry = retry;
+    this.retryDelay = retryDelay;
     this.step = step;
   }
 
@@ -56,11 +56,13 @@ public final class Job implements AutoCloseable {
   /** Ends the pause after this time at the latest. Calls in quick succession share one run. */
   public void wakeWithin(Duration delay) {
     synchronized (queue) {
-      if (!isStarted || queue.isStopped() || (planned != null && planned.compareTo(delay) <= 0)) {
+      if (!isStarted
+          || queue.isStopped()
+          || (plannedDelay != null && plannedDelay.compareTo(delay) <= 0)) {
         return;
       }
       timer.cancel();
-      planned = delay;
+      plannedDelay = delay;
       if (delay.isZero()) {
         queue.execute(this::run);
       } else {
@@ -83,19 +85,19 @@ public final class Job implements AutoCloseable {
   void cancelPlan() {
     synchronized (queue) {
       timer.cancel();
-      planned = null;
+      plannedDelay = null;
     }
   }
 
   private void run() {
     cancelPlan();
     if (!queue.isStopped()) {
-      TaskFailures.logging(this::runStep);
+      TaskFailures.runAndLogFailure(this::runStep);
     }
   }
 
   private void runStep() throws IOException {
-    Duration pause = retry;
+    Duration pause = retryDelay;
     try {
       pause = step.run();
     } catch (KittenException | IOException e) {

@@ -16,11 +16,11 @@ public class Openable<T extends Closeable> implements Closeable {
   private final Opener<T> opener;
 
   private final Scheduler scheduler;
-  private final Mutex changing;
+  private final Mutex openCloseLock;
   private final AtomicInteger uses = new AtomicInteger();
-  private final Signal unused = new Signal();
+  private final Signal lastUseEnded = new Signal();
 
-  /** Null while closed; changed under {@link #changing}. */
+  /** Null while closed; changed under {@link #openCloseLock}. */
   private volatile T opened;
 
   /** Opens the part. */
@@ -45,7 +45,7 @@ public class Openable<T extends Closeable> implements Closeable {
   public Openable(Opener<T> opener, Scheduler scheduler) {
     this.opener = opener;
     this.scheduler = scheduler;
-    this.changing = new Mutex(scheduler);
+    this.openCloseLock = new Mutex(scheduler);
   }
 
   /**
@@ -68,7 +68,7 @@ public class Openable<T extends Closeable> implements Closeable {
   }
 
   /** Applies a function to the part; empty while it is closed. */
-  public <R> Optional<R> ask(Function<? super T, R> question) {
+  public <R> Optional<R> applyIfOpen(Function<? super T, R> question) {
     T lent = borrow();
     if (lent == null) {
       return Optional.empty();
@@ -97,7 +97,7 @@ public class Openable<T extends Closeable> implements Closeable {
 
   private void giveBack() {
     if (uses.decrementAndGet() == 0) {
-      unused.raise();
+      lastUseEnded.raise();
     }
   }
 
@@ -117,20 +117,20 @@ public class Openable<T extends Closeable> implements Closeable {
    * @throws IOException as the opener does
    */
   public void open() throws IOException {
-    changing.run(() -> opened = opened == null ? opener.open() : opened);
+    openCloseLock.run(() -> opened = opened == null ? opener.open() : opened);
   }
 
   /** Waits for running uses, then closes the part. Idempotent. */
   @Override
   public void close() throws IOException {
-    changing.run(this::closeWhenUnused);
+    openCloseLock.run(this::closeWhenUnused);
   }
 
   private void closeWhenUnused() throws IOException {
     T closing = opened;
     if (closing != null) {
       opened = null;
-      unused.awaitUninterruptibly(scheduler, () -> uses.get() == 0);
+      lastUseEnded.awaitUninterruptibly(scheduler, () -> uses.get() == 0);
       closing.close();
     }
   }

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
  * without work.
  */
 public final class SystemScheduler implements Scheduler {
-  private static final String IDLE = "idle";
-  private static final Duration RETRY = Duration.ofMillis(100);
+  private static final String IDLE_THREAD_NAME = "idle";
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, daemons("timer"), new ThreadPoolExecutor.DiscardPolicy());
@@ -28,7 +28,7 @@ public final class SystemScheduler implements Scheduler {
 
   /** A scheduler that has no thread yet. */
   public SystemScheduler() {
-    this(daemons(IDLE));
+    this(daemons(IDLE_THREAD_NAME));
   }
 
   SystemScheduler(ThreadFactory threads) {
@@ -70,7 +70,9 @@ public final class SystemScheduler implements Scheduler {
   public Timer after(Duration delay, Runnable action) {
     Future<?> due =
         timer.schedule(
-            () -> TaskFailures.logging(action::run), delay.toNanos(), TimeUnit.NANOSECONDS);
+            () -> TaskFailures.runAndLogFailure(action::run),
+            delay.toNanos(),
+            TimeUnit.NANOSECONDS);
     return () -> due.cancel(false);
   }
 
@@ -85,13 +87,13 @@ public final class SystemScheduler implements Scheduler {
     } catch (OutOfMemoryError e) {
       // No thread could be started. Retry later, because dropping the task would permanently stop
       // a repeating job, such as the heartbeats.
-      after(RETRY, () -> start(name, task));
+      after(RETRY_DELAY, () -> start(name, task));
     }
   }
 
   private static void run(String name, Runnable task) {
     Thread.currentThread().setName(name);
-    TaskFailures.logging(task::run);
-    Thread.currentThread().setName(IDLE);
+    TaskFailures.runAndLogFailure(task::run);
+    Thread.currentThread().setName(IDLE_THREAD_NAME);
   }
 }

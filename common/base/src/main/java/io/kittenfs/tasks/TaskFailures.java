@@ -20,7 +20,7 @@ public final class TaskFailures {
   }
 
   /** Runs a task and throws nothing, not even errors: later tasks must still run. */
-  public static void logging(Task task) {
+  public static void runAndLogFailure(Task task) {
     try {
       task.run();
     } catch (NotLeaderException e) {

@@ -38,7 +38,7 @@ public final class TaskQueue implements AutoCloseable {
   /** Runs a task after those that wait. Does nothing once this is stopped. */
   public synchronized void execute(Runnable task) {
     if (!isStopped) {
-      inOrder.execute(() -> TaskFailures.logging(task::run));
+      inOrder.execute(() -> TaskFailures.runAndLogFailure(task::run));
     }
   }
 

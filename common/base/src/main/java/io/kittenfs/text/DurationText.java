@@ -103,7 +103,7 @@ public final class DurationText {
    * A note for the user on how a duration was understood, such as "1y is 365 days." Empty if the
    * text is invalid, or is a plain whole number with a short unit up to days.
    */
-  public static Optional<String> remark(String text) {
+  public static Optional<String> interpretationNote(String text) {
     return parse(text)
         .filter(
             any -> mayMeanMonths(text) || !text.strip().matches("(?i)[0-9]+\\s*(ms|s|m|min|h|d)"))

@@ -54,7 +54,7 @@ public final class SizeText {
    * A note for the user with the number of bytes that a size was understood as. Empty if the text
    * is invalid, or is a whole number with no unit or a full one such as GB.
    */
-  public static Optional<String> remark(String text) {
+  public static Optional<String> interpretationNote(String text) {
     return parse(text)
         .filter(any -> !text.strip().matches("(?i)[0-9]+\\s*([a-z]*b)?"))
         .map(bytes -> text + " is " + describe(bytes) + ".");

@@ -36,13 +36,13 @@ public record TimeText(ZonedDateTime now) {
   public static final String EXAMPLES = "yesterday, Tuesday, '2026-12-30 14:00' or '2d ago'";
 
   private static final int MAX_LENGTH = 64;
-  private static final Pattern WITH_CLOCK =
+  private static final Pattern DAY_AND_TIME_PATTERN =
       Pattern.compile(
           "(?:(.+?)(?:,? (?:at )?|(?<=[0-9])t))?([0-9]{1,2}(?::[0-9:.]+)? ?[ap]m|[0-9]{1,2}:[0-9:.]+) ?(z|utc|[+-][0-9:]{2,5})?");
   private static final DateTimeFormatter DAY =
       format("[EEEE ][uuuu-M-d][d MMMM uuuu][d MMM uuuu][MMMM d[,] uuuu][MMM d[,] uuuu]");
-  private static final DateTimeFormatter OF_TWELVE_HOURS = format("h[:mm[:ss]][ ]a");
-  private static final DateTimeFormatter IN_FULL = format("EEEE uuuu-MM-dd HH:mm:ss xxx");
+  private static final DateTimeFormatter TWELVE_HOUR_FORMAT = format("h[:mm[:ss]][ ]a");
+  private static final DateTimeFormatter FULL_FORMAT = format("EEEE uuuu-MM-dd HH:mm:ss xxx");
 
   private static DateTimeFormatter format(String pattern) {
     return new DateTimeFormatterBuilder()
@@ -61,37 +61,38 @@ public record TimeText(ZonedDateTime now) {
   /** Parses a time. Throws INVALID_REQUEST if the text is not a time, or is ambiguous. */
   public Instant parse(String text) {
     try {
-      return ago(text).map(now.toInstant()::minus).orElseGet(() -> exact(text));
+      return ago(text).map(now.toInstant()::minus).orElseGet(() -> parseAbsolute(text));
     } catch (DateTimeException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "'" + text + "' is not a time such as " + EXAMPLES, e);
     }
   }
 
-  private Instant exact(String text) {
+  private Instant parseAbsolute(String text) {
     try {
       return Instant.parse(text);
     } catch (DateTimeException e) {
       if (text.length() > MAX_LENGTH) {
         throw e;
       }
-      return inWords(CharMatcher.whitespace().trimAndCollapseFrom(Ascii.toLowerCase(text), ' '));
+      return parseInWords(
+          CharMatcher.whitespace().trimAndCollapseFrom(Ascii.toLowerCase(text), ' '));
     }
   }
 
-  private Instant inWords(String text) {
-    Matcher parts = WITH_CLOCK.matcher(text);
+  private Instant parseInWords(String text) {
+    Matcher parts = DAY_AND_TIME_PATTERN.matcher(text);
     if (!parts.matches()) {
       return text.equals("now")
           ? now.toInstant()
-          : past(text, day(text).atStartOfDay(now.getZone()).toInstant());
+          : requireNotFuture(text, day(text).atStartOfDay(now.getZone()).toInstant());
     }
     String clock = parts.group(2);
     LocalDateTime time =
         day(Objects.requireNonNullElse(parts.group(1), "today"))
             .atTime(
                 clock.endsWith("m")
-                    ? LocalTime.parse(clock, OF_TWELVE_HOURS)
+                    ? LocalTime.parse(clock, TWELVE_HOUR_FORMAT)
                     : LocalTime.parse(clock.charAt(1) == ':' ? "0" + clock : clock));
     List<ZoneOffset> offsets =
         (parts.group(3) == null ? now.getZone() : ZoneId.of(Ascii.toUpperCase(parts.group(3))))
@@ -103,11 +104,11 @@ public record TimeText(ZonedDateTime now) {
               + text
               + "'. Add its offset, as in '2026-10-25 02:30 +02:00'");
     }
-    return past(text, time.toInstant(offsets.get(0)));
+    return requireNotFuture(text, time.toInstant(offsets.get(0)));
   }
 
   /** Refuses a time in the future, because the user must have meant another day. */
-  private Instant past(String text, Instant time) {
+  private Instant requireNotFuture(String text, Instant time) {
     if (time.isAfter(now.toInstant())) {
       throw KittenException.invalid(
           "'" + text + "' would be " + describe(time) + ", which is still to come");
@@ -135,6 +136,6 @@ public record TimeText(ZonedDateTime now) {
 
   /** Formats a time in an unambiguous form that {@link #parse} reads. */
   public String describe(Instant time) {
-    return IN_FULL.format(time.atZone(now.getZone()));
+    return FULL_FORMAT.format(time.atZone(now.getZone()));
   }
 }

@@ -100,7 +100,7 @@ final class WatchedFiles {
       return "there is no " + missing.getFile();
     }
     if (cause instanceof FileSystemException refusal) {
-      return refusal.getFile() + ": " + Directories.why(refusal);
+      return refusal.getFile() + ": " + Directories.describeFailure(refusal);
     }
     return cause instanceof IOException ? "the disk failed" : cause.getMessage();
   }

@@ -43,6 +43,6 @@ public record HistoryPage(
    * as a gap.
    */
   public List<Gap> gapsBelow(String prefix) {
-    return gaps != null ? gaps : StoreGaps.UNKNOWN.below(prefix, BucketSettings.NONE);
+    return gaps != null ? gaps : StoreGaps.UNKNOWN.gapsUnder(prefix, BucketSettings.NONE);
   }
 }

@@ -3,34 +3,34 @@ package io.kittenfs.wire;
 /** The routes, parameters and header fields of requests about cluster keys. */
 public final class KvProtocol {
   /** Route on which owners accept requests about values from other nodes. */
-  public static final String VALUES = "/local/kv";
+  public static final String VALUES_ROUTE = "/local/kv";
 
   /**
    * Route on which a key's owner serves other nodes the key's held value, which a safe_write token
    * has deleted or replaced.
    */
-  public static final String HELD_VALUES = "/local/held";
+  public static final String HELD_VALUES_ROUTE = "/local/held";
 
   /** Route on which an owner accepts a batch of operations on keys from another node. */
-  public static final String MANY_VALUES = "/local/many";
+  public static final String MANY_VALUES_ROUTE = "/local/many";
 
   /** Route on which an owner lists its unfinished multipart uploads for other nodes. */
-  public static final String UPLOADS = "/local/uploads";
+  public static final String UPLOADS_ROUTE = "/local/uploads";
 
   /**
    * Route that applies a bucket's default object lock to the objects that were stored before the
    * lock was enabled.
    */
-  public static final String PROTECT = "/kv:protect";
+  public static final String PROTECT_ROUTE = "/kv:protect";
 
   /** Header field of the response to an undo: the key still holds an older value. */
-  public static final String OLDER_HELD = "Kitten-Older-Held";
+  public static final String OLDER_HELD_HEADER = "Kitten-Older-Held";
 
   /** Header field in place of the tags of a value, for a reader who may not see them. */
   public static final String TAGS_WITHHELD = "Kitten-Tags-Withheld";
 
   /** Route on which owners report to other nodes what they know of a key. */
-  public static final String EXPLAIN = "/local/explain";
+  public static final String EXPLAIN_ROUTE = "/local/explain";
 
   /** Parameter of lists and reports: the id of the replicated group that is meant. */
   public static final String GROUP = "group";
@@ -45,7 +45,7 @@ public final class KvProtocol {
   public static final String MAX_STALE = "max_stale";
 
   /** Header field of the response to a stale read: the index of the worker whose copy answered. */
-  public static final String COPY = "Kitten-Copy";
+  public static final String ANSWERING_COPY_HEADER = "Kitten-Copy";
 
   /**
    * Header field of the response to a stale read: how old the answer is at most, in milliseconds.
@@ -56,7 +56,7 @@ public final class KvProtocol {
   public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
   /** Parameter of a PUT between nodes whose body is a list of {@link ValuePart}s. */
-  public static final String JOINED = "joined";
+  public static final String JOINED_PARAMETER = "joined";
 
   /** Parameter of a deletion: whether the value is deleted at once, instead of kept for a while. */
   public static final String FOREVER = "forever";
@@ -65,10 +65,10 @@ public final class KvProtocol {
   public static final String UNDO = "undo";
 
   /** Parameter of a write between nodes: whether the value that it deletes or replaces is held. */
-  public static final String HOLD = "hold";
+  public static final String HOLD_PARAMETER = "hold";
 
   /** Parameter of a deletion that removes only held values. */
-  public static final String HELD = "held";
+  public static final String HELD_PARAMETER = "held";
 
   /** Parameter of a PATCH between nodes that replaces the tags with those in its header field. */
   public static final String TAGS = "tags";
@@ -95,7 +95,7 @@ public final class KvProtocol {
    * Header field of a response that confirms that {@code ?wait=} was understood; its value is the
    * time of the wait in milliseconds.
    */
-  public static final String WAITED = "Kitten-Wait-Ms";
+  public static final String WAITED_HEADER = "Kitten-Wait-Ms";
 
   /** The path of the list of buckets. */
   public static final String BUCKETS = "/kv:buckets";
@@ -110,7 +110,7 @@ public final class KvProtocol {
   public static final String OMIT_LARGE = "Kitten-Omit-Large";
 
   /** Header field of the response to {@link #OMIT_LARGE}: how many bytes were left out. */
-  public static final String OMITTED = "Kitten-Omitted";
+  public static final String OMITTED_BYTES_HEADER = "Kitten-Omitted";
 
   /** The path of the histories of keys. */
   public static final String VERSIONS = "/kv:versions";
@@ -119,7 +119,7 @@ public final class KvProtocol {
   public static final String LOCAL_VERSIONS = "/local/versions";
 
   /** Route on which an owner lists the histories of its keys for other nodes. */
-  public static final String HISTORIES = "/local/histories";
+  public static final String HISTORIES_ROUTE = "/local/histories";
 
   /** Parameter with the id of a version. */
   public static final String VERSION = "version";
@@ -128,7 +128,7 @@ public final class KvProtocol {
   public static final String VERSION_ID = "Kitten-Version";
 
   /** Header field between nodes: the version in {@link #VERSION_ID} is a delete marker. */
-  public static final String MARKER = "Kitten-Delete-Marker";
+  public static final String DELETE_MARKER_HEADER = "Kitten-Delete-Marker";
 
   /** Header field between nodes: names the token that a write comes from. */
   public static final String AUTHOR = "Kitten-Author";
@@ -147,7 +147,7 @@ public final class KvProtocol {
   public static final String LOCK = "lock";
 
   /** Parameter beside {@link #LOCK}: whether a period in governance mode is overridden. */
-  public static final String BYPASS = "bypass";
+  public static final String BYPASS_GOVERNANCE_PARAMETER = "bypass";
 
   /** Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. */
   public static final String REPORT_PROGRESS = "Kitten-Report-Progress";
@@ -157,13 +157,13 @@ public final class KvProtocol {
    * io.kittenfs.model.ValueSource.Copied}. The response is 404 if the owner does not have the
    * source value.
    */
-  public static final String COPIES = "/local/copies";
+  public static final String COPIES_ROUTE = "/local/copies";
 
   /**
    * Header field of a PUT between nodes that says where a worker saved the value while forwarding
    * it: the worker's uuid, a slash, and the name of the file.
    */
-  public static final String RELAYED = "Kitten-Relayed";
+  public static final String RELAYED_HEADER = "Kitten-Relayed";
 
   /** The route at which the console uploads in parts. */
   public static final String CONSOLE_UPLOADS = "/ui/uploads";

@@ -138,7 +138,7 @@ public final class ListedKey {
     return entry.latest()
         && entry.value() != null
         && !InternalKeys.isMirrorState(Key.of(entry.key()))
-        && rule.findsUnprotected(lockOf(entry), now);
+        && rule.lacksDefaultProtection(lockOf(entry), now);
   }
 
   /** The inverse of {@link #lockOf(Metadata)}. */

@@ -19,7 +19,7 @@ public final class Releases {
   /** The format of the previous release. */
   public static final int PREVIOUS_FORMAT = 6;
 
-  private static final String PREVIOUS = "1.2.0";
+  private static final String PREVIOUS_VERSION = "1.2.0";
   private static final Pattern BEFORE_PREVIOUS = Pattern.compile("(0|1\\.[01])\\..*");
 
   private Releases() {}
@@ -44,7 +44,7 @@ public final class Releases {
         ("%s runs a release before %2$s, so it cannot share a cluster with releases after %2$s."
                 + " Stop all machines and upgrade them together, or first upgrade one at a time to"
                 + " %2$s. Nothing was changed.")
-            .formatted(node, PREVIOUS));
+            .formatted(node, PREVIOUS_VERSION));
   }
 
   /** The refusal of something that needs the format of this release. */
@@ -66,7 +66,7 @@ public final class Releases {
                 + " Upgrade and start each, or remove one that is gone for good with `kittenfs"
                 + " cluster rm INDEX`. Nothing was changed.")
             .formatted(
-                PREVIOUS,
+                PREVIOUS_VERSION,
                 workers.stream()
                     .map(worker -> "worker " + worker.index() + " at " + worker.url())
                     .collect(Collectors.joining(", "))));

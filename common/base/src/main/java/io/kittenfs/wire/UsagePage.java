@@ -87,11 +87,11 @@ public record UsagePage(
 
   /** How many slots none of the groups owns, so that their keys are not included. */
   public int missingSlots() {
-    return SlotRange.missingFrom(slots);
+    return SlotRange.countMissingSlots(slots);
   }
 
   /** This page, unless groups are missing from its figures: that is refused with UNAVAILABLE. */
-  public UsagePage whole() {
+  public UsagePage requireAllSlots() {
     if (counted && missingSlots() > 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,

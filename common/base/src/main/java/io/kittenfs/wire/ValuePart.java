@@ -17,15 +17,15 @@ public record ValuePart(String key, String etag) {
     return new ValuePart(value.key().text(), value.etag());
   }
 
-  /** Throws {@link #changed} unless this is the value that was listed. */
+  /** Throws {@link #changedError} unless this is the value that was listed. */
   public void require(Metadata found) {
     if (!found.etag().equals(etag)) {
-      throw changed();
+      throw changedError();
     }
   }
 
   /** The UNAVAILABLE error for a part that has changed or is gone. */
-  public KittenException changed() {
+  public KittenException changedError() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
         "The part " + key + " has changed or is gone. Nothing was stored; begin again.");

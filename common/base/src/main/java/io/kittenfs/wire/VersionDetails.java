@@ -19,7 +19,7 @@ import java.util.Map;
  * null is not written, and stands for nothing.
  *
  * @param origin without the names of tokens
- * @param fields the fields of {@link #CHANGING} that the entry has
+ * @param fields the fields of {@link #MUTABLE_FIELDS} that the entry has
  * @param lost the period for which earlier values of the key are no longer kept; see {@link
  *     io.kittenfs.model.Timeline#lost}
  */
@@ -27,7 +27,7 @@ import java.util.Map;
 public record VersionDetails(
     GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added) {
   /** The fields that can change while a version keeps its id and its ETag. */
-  public static final ImmutableSet<String> CHANGING =
+  public static final ImmutableSet<String> MUTABLE_FIELDS =
       ImmutableSet.of(RepresentationFields.LOCK, RepresentationFields.TAGS);
 
   /** No details, as for most entries. */

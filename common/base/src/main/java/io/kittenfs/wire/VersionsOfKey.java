@@ -33,7 +33,7 @@ public record VersionsOfKey(
   }
 
   /** This history as an entry of a page. */
-  public ListedKey listed() {
+  public ListedKey toListedKey() {
     return new ListedKey(Key.of(key), WireJson.text(this));
   }
 }

@@ -18,6 +18,6 @@ public final class ByteSize implements ITypeConverter<Long>, ArgumentEcho.Explai
 
   @Override
   public Optional<String> remark(String text) {
-    return SizeText.remark(text);
+    return SizeText.interpretationNote(text);
   }
 }

@@ -115,7 +115,10 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
     return environment.entrySet().stream()
         .filter(entry -> entry.getKey().startsWith(PREFIX) && !entry.getValue().isEmpty())
         .map(Map.Entry::getKey)
-        .filter(variable -> !known.contains(variable) && !variable.startsWith(WebhookOptions.TOKEN))
+        .filter(
+            variable ->
+                !known.contains(variable)
+                    && !variable.startsWith(WebhookOptions.TOKEN_VARIABLE_PREFIX))
         .sorted()
         .map(
             variable ->

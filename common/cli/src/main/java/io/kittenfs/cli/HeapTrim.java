@@ -28,8 +28,8 @@ final class HeapTrim {
 
   private final LongSupplier used;
   private final Runnable collect;
-  private long live;
-  private long before;
+  private long liveBytes;
+  private long usedBytesAtLastPoll;
   private int quietPolls;
   private int busyPolls = QUIET_POLLS;
 
@@ -41,15 +41,15 @@ final class HeapTrim {
   /** Collects garbage when the heap has doubled, and once after each busy period. */
   void poll() {
     long now = used.getAsLong();
-    boolean isBusy = now - before > QUIET_BYTES;
+    boolean isBusy = now - usedBytesAtLastPoll > QUIET_BYTES;
     quietPolls = isBusy ? 0 : quietPolls + 1;
     busyPolls += isBusy ? 1 : 0;
-    before = now;
+    usedBytesAtLastPoll = now;
     boolean hasEnded = quietPolls == QUIET_POLLS && busyPolls > 2;
-    if (hasEnded || now > live + Math.max(live, SLACK_BYTES)) {
+    if (hasEnded || now > liveBytes + Math.max(liveBytes, SLACK_BYTES)) {
       collect.run();
-      live = used.getAsLong();
-      before = live;
+      liveBytes = used.getAsLong();
+      usedBytesAtLastPoll = liveBytes;
       busyPolls = hasEnded ? 0 : busyPolls;
     }
   }

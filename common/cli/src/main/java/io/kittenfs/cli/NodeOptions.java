@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
  * #check}. Not changed after parsing.
  */
 public final class NodeOptions {
-  private static final String OWNER =
+  private static final String OWNERSHIP_HINT =
       ". Everything in the data directory must belong to the user that runs this node.";
 
   @Spec(Spec.Target.MIXEE)
@@ -187,13 +187,18 @@ public final class NodeOptions {
    */
   private static int report(Exception failure, CommandLine line) throws Exception {
     if (failure instanceof FileSystemException refusal) {
-      print(line, refusal.getFile() + " cannot be used: " + Directories.why(refusal) + OWNER);
+      print(
+          line,
+          refusal.getFile()
+              + " cannot be used: "
+              + Directories.describeFailure(refusal)
+              + OWNERSHIP_HINT);
     } else if (failure instanceof KittenException || failure instanceof IOException) {
       print(line, failure.getMessage());
     } else {
       throw failure;
     }
-    return isSetup(failure) ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
+    return isSetupError(failure) ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
   }
 
   private static void print(CommandLine line, String what) {
@@ -204,7 +209,7 @@ public final class NodeOptions {
    * Whether a failure needs a change of the flags or of the machine, so that another start would
    * fail as well.
    */
-  private static boolean isSetup(Exception failure) {
+  private static boolean isSetupError(Exception failure) {
     return failure instanceof FileSystemException refusal
         ? Directories.isNoDirectory(refusal)
         : failure instanceof KittenException refused && refused.code() == ErrorCode.FORBIDDEN;
@@ -221,10 +226,10 @@ public final class NodeOptions {
         .warnings(command.options().stream().map(OptionSpec::longestName).toList())
         .forEach(warning -> line.getErr().println(line.getCommandName() + ": " + warning));
     if (port < 0 || port > 65_535) {
-      throw wrong("--port", "must be a number from 0 to 65535.");
+      throw flagError("--port", "must be a number from 0 to 65535.");
     }
     if ((tlsCertificate == null) != (tlsKey == null)) {
-      throw wrong(
+      throw flagError(
           tlsKey == null ? "--tls-cert" : "--tls-key",
           "cannot be used alone. Give both --tls-cert and --tls-key, or neither.");
     }
@@ -237,7 +242,7 @@ public final class NodeOptions {
               line,
               S3Options.ROOT_USER
                   + " needs --cluster-secret-file: without a secret, no password is checked.")
-          : wrong(
+          : flagError(
               "--host",
               host
                   + " can be reached from other machines, where anyone could read and change"
@@ -250,7 +255,7 @@ public final class NodeOptions {
     Map<String, String> settings = new HashMap<>(environment().variables());
     settings.put(NodeProtection.SECRET_FILE, Objects.toString(clusterSecretFile, ""));
     settings.put(NodeProtection.CERTIFICATE, Objects.toString(tlsCertificate, ""));
-    if (isMatched("--insecure")) {
+    if (isOnCommandLine("--insecure")) {
       settings.put(NodeProtection.INSECURE, Boolean.toString(insecure));
     }
     Set<Fact> facts = NodeProtection.factsOf(settings);
@@ -260,7 +265,7 @@ public final class NodeOptions {
         facts.add(Fact.NETWORK);
       }
     } catch (UnknownHostException e) {
-      throw wrong("--host", host + " is not an address of this machine.");
+      throw flagError("--host", host + " is not an address of this machine.");
     }
     return facts;
   }
@@ -280,7 +285,7 @@ public final class NodeOptions {
     try {
       return parser.apply(value);
     } catch (KittenException e) {
-      throw wrong(flag, "cannot be '" + value + "'. " + e.getMessage());
+      throw flagError(flag, "cannot be '" + value + "'. " + e.getMessage());
     }
   }
 
@@ -303,17 +308,17 @@ public final class NodeOptions {
    *
    * @param sentence what follows the name of the flag, or of its variable where that has the value
    */
-  public ParameterException wrong(String flag, String sentence) {
-    String name = isMatched(flag) ? flag : environment().nameOf(flag);
+  public ParameterException flagError(String flag, String sentence) {
+    String name = isOnCommandLine(flag) ? flag : environment().nameOf(flag);
     return new ParameterException(command.commandLine(), name + " " + sentence);
   }
 
   /** Whether a flag or its environment variable was given. */
   public boolean isGiven(String flag) {
-    return isMatched(flag) || environment().isSet(flag);
+    return isOnCommandLine(flag) || environment().isSet(flag);
   }
 
-  private boolean isMatched(String flag) {
+  private boolean isOnCommandLine(String flag) {
     return command.commandLine().getParseResult().hasMatchedOption(flag);
   }
 
@@ -392,7 +397,7 @@ public final class NodeOptions {
   public Optional<NodeUrl> advertise() {
     Optional<NodeUrl> url = Optional.ofNullable(advertise).map(value -> url("--advertise", value));
     if (tlsCertificate != null && url.stream().anyMatch(told -> told.scheme() != scheme())) {
-      throw wrong("--advertise", "must begin with https:// on a node with --tls-cert.");
+      throw flagError("--advertise", "must begin with https:// on a node with --tls-cert.");
     }
     return url;
   }

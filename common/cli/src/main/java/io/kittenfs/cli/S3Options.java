@@ -96,7 +96,7 @@ public final class S3Options {
         stripped(buckets),
         root(environment),
         isLikeMinio(environment),
-        Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX),
+        Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX_RETENTION),
         Boolean.TRUE.equals(encryptedDisk),
         openId.settings(environment),
         webhooks.targets(environment));

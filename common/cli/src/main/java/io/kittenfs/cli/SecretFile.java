@@ -40,7 +40,7 @@ final class SecretFile {
       }
       return ClusterSecret.of(text);
     } catch (FileSystemException e) {
-      throw invalid("It cannot be read: " + Directories.why(e) + ".");
+      throw invalid("It cannot be read: " + Directories.describeFailure(e) + ".");
     } catch (IOException e) {
       throw invalid("It cannot be read: the disk failed.");
     }

@@ -19,6 +19,6 @@ public final class TimeSpan implements ITypeConverter<Duration>, ArgumentEcho.Ex
 
   @Override
   public Optional<String> remark(String text) {
-    return DurationText.remark(text);
+    return DurationText.interpretationNote(text);
   }
 }

@@ -28,12 +28,12 @@ final class UsageErrors implements IParameterExceptionHandler {
     String name = command.getCommandSpec().qualifiedName();
     Iterable<String> typed =
         Iterables.concat(Arrays.asList(arguments), defaults.variables().values());
-    command.getErr().println(name + ": " + Passwords.hide(sentence(failure, arguments), typed));
+    command.getErr().println(name + ": " + Passwords.hide(errorMessage(failure, arguments), typed));
     command.getErr().println("Try " + name + " --help.");
     return CommandLine.ExitCode.USAGE;
   }
 
-  private String sentence(ParameterException failure, String[] arguments) {
+  private String errorMessage(ParameterException failure, String[] arguments) {
     if (failure instanceof UnmatchedArgumentException unmatched) {
       String typed = unmatched.getUnmatched().get(0);
       Set<String> commands = unmatched.getCommandLine().getSubcommands().keySet();

@@ -20,7 +20,7 @@ public final class WebhookOptions {
    * The prefix of the variables with tokens; the name of a webhook follows. A token has no flag,
    * because other users of the machine can see flags.
    */
-  public static final String TOKEN = "KITTEN_WEBHOOK_TOKEN_";
+  public static final String TOKEN_VARIABLE_PREFIX = "KITTEN_WEBHOOK_TOKEN_";
 
   @Option(
       names = "--webhook",
@@ -29,7 +29,7 @@ public final class WebhookOptions {
       splitSynopsisLabel = ",",
       description =
           "A receiver for the events of buckets; its token is in "
-              + TOKEN
+              + TOKEN_VARIABLE_PREFIX
               + "NAME. Give all machines the same. [KITTEN_WEBHOOK]")
   private List<String> given;
 
@@ -39,16 +39,19 @@ public final class WebhookOptions {
       List<String> parts = Splitter.on('=').trimResults().limit(2).splitToList(each);
       String name = parts.get(0);
       HttpUrl url = HttpUrl.parse(Iterables.get(parts, 1, ""));
-      if (url == null || !name.matches(EventRule.TARGET_NAME) || targets.containsKey(name)) {
+      if (url == null
+          || !name.matches(EventRule.TARGET_NAME_PATTERN)
+          || targets.containsKey(name)) {
         throw KittenException.invalid(
             "Each --webhook needs a name of its own and a URL, such as scan=http://localhost:8080/events.");
       }
       String token =
-          EnvironmentDefaults.read(environment, TOKEN + name)
+          EnvironmentDefaults.read(environment, TOKEN_VARIABLE_PREFIX + name)
               .or(
                   () ->
                       EnvironmentDefaults.read(
-                          environment, TOKEN + Ascii.toUpperCase(name).replace('-', '_')))
+                          environment,
+                          TOKEN_VARIABLE_PREFIX + Ascii.toUpperCase(name).replace('-', '_')))
               .orElse("");
       if (!CharMatcher.inRange(' ', '~').matchesAllOf(token)) {
         throw KittenException.invalid(

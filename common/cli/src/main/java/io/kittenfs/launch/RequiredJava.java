@@ -14,7 +14,7 @@ public final class RequiredJava {
    * @param version as the property {@code java.specification.version} has it: 1.8, 11, 17
    * @param home where that Java is
    */
-  public static Optional<String> complaint(String version, String home) {
+  public static Optional<String> errorIfTooOld(String version, String home) {
     String number = version.startsWith("1.") ? version.substring(2) : version;
     return Integer.parseInt(number) >= VERSION
         ? Optional.empty()
@@ -28,7 +28,7 @@ public final class RequiredJava {
 
   /** Ends this process with exit code 2 and an error message when its Java is too old. */
   public static void check() {
-    complaint(System.getProperty("java.specification.version"), System.getProperty("java.home"))
+    errorIfTooOld(System.getProperty("java.specification.version"), System.getProperty("java.home"))
         .ifPresent(
             complaint -> {
               System.err.println(complaint);

@@ -29,14 +29,14 @@ public final class HostAddress {
    */
   public static InetAddress find(Optional<NodeUrl> master) {
     return master
-        .flatMap(HostAddress::towards)
+        .flatMap(HostAddress::localAddressTowards)
         // A master on this machine is reached by loopback, which other machines cannot use.
         .filter(address -> !address.isLoopbackAddress())
-        .or(HostAddress::first)
+        .or(HostAddress::firstNetworkAddress)
         .orElseGet(InetAddress::getLoopbackAddress);
   }
 
-  private static Optional<InetAddress> towards(NodeUrl url) {
+  private static Optional<InetAddress> localAddressTowards(NodeUrl url) {
     // Connecting a datagram socket sends nothing; the system only chooses the route.
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(new InetSocketAddress(InetAddress.getByName(url.host()), url.port()));
@@ -47,7 +47,7 @@ public final class HostAddress {
     }
   }
 
-  private static Optional<InetAddress> first() {
+  private static Optional<InetAddress> firstNetworkAddress() {
     try (Stream<NetworkInterface> interfaces = NetworkInterface.networkInterfaces()) {
       return interfaces
           .filter(HostAddress::isUp)

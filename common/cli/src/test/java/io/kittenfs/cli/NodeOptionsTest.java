@@ -334,7 +334,8 @@ class NodeOptionsTest {
     assertThat(options.http(Optional.empty()).secret())
         .hasValueSatisfying(
             secret ->
-                assertThat(secret.isOfNode(GuardedRoutes.CLUSTER.nodeCredentials())).isTrue());
+                assertThat(secret.matchesNodeCredentials(GuardedRoutes.CLUSTER.nodeCredentials()))
+                    .isTrue());
   }
 
   @ParameterizedTest

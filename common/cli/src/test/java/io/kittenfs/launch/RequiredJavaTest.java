@@ -11,7 +11,7 @@ class RequiredJavaTest {
   @ParameterizedTest
   @ValueSource(strings = {"1.8", "9", "11", "16"})
   void aJavaThatIsTooOldIsRefusedInOneSentence(String version) {
-    assertThat(RequiredJava.complaint(version, "/usr/lib/jvm/old"))
+    assertThat(RequiredJava.errorIfTooOld(version, "/usr/lib/jvm/old"))
         .hasValueSatisfying(
             complaint ->
                 assertThat(complaint)
@@ -23,7 +23,7 @@ class RequiredJavaTest {
   @ParameterizedTest
   @ValueSource(strings = {"17", "21", "25", "100"})
   void everyOtherJavaWillDo(String version) {
-    assertThat(RequiredJava.complaint(version, "/usr/lib/jvm/new")).isEmpty();
+    assertThat(RequiredJava.errorIfTooOld(version, "/usr/lib/jvm/new")).isEmpty();
   }
 
   @Test

@@ -40,7 +40,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
    */
   StoreGaps gaps(String prefix) {
     List<GapsPage> pages = ask(new GapsQuestion(http, prefix), GapsPage::slots);
-    if (missingSlots(pages, GapsPage::slots) > 0) {
+    if (countMissingSlots(pages, GapsPage::slots) > 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "Some workers do not answer, so it is unknown how far the history reaches. kittenfs status names them.");
@@ -52,8 +52,8 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
         .orElseThrow();
   }
 
-  private static <T> int missingSlots(List<T> pages, Function<T, List<SlotRange>> slots) {
-    return SlotRange.missingFrom(pages.stream().map(slots).flatMap(List::stream).toList());
+  private static <T> int countMissingSlots(List<T> pages, Function<T, List<SlotRange>> slots) {
+    return SlotRange.countMissingSlots(pages.stream().map(slots).flatMap(List::stream).toList());
   }
 
   private <T> List<T> ask(GroupLeaders.Question<T> question, Function<T, List<SlotRange>> slots) {
@@ -62,19 +62,19 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
     Deadline deadline = new Deadline(retries);
     while (true) {
       Map<Integer, CompletableFuture<T>> asked =
-          Maps.toMap(groups.now(), group -> leaders.ask(group, question));
+          Maps.toMap(groups.currentIds(), group -> leaders.ask(group, question));
       List<T> pages = new ArrayList<>();
       int slotsDown = 0;
       for (Map.Entry<Integer, CompletableFuture<T>> each : asked.entrySet()) {
         try {
           pages.add(retries.scheduler().join(each.getValue()));
         } catch (CompletionException e) {
-          slotsDown += e.getCause() instanceof WorkerDownException ? slotsOf(each.getKey()) : 0;
+          slotsDown += e.getCause() instanceof WorkerDownException ? slotCountOf(each.getKey()) : 0;
         }
       }
       // Slots that are missing although their worker is not down are moving, or their group is
       // electing a leader, so another attempt may find them.
-      if (missingSlots(pages, slots) <= slotsDown || deadline.isOver()) {
+      if (countMissingSlots(pages, slots) <= slotsDown || deadline.isOver()) {
         return pages;
       }
       groups.refresh();
@@ -82,7 +82,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
     }
   }
 
-  private int slotsOf(int group) {
+  private int slotCountOf(int group) {
     return (int)
         IntStream.range(0, SlotTable.SLOTS)
             .filter(slot -> known.maps().group(slot) == group)

@@ -51,11 +51,11 @@ public final class ClusterClient {
    * The prefix that this node lists to check whether it can serve keys. Any prefix would do, but
    * one that has no keys is the fastest to list.
    */
-  private static final ListScope PROBED = ListScope.of("kittenfs-probe/");
+  private static final ListScope PROBE_SCOPE = ListScope.of("kittenfs-probe/");
 
   private final KnownCluster cluster;
-  private final OwnerClient calls;
-  private final FirstAttempt first;
+  private final OwnerClient ownerClient;
+  private final FirstAttempt firstAttempt;
   private final NodeClient client;
   private final LeaderSearch search;
   private final RetryPolicy retries;
@@ -91,17 +91,17 @@ public final class ClusterClient {
       UnreachableWorkers down,
       Jitter jitter,
       Duration timeout,
-      OwnerClient calls) {
+      OwnerClient ownerClient) {
     this.client = client;
     this.retries = new RetryPolicy(timeout, jitter, client.http().scheduler());
     this.search = new LeaderSearch(scheduler());
     this.cluster = new KnownCluster(maps, client, others, local, down, jitter);
-    this.calls = calls;
-    this.first = new FirstAttempt(client.http(), calls, cluster);
+    this.ownerClient = ownerClient;
+    this.firstAttempt = new FirstAttempt(client.http(), ownerClient, cluster);
     this.manyKeysThreads = new ThreadShare(scheduler().threads("many-keys"), MANY_KEYS_THREADS);
     this.nearest = new NearestBytes(local, scheduler());
     this.serving =
-        new ServingCheck(cluster, () -> new GroupPages(client, cluster, PROBED), scheduler());
+        new ServingCheck(cluster, () -> new GroupPages(client, cluster, PROBE_SCOPE), scheduler());
   }
 
   /** Answers a request from the store of a worker in this process. */
@@ -141,7 +141,7 @@ public final class ClusterClient {
    *     stored
    */
   public CompletableFuture<Boolean> trySend(KvRequest request, byte[] body, Answer answer) {
-    return first.send(request, body, answer);
+    return firstAttempt.send(request, body, answer);
   }
 
   /** The scheduler through which callers wait for other nodes. */
@@ -157,7 +157,7 @@ public final class ClusterClient {
     return new ManyKeys(singly, leaders, maps(), scheduler(), manyKeysThreads);
   }
 
-  NearestBytes nearest() {
+  NearestBytes nearestBytes() {
     return nearest;
   }
 
@@ -188,7 +188,7 @@ public final class ClusterClient {
    */
   Optional<NodeStream> send(KvRequest request, LocalHandler handler, Runnable beforeWaiting)
       throws IOException {
-    return new RoutedCall(cluster, calls, search, request, handler, new Deadline(retries))
+    return new RoutedCall(cluster, ownerClient, search, request, handler, new Deadline(retries))
         .run(beforeWaiting);
   }
 
@@ -208,7 +208,7 @@ public final class ClusterClient {
    * @return the answers, by the index of the worker; for a worker that cannot be asked, a failure
    *     whose message gives the reason
    */
-  public SortedMap<Integer, CompletableFuture<KeyReplica>> copies(
+  public SortedMap<Integer, CompletableFuture<KeyReplica>> inspectCopies(
       int group, Key key, LocalReplica handler) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> copies = new TreeMap<>();
     for (GroupMember member : cluster.maps().members(group)) {
@@ -265,7 +265,7 @@ public final class ClusterClient {
   }
 
   /** The check whether this node can serve keys. */
-  public ServingCheck serving() {
+  public ServingCheck servingCheck() {
     return serving;
   }
 

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionException;
  * then merged slot by slot. Used by one thread.
  */
 public final class ClusterListing implements KeyListing {
-  private static final int NOBODY = -1;
+  private static final int NO_GROUP = -1;
 
   private final PageSource source;
   private final RetryPolicy retries;
@@ -38,7 +38,8 @@ public final class ClusterListing implements KeyListing {
   private Optional<Key> last;
 
   /**
-   * The group of the last returned key, until {@link #putBack} returns it to the queue; else null.
+   * The group of the last returned key, until {@link #requeueCurrentGroup} returns it to the queue;
+   * else null.
    */
   private GroupKeys current;
 
@@ -46,7 +47,7 @@ public final class ClusterListing implements KeyListing {
    * The key after which the listing fetches new pages once the current pages are used up; empty if
    * the current pages lead to the end of the listing.
    */
-  private Optional<Key> rest = Optional.empty();
+  private Optional<Key> resumeAfter = Optional.empty();
 
   /**
    * @param atMost roughly how many keys are wanted
@@ -61,7 +62,7 @@ public final class ClusterListing implements KeyListing {
   @Override
   public Optional<ListedKey> next() {
     while (true) {
-      putBack();
+      requeueCurrentGroup();
       if (groups == null) {
         fetchAll();
       }
@@ -78,10 +79,10 @@ public final class ClusterListing implements KeyListing {
         }
         continue;
       }
-      if (rest.isEmpty()) {
+      if (resumeAfter.isEmpty()) {
         return Optional.empty();
       }
-      last = rest;
+      last = resumeAfter;
       groups = null;
     }
   }
@@ -90,7 +91,7 @@ public final class ClusterListing implements KeyListing {
    * Returns the group of the last key to the queue. This is put off until the next key is
    * requested, so that no page is fetched after the last key that the caller wants.
    */
-  private void putBack() {
+  private void requeueCurrentGroup() {
     if (current != null) {
       if (!current.refill()) {
         groups = null;
@@ -113,7 +114,7 @@ public final class ClusterListing implements KeyListing {
   private void fetchAll() {
     Deadline deadline = new Deadline(retries);
     OverlappingPages rounds = new OverlappingPages(source::slotOf);
-    rest = Optional.empty();
+    resumeAfter = Optional.empty();
     while (true) {
       Map<Integer, CompletableFuture<ListingPage>> asked = new HashMap<>();
       source.groups().forEach(group -> asked.put(group, source.page(group, last, pageSize())));
@@ -126,7 +127,7 @@ public final class ClusterListing implements KeyListing {
           if (GroupLeaders.isFinal(e)) {
             throw e;
           }
-          missing = worse(missing, listFailure(each.getKey(), e));
+          missing = moreSevereFailure(missing, listFailure(each.getKey(), e));
         }
       }
       if (isPartition(pages) && merge(pages)) {
@@ -134,7 +135,7 @@ public final class ClusterListing implements KeyListing {
       }
       pages.values().forEach(rounds::add);
       if (rounds.coverEverySlot()) {
-        merge(rounds.section());
+        merge(rounds.mergePages());
         return;
       }
       if (missing instanceof WorkerDownException) {
@@ -180,10 +181,10 @@ public final class ClusterListing implements KeyListing {
   }
 
   private void merge(OverlappingPages.Section section) {
-    rest = section.end();
+    resumeAfter = section.end();
     groups = new PriorityQueue<>(Comparator.comparing(GroupKeys::first));
     if (!section.entries().isEmpty()) {
-      groups.add(new GroupKeys(NOBODY, new ListingPage(section.entries(), null, List.of())));
+      groups.add(new GroupKeys(NO_GROUP, new ListingPage(section.entries(), null, List.of())));
     }
   }
 
@@ -193,7 +194,7 @@ public final class ClusterListing implements KeyListing {
   }
 
   /** Prefers the failure of a worker that is down, because waiting does not fix it. */
-  private static KittenException worse(KittenException one, KittenException other) {
+  private static KittenException moreSevereFailure(KittenException one, KittenException other) {
     return one instanceof WorkerDownException ? one : other;
   }
 
@@ -221,7 +222,8 @@ public final class ClusterListing implements KeyListing {
       if (e.getCause() instanceof KittenException known) {
         throw known;
       }
-      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e.getCause());
+      throw new KittenException(
+          ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, e.getCause());
     }
   }
 
@@ -232,7 +234,7 @@ public final class ClusterListing implements KeyListing {
     private ListingPage page;
     private int taken;
     private Key first;
-    private CompletableFuture<ListingPage> coming;
+    private CompletableFuture<ListingPage> nextPage;
 
     GroupKeys(int group, ListingPage page) {
       this.group = group;
@@ -256,22 +258,22 @@ public final class ClusterListing implements KeyListing {
     ListedKey take() {
       ListedKey entry = page.entries().get(taken++);
       if (page.next() != null
-          && coming == null
+          && nextPage == null
           && taken > page.entries().size() / 2
           && atMost - returned > page.entries().size() - taken + 1) {
-        ask();
+        requestNextPage();
       }
       prepareFirst();
       return entry;
     }
 
-    private void ask() {
-      coming = source.page(group, Optional.of(Key.of(page.next())), pageSize());
+    private void requestNextPage() {
+      nextPage = source.page(group, Optional.of(Key.of(page.next())), pageSize());
     }
 
-    private Optional<ListingPage> comingPage() {
+    private Optional<ListingPage> awaitNextPage() {
       try {
-        return Optional.of(await(coming));
+        return Optional.of(await(nextPage));
       } catch (KittenException e) {
         if (GroupLeaders.isFinal(e)) {
           throw e;
@@ -286,11 +288,11 @@ public final class ClusterListing implements KeyListing {
      */
     boolean refill() {
       while (!hasMore() && page.next() != null) {
-        if (coming == null) {
-          ask();
+        if (nextPage == null) {
+          requestNextPage();
         }
-        Optional<ListingPage> next = comingPage();
-        coming = null;
+        Optional<ListingPage> next = awaitNextPage();
+        nextPage = null;
         if (next.isEmpty() || !next.get().slots().equals(slots)) {
           return false;
         }

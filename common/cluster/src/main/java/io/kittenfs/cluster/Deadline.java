@@ -36,7 +36,7 @@ final class Deadline {
    * Whether the pauses between attempts have grown to their maximum. After so many failed attempts,
    * waiting alone is unlikely to help.
    */
-  boolean isLong() {
+  boolean hasReachedLongestPause() {
     return meanPause.equals(BACKOFF.longest());
   }
 

@@ -76,7 +76,7 @@ public final class Explanation {
    */
   private String addCopyOfOwner(Key key, List<Object> copies) {
     KvRequest request =
-        new KvRequest("GET", KvProtocol.EXPLAIN, key, Map.of(), List.of(), Optional.empty());
+        new KvRequest("GET", KvProtocol.EXPLAIN_ROUTE, key, Map.of(), List.of(), Optional.empty());
     try {
       Optional<NodeStream> sent =
           client.send(
@@ -98,7 +98,8 @@ public final class Explanation {
    */
   private List<Object> copies(int group, Key key, Optional<Integer> leader) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> asked =
-        client.copies(group, key, worker -> local.get(worker).explain(key, OptionalInt.of(group)));
+        client.inspectCopies(
+            group, key, worker -> local.get(worker).explain(key, OptionalInt.of(group)));
     Map<Integer, KeyReplica> found = new TreeMap<>();
     SortedMap<Integer, Object> told = new TreeMap<>();
     asked.forEach(
@@ -110,7 +111,7 @@ public final class Explanation {
           }
         });
     Optional<Long> newest = leader.map(found::get).map(KeyReplica::applied);
-    found.forEach((worker, copy) -> told.put(worker, newest.map(copy::behind).orElse(copy)));
+    found.forEach((worker, copy) -> told.put(worker, newest.map(copy::withLagBehind).orElse(copy)));
     return List.copyOf(told.values());
   }
 

@@ -31,19 +31,19 @@ final class FirstAttempt {
    * The idle timeout of a read. When it expires, a {@link RoutedCall} asks the same worker again,
    * or another worker.
    */
-  private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(1));
+  private static final Timeouts READ_TIMEOUTS = Timeouts.idle(Duration.ofSeconds(1));
 
   /**
    * The idle timeout of a write. A write is never sent twice, so this is longer than the time for
    * which an owner may make the write wait for a moving slot.
    */
-  private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
+  private static final Timeouts WRITE_TIMEOUTS = Timeouts.idle(Duration.ofSeconds(10));
 
   /**
    * The idle timeout for a large response that has begun. It is long because a slow client can
    * stall the response; this node has a separate limit for slow clients.
    */
-  private static final Duration BODY = Duration.ofMinutes(1);
+  private static final Duration LARGE_BODY_IDLE_TIMEOUT = Duration.ofMinutes(1);
 
   private static final int SMALL_RESPONSE_BYTES = 8 << 10;
 
@@ -51,20 +51,20 @@ final class FirstAttempt {
    * Statuses with which a worker refuses a request without running it. A {@link RoutedCall} then
    * retries, or reports the reason.
    */
-  private static final Set<Integer> NOTHING_HAPPENED =
+  private static final Set<Integer> REFUSAL_STATUSES =
       Set.of(
           ErrorCode.NOT_OWNER.status(),
           ErrorCode.UNAVAILABLE.status(),
           ErrorCode.UNAUTHENTICATED.status());
 
   private final NodeHttp http;
-  private final OwnerClient calls;
+  private final OwnerClient ownerClient;
   private final KnownCluster cluster;
 
-  FirstAttempt(NodeHttp http, OwnerClient calls, KnownCluster cluster) {
+  FirstAttempt(NodeHttp http, OwnerClient ownerClient, KnownCluster cluster) {
     this.cluster = cluster;
     this.http = http;
-    this.calls = calls;
+    this.ownerClient = ownerClient;
   }
 
   /**
@@ -77,10 +77,10 @@ final class FirstAttempt {
    */
   CompletableFuture<Boolean> send(KvRequest request, byte[] body, ClusterClient.Answer answer) {
     Optional<SlotRoute> route = route(request);
-    if (route.isEmpty() || isToBeAvoided(route.get())) {
+    if (route.isEmpty() || needsRoutedCall(route.get())) {
       return CompletableFuture.completedFuture(false);
     }
-    Request sent = calls.request(route.get().address(), request);
+    Request sent = ownerClient.request(route.get().address(), request);
     if (request.method().equals("PUT")) {
       // The body gets no default content type: the client names the type, or the owner guesses it.
       sent.body(new BytesRequestContent((String) null, body));
@@ -90,7 +90,7 @@ final class FirstAttempt {
 
   private Optional<SlotRoute> route(KvRequest request) {
     Optional<SlotRoute> toLeader = cluster.maps().route(request.slot());
-    return request.takesAnyReplica()
+    return request.allowsStaleRead()
         ? toLeader.flatMap(
             route ->
                 new ReplicaSelector(cluster, true)
@@ -99,10 +99,10 @@ final class FirstAttempt {
         : toLeader;
   }
 
-  private boolean isToBeAvoided(SlotRoute route) {
+  private boolean needsRoutedCall(SlotRoute route) {
     return cluster.local().contains(route.leader())
         // A failing worker is left to a RoutedCall, which also records when the worker is back.
-        || cluster.down().isFailing(route.leader())
+        || cluster.unreachableWorkers().isFailing(route.leader())
         || cluster.isSilent(route.leader(), route.address());
   }
 
@@ -130,10 +130,10 @@ final class FirstAttempt {
     CompletableFuture<Boolean> send() {
       http.send(
           sent.onResponseContentSource(this::answered),
-          request.reads() ? READ : WRITE,
+          request.reads() ? READ_TIMEOUTS : WRITE_TIMEOUTS,
           result -> {
             if (result.isFailed()) {
-              failed(NodeHttp.sent(sent, result.getFailure()));
+              failed(NodeHttp.howMuchWasSent(sent, result.getFailure()));
             }
           });
       return done;
@@ -142,20 +142,20 @@ final class FirstAttempt {
     private void answered(Response response, Content.Source body) {
       int status = response.getStatus();
       HttpFields fields = response.getHeaders();
-      if (NOTHING_HAPPENED.contains(status)) {
+      if (REFUSAL_STATUSES.contains(status)) {
         isTaken = true;
         Future<?> unused =
             OwnerResponse.read(status, fields, body)
                 .thenAccept(refusal -> learn(OwnerClient.refusal(status, refusal.body())))
                 .whenComplete((nothing, failure) -> done.complete(false));
-      } else if (!OwnerClient.isWorkers(status, fields.contains(NodeIdentity.CLUSTER))) {
+      } else if (!OwnerClient.isFromWorker(status, fields.contains(NodeIdentity.CLUSTER))) {
         Content.Source.consumeAll(body, Callback.NOOP);
         failed(NodeHttp.Sent.ALL);
       } else {
         // Only a large response needs the longer timeout: a small one arrives completely even if
         // the client reads none of it.
         if (fields.getLongField(HttpHeader.CONTENT_LENGTH) > SMALL_RESPONSE_BYTES) {
-          NodeHttp.allowSilence(sent, BODY);
+          NodeHttp.setIdleTimeout(sent, LARGE_BODY_IDLE_TIMEOUT);
         }
         isTaken = true;
         Future<?> unused =
@@ -174,7 +174,7 @@ final class FirstAttempt {
 
     private void learn(AttemptResult refusal) {
       if (refusal instanceof AttemptResult.NotOwner moved) {
-        moved.successor().ifPresent(next -> cluster.maps().correct(request.slot(), next));
+        moved.successor().ifPresent(next -> cluster.maps().learnOwner(request.slot(), next));
       } else if (refusal instanceof AttemptResult.NotLeader follower) {
         cluster.maps().learnLeader(route.group(), follower);
       }
@@ -203,7 +203,7 @@ final class FirstAttempt {
       if (request.reads() || arrived == NodeHttp.Sent.NOTHING) {
         done.complete(false);
       } else if (!done.isDone()) {
-        cluster.down().failed(route.leader(), route.address());
+        cluster.unreachableWorkers().failed(route.leader(), route.address());
         done.completeExceptionally(unknown());
       }
     }

@@ -31,7 +31,7 @@ final class GroupLeaders {
   private static final Duration BRIEF_DEADLINE = Duration.ofSeconds(1);
 
   private final KnownCluster cluster;
-  private final Set<Integer> slow = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> slowWorkers = ConcurrentHashMap.newKeySet();
 
   /** A read-only request to a group's leader, which is safe to repeat. */
   interface Question<T> {
@@ -63,19 +63,19 @@ final class GroupLeaders {
       int group, Question<T> question, ReplicaSelector members) {
     Optional<GroupMember> next = members.next(group);
     if (next.isEmpty()) {
-      return CompletableFuture.failedFuture(nobodyLeads(members));
+      return CompletableFuture.failedFuture(noLeaderError(members));
     }
     GroupMember member = next.get();
-    Duration deadline = slow.contains(member.worker()) ? DEADLINE : BRIEF_DEADLINE;
+    Duration deadline = slowWorkers.contains(member.worker()) ? DEADLINE : BRIEF_DEADLINE;
     return ask(member, OptionalInt.of(group), question, deadline)
         .exceptionallyCompose(
             failure ->
-                pass(members, member, cause(failure))
+                skipMemberAfterFailure(members, member, cause(failure))
                     ? askInTurn(group, question, members)
                     : CompletableFuture.failedFuture(cause(failure)));
   }
 
-  private static KittenException nobodyLeads(ReplicaSelector members) {
+  private static KittenException noLeaderError(ReplicaSelector members) {
     String text = "This list needs keys of " + members.text();
     return members.isWithoutMajority()
         ? WorkerDownException.withoutMajority(text)
@@ -92,18 +92,19 @@ final class GroupLeaders {
   }
 
   /** Records a failure. Returns whether another member may answer instead. */
-  private boolean pass(ReplicaSelector members, GroupMember member, Throwable failure) {
+  private boolean skipMemberAfterFailure(
+      ReplicaSelector members, GroupMember member, Throwable failure) {
     if (failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_LEADER) {
-      members.passNotLeader(member, AttemptResult.NotLeader.of(refusal.problem()));
+      members.skipNotLeader(member, AttemptResult.NotLeader.of(refusal.problem()));
     } else if (failure instanceof NotLeaderException refusal) {
-      members.passNotLeader(member, AttemptResult.NotLeader.of(refusal));
+      members.skipNotLeader(member, AttemptResult.NotLeader.of(refusal));
     } else if (failure instanceof WorkerDownException gone) {
-      members.passDown(member, gone.since());
+      members.skipDown(member, gone.since());
     } else if (failure instanceof NodeUnreachableException) {
-      slow.add(member.worker());
-      members.passSilent(member);
+      slowWorkers.add(member.worker());
+      members.skipSilent(member);
     } else if (failure instanceof KittenException other && !isFinal(other)) {
-      members.pass(member);
+      members.skip(member);
     } else {
       return false;
     }
@@ -130,9 +131,9 @@ final class GroupLeaders {
 
   private void noteOutcome(GroupMember member, Throwable failure) {
     if (failure instanceof NodeUnreachableException) {
-      cluster.down().failed(member.worker(), member.address());
+      cluster.unreachableWorkers().failed(member.worker(), member.address());
     } else if (failure == null || failure instanceof NodeRefusedException) {
-      cluster.down().answered(member.worker());
+      cluster.unreachableWorkers().answered(member.worker());
     }
   }
 }

@@ -48,20 +48,20 @@ final class GroupPages implements PageSource {
   private final KnownCluster cluster;
   private final ListScope scope;
   private final GroupLeaders leaders;
-  private final GroupsToAsk asked;
+  private final GroupsToAsk groupsToAsk;
   private Set<Integer> groups = Set.of();
 
   GroupPages(NodeClient client, KnownCluster cluster, ListScope scope) {
     this.client = client;
     this.cluster = cluster;
     this.leaders = new GroupLeaders(cluster);
-    this.asked = new GroupsToAsk(cluster);
+    this.groupsToAsk = new GroupsToAsk(cluster);
     this.scope = scope;
   }
 
   @Override
   public Set<Integer> groups() {
-    groups = asked.now();
+    groups = groupsToAsk.currentIds();
     return groups;
   }
 
@@ -87,9 +87,9 @@ final class GroupPages implements PageSource {
               throws IOException {
             try {
               return CompletableFuture.completedFuture(
-                  worker.page(id, scope, after, limit, bytes()));
+                  worker.page(id, scope, after, limit, maxPageBytes()));
             } catch (KittenException e) {
-              return CompletableFuture.failedFuture(explained(e));
+              return CompletableFuture.failedFuture(translateMissingIndex(e));
             }
           }
 
@@ -97,14 +97,14 @@ final class GroupPages implements PageSource {
           public CompletableFuture<ListingPage> remotely(
               NodeAddress worker, OptionalInt id, Duration deadline) {
             return client
-                .list(worker, id, scope, after, limit, bytes(), deadline)
+                .list(worker, id, scope, after, limit, maxPageBytes(), deadline)
                 .exceptionallyCompose(
-                    failure -> CompletableFuture.failedFuture(explained(failure)));
+                    failure -> CompletableFuture.failedFuture(translateMissingIndex(failure)));
           }
         });
   }
 
-  private Throwable explained(Throwable failure) {
+  private Throwable translateMissingIndex(Throwable failure) {
     return scope.kind() == ListScope.Kind.UPLOADS
             && failure instanceof KittenException refusal
             && refusal.code() == ErrorCode.CONFLICT
@@ -112,27 +112,27 @@ final class GroupPages implements PageSource {
         : failure;
   }
 
-  private int sources() {
+  private int groupCount() {
     return Math.max(1, groups.size());
   }
 
-  private long bytes() {
-    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, MAX_TOTAL_BYTES / sources()));
+  private long maxPageBytes() {
+    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, MAX_TOTAL_BYTES / groupCount()));
   }
 
   private int limit(int atMost) {
     return Math.max(
         Math.min(MIN_ENTRIES, atMost),
-        Math.min(Math.min(MAX_ENTRIES, atMost), MAX_TOTAL_ENTRIES / sources()));
+        Math.min(Math.min(MAX_ENTRIES, atMost), MAX_TOTAL_ENTRIES / groupCount()));
   }
 
   @Override
   public int slotOf(Key listed) {
-    return scope.storedAs(listed).slot();
+    return scope.storedKeyOf(listed).slot();
   }
 
   @Override
   public void refresh() {
-    asked.refresh();
+    groupsToAsk.refresh();
   }
 }

@@ -17,7 +17,7 @@ final class GroupsToAsk {
   }
 
   /** The ids of the groups that may own slots, as far as is known now. */
-  Set<Integer> now() {
+  Set<Integer> currentIds() {
     Set<Integer> groups = new TreeSet<>(cluster.maps().groups());
     if (askAll) {
       cluster.maps().allGroups().stream().filter(group -> !isDown(group)).forEach(groups::add);
@@ -33,7 +33,11 @@ final class GroupsToAsk {
     return Group.soloWithId(group).isPresent()
         && cluster.maps().members(group).stream()
             .anyMatch(
-                alone -> cluster.down().downSince(alone.worker(), alone.address()).isPresent());
+                alone ->
+                    cluster
+                        .unreachableWorkers()
+                        .downSince(alone.worker(), alone.address())
+                        .isPresent());
   }
 
   /**

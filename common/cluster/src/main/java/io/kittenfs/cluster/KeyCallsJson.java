@@ -394,7 +394,7 @@ public final class KeyCallsJson {
       Preconditions.checkArgument(outcomes.length == count, "%s outcomes", outcomes.length);
       return Stream.of(outcomes).map(KeyCallsJson::outcome).toList();
     } catch (IOException | IllegalArgumentException e) {
-      throw OwnerResponse.brokenOff(e);
+      throw OwnerResponse.unreadableResponseError(e);
     }
   }
 

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class KnownCluster {
   private static final Duration DEADLINE = Duration.ofSeconds(1);
-  private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long REFRESH_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
   private static final int MAX_NODES_ASKED = 3;
 
   private final MapCache maps;
@@ -34,7 +34,7 @@ final class KnownCluster {
   private final Lock lock = new ReentrantLock();
   private final Jitter jitter;
   private final Scheduler scheduler;
-  private long last;
+  private long lastRefreshNanos;
 
   /**
    * @param others nodes to ask besides the other workers, such as the master
@@ -49,7 +49,7 @@ final class KnownCluster {
     this.down = down;
     this.jitter = jitter;
     this.scheduler = client.http().scheduler();
-    this.last = scheduler.nanoTime() - INTERVAL_NANOS;
+    this.lastRefreshNanos = scheduler.nanoTime() - REFRESH_INTERVAL_NANOS;
     this.local = local;
     this.maps = maps;
     this.client = client;
@@ -64,7 +64,7 @@ final class KnownCluster {
     return local;
   }
 
-  UnreachableWorkers down() {
+  UnreachableWorkers unreachableWorkers() {
     return down;
   }
 
@@ -74,7 +74,7 @@ final class KnownCluster {
    */
   boolean isSilent(int worker, NodeAddress address) {
     return down.hasFailedRecently(worker)
-        || local.find(here -> here.cannotCall(worker)).isPresent()
+        || local.find(here -> here.knowsUnreachable(worker)).isPresent()
         || down.downSince(worker, address).isPresent();
   }
 
@@ -114,16 +114,16 @@ final class KnownCluster {
       return;
     }
     try {
-      if (scheduler.nanoTime() - last >= INTERVAL_NANOS) {
-        ask();
-        last = scheduler.nanoTime();
+      if (scheduler.nanoTime() - lastRefreshNanos >= REFRESH_INTERVAL_NANOS) {
+        askNodesForMap();
+        lastRefreshNanos = scheduler.nanoTime();
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private void ask() {
+  private void askNodesForMap() {
     List<NodeAddress> nodes = new ArrayList<>();
     maps.workers()
         .forEach(
@@ -137,13 +137,13 @@ final class KnownCluster {
     nodes.addAll(0, first);
     for (NodeAddress node :
         nodes.subList(0, Math.min(nodes.size(), first.size() + MAX_NODES_ASKED))) {
-      if (hasNews(node)) {
+      if (learnNewerMapFrom(node)) {
         return;
       }
     }
   }
 
-  private boolean hasNews(NodeAddress node) {
+  private boolean learnNewerMapFrom(NodeAddress node) {
     try {
       ClusterMap map = client.map(node, DEADLINE);
       return maps.learn(map);

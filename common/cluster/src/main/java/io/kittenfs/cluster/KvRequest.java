@@ -47,7 +47,8 @@ public record KvRequest(
       Key key,
       Map<String, String> parameters,
       List<Map.Entry<String, String>> headers) {
-    return new KvRequest(method, KvProtocol.VALUES, key, parameters, headers, Optional.empty());
+    return new KvRequest(
+        method, KvProtocol.VALUES_ROUTE, key, parameters, headers, Optional.empty());
   }
 
   /** This request with a body. */
@@ -76,7 +77,7 @@ public record KvRequest(
   }
 
   /** Whether any copy may answer the request, not only the leader's. */
-  public boolean takesAnyReplica() {
+  public boolean allowsStaleRead() {
     return KvProtocol.STALE.equals(parameters.get(KvProtocol.CONSISTENCY));
   }
 

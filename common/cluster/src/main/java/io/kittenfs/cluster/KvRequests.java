@@ -52,7 +52,7 @@ final class KvRequests {
       String route =
           version.id().filter(id -> !id.isNull()).isPresent()
               ? KvProtocol.LOCAL_VERSIONS
-              : KvProtocol.VALUES;
+              : KvProtocol.VALUES_ROUTE;
       return new KvRequest(
           options.wantsContent() ? "GET" : "HEAD",
           route,
@@ -63,7 +63,9 @@ final class KvRequests {
     }
     return new KvRequest(
         options.wantsContent() ? "GET" : "HEAD",
-        options.source() instanceof ReadSource.Held ? KvProtocol.HELD_VALUES : KvProtocol.VALUES,
+        options.source() instanceof ReadSource.Held
+            ? KvProtocol.HELD_VALUES_ROUTE
+            : KvProtocol.VALUES_ROUTE,
         key,
         options.source() instanceof ReadSource.Stale stale
             ? Map.of(
@@ -84,7 +86,7 @@ final class KvRequests {
   static KvRequest put(Key key, PutOptions options, ReplayableBody body) {
     Map<String, String> headers = headers(options);
     if (body.source().orElse(null) instanceof ValueSource.Relayed kept) {
-      headers.put(KvProtocol.RELAYED, kept.worker() + "/" + kept.name());
+      headers.put(KvProtocol.RELAYED_HEADER, kept.worker() + "/" + kept.name());
     }
     return request("PUT", key, parameters(options), headers).withBody(body);
   }
@@ -92,7 +94,7 @@ final class KvRequests {
   static KvRequest copy(Key key, PutOptions options, ValueSource.Copied source) {
     return new KvRequest(
         "PUT",
-        KvProtocol.COPIES,
+        KvProtocol.COPIES_ROUTE,
         key,
         parameters(options),
         List.copyOf(headers(options).entrySet()),
@@ -101,7 +103,7 @@ final class KvRequests {
 
   static KvRequest join(Key key, PutOptions options, List<ValuePart> parts) {
     Map<String, String> parameters = parameters(options);
-    parameters.put(KvProtocol.JOINED, "true");
+    parameters.put(KvProtocol.JOINED_PARAMETER, "true");
     return request("PUT", key, parameters, headers(options)).withBody(new BuildRequest(parts));
   }
 
@@ -127,7 +129,12 @@ final class KvRequests {
           }
         };
     return new KvRequest(
-        "POST", KvProtocol.MANY_VALUES, calls.get(0).key(), Map.of(), List.of(), Optional.of(body));
+        "POST",
+        KvProtocol.MANY_VALUES_ROUTE,
+        calls.get(0).key(),
+        Map.of(),
+        List.of(),
+        Optional.of(body));
   }
 
   private static Map<String, String> parameters(Optional<VersionId> id) {
@@ -140,7 +147,7 @@ final class KvRequests {
   }
 
   private static Map<String, String> parameters(ChangeOptions options) {
-    return options.holds() ? Map.of(KvProtocol.HOLD, "true") : Map.of();
+    return options.holds() ? Map.of(KvProtocol.HOLD_PARAMETER, "true") : Map.of();
   }
 
   private static Map<String, String> parameters(PutOptions options) {

@@ -28,7 +28,7 @@ import java.util.concurrent.Executor;
 
 /** Asks the leaders of groups for their changes, and waits for the answers. Thread-safe. */
 final class LeaderFeeds implements GroupFeeds {
-  private static final Duration PAGE_TIME = Duration.ofSeconds(2);
+  private static final Duration EXTRA_TIMEOUT_FOR_PAGE = Duration.ofSeconds(2);
 
   private final NodeHttp http;
   private final KnownCluster cluster;
@@ -93,7 +93,7 @@ final class LeaderFeeds implements GroupFeeds {
           @Override
           public CompletableFuture<T> remotely(
               NodeAddress worker, OptionalInt id, Duration deadline) {
-            return http.ask(worker, call, deadline.plus(PAGE_TIME));
+            return http.ask(worker, call, deadline.plus(EXTRA_TIMEOUT_FOR_PAGE));
           }
         });
   }
@@ -135,7 +135,8 @@ final class LeaderFeeds implements GroupFeeds {
     } catch (CompletionException e) {
       throw e.getCause() instanceof KittenException refusal
           ? refusal
-          : new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e.getCause());
+          : new KittenException(
+              ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, e.getCause());
     }
   }
 }

@@ -66,11 +66,11 @@ final class LeaderSearch {
    */
   void await(Object request, int group, Duration atMost) throws InterruptedException {
     long end = scheduler.nanoTime() + atMost.toNanos();
-    Search search = toAwait(request, group, null);
+    Search search = searchToAwait(request, group, null);
     while (search != null && end - scheduler.nanoTime() > 0) {
       long nanos = Math.min(end - scheduler.nanoTime(), search.nanosUntilSilent());
       boolean unused = scheduler.await(search.ended, Duration.ofNanos(nanos));
-      search = toAwait(request, group, search);
+      search = searchToAwait(request, group, search);
     }
   }
 
@@ -80,7 +80,7 @@ final class LeaderSearch {
    *
    * @param awaited the search for which the request has just waited; null at first
    */
-  private synchronized Search toAwait(Object request, int group, Search awaited) {
+  private synchronized Search searchToAwait(Object request, int group, Search awaited) {
     Search search = searches.get(group);
     if (awaited == null ? search == null : awaited.isOver) {
       return null;

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  */
 final class ManyKeys {
 
-  private static final int ROUNDS = 2;
+  private static final int MAX_BATCH_ATTEMPTS = 2;
 
   /** How many threads one request may use. */
   private static final int PARALLELISM = 16;
@@ -46,7 +46,7 @@ final class ManyKeys {
    */
   static final int MAX_CALL_BYTES = ReplayableBody.SMALL_BYTES;
 
-  private final KeyOperations singly;
+  private final KeyOperations singleKeyOperations;
   private final Leaders leaders;
   private final MapCache maps;
   private final Scheduler scheduler;
@@ -75,8 +75,12 @@ final class ManyKeys {
   }
 
   ManyKeys(
-      KeyOperations singly, Leaders leaders, MapCache maps, Scheduler scheduler, Executor threads) {
-    this.singly = singly;
+      KeyOperations singleKeyOperations,
+      Leaders leaders,
+      MapCache maps,
+      Scheduler scheduler,
+      Executor threads) {
+    this.singleKeyOperations = singleKeyOperations;
     this.leaders = leaders;
     this.maps = maps;
     this.scheduler = scheduler;
@@ -109,7 +113,7 @@ final class ManyKeys {
   }
 
   private void runWave(List<Task> wave) {
-    for (int round = 0; round < ROUNDS; round++) {
+    for (int round = 0; round < MAX_BATCH_ATTEMPTS; round++) {
       Map<Integer, List<Task>> byGroup = new TreeMap<>();
       for (Task task : wave) {
         if (task.outcome == null && task.bytes <= MAX_CALL_BYTES) {
@@ -118,11 +122,11 @@ final class ManyKeys {
               .add(task);
         }
       }
-      atOnce(List.copyOf(byGroup.values()), this::runInParts);
+      runInParallel(List.copyOf(byGroup.values()), this::runInParts);
     }
-    atOnce(
+    runInParallel(
         wave.stream().filter(task -> task.outcome == null).toList(),
-        task -> task.outcome = KeyOutcome.attempt(() -> task.call.runOn(singly)));
+        task -> task.outcome = KeyOutcome.attempt(() -> task.call.runOn(singleKeyOperations)));
   }
 
   private void runInParts(List<Task> ofGroup) {
@@ -130,7 +134,7 @@ final class ManyKeys {
     long bytes = 0;
     for (int end = 0; end < ofGroup.size(); end++) {
       bytes += ofGroup.get(end).bytes;
-      if (bytes > MAX_PART_BYTES || end - start == ClusterKeys.KEYS_PER_STEP) {
+      if (bytes > MAX_PART_BYTES || end - start == ClusterKeys.KEYS_PER_BATCH) {
         runPart(ofGroup.subList(start, end));
         start = end;
         bytes = ofGroup.get(end).bytes;
@@ -168,7 +172,7 @@ final class ManyKeys {
   }
 
   /** Runs the work for each element, and waits for all. */
-  private <T> void atOnce(List<T> elements, Consumer<T> work) {
+  private <T> void runInParallel(List<T> elements, Consumer<T> work) {
     if (elements.size() <= 1) {
       elements.forEach(work);
       return;

@@ -33,7 +33,7 @@ final class OverlappingPages {
   private final int[] pageOf = new int[SlotTable.SLOTS];
   private final long[] epochs = new long[SlotTable.SLOTS];
   private final ToIntFunction<Key> slotOf;
-  private int next;
+  private int nextPageNumber;
 
   OverlappingPages(ToIntFunction<Key> slotOf) {
     this.slotOf = slotOf;
@@ -52,12 +52,12 @@ final class OverlappingPages {
     for (SlotRange range : page.slots()) {
       for (int slot = range.from(); slot <= range.to(); slot++) {
         if (pageOf[slot] == NONE || range.epoch() >= epochs[slot]) {
-          pageOf[slot] = next;
+          pageOf[slot] = nextPageNumber;
           epochs[slot] = range.epoch();
         }
       }
     }
-    pages.put(next++, page);
+    pages.put(nextPageNumber++, page);
     pages.keySet().retainAll(Ints.asList(pageOf));
   }
 
@@ -67,7 +67,7 @@ final class OverlappingPages {
   }
 
   /** Merges the pages. Call this only when {@link #coverEverySlot}. */
-  Section section() {
+  Section mergePages() {
     Optional<Key> end =
         pages.values().stream()
             .map(ListingPage::next)

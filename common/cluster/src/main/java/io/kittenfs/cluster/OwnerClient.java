@@ -27,42 +27,42 @@ public final class OwnerClient {
   private static final int MISDIRECTED_REQUEST = ErrorCode.NOT_OWNER.status();
 
   /** The idle timeout of a read, which applies until the response begins. */
-  private static final Timeouts READ = Timeouts.idle(Duration.ofSeconds(5));
+  private static final Timeouts READ_TIMEOUTS = Timeouts.idle(Duration.ofSeconds(5));
 
   /**
    * How long a worker may take to answer a read, or to accept a large body, if another member could
    * be asked instead. A suspended process keeps its connections open, so only a timeout reveals it.
    * By the end of this time, the other members have elected a new leader.
    */
-  private static final Duration BRIEF = Duration.ofSeconds(1);
+  private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * The idle timeout of a write. It is longer than the time for which an owner may make the write
    * wait for a moving slot.
    */
-  private static final Timeouts WRITE = Timeouts.idle(Duration.ofSeconds(10));
+  private static final Timeouts WRITE_TIMEOUTS = Timeouts.idle(Duration.ofSeconds(10));
 
   /**
    * The idle timeout of a write with a large body. It is twice the usual timeout of a transfer, so
    * that an owner whose followers do not answer can report that before this request times out.
    */
-  private static final Timeouts LARGE_WRITE =
+  private static final Timeouts LARGE_WRITE_TIMEOUTS =
       Timeouts.idle(Timeouts.TRANSFER.silence().multipliedBy(2));
 
   /** The longest problem document that is read, in bytes. */
   static final int MAX_PROBLEM_BYTES = 64 << 10;
 
   private final NodeHttp http;
-  private final Duration brief;
+  private final Duration briefTimeout;
 
   /** Sends requests over these connections. */
   public OwnerClient(NodeHttp http) {
-    this(http, BRIEF);
+    this(http, BRIEF_TIMEOUT);
   }
 
-  OwnerClient(NodeHttp http, Duration brief) {
+  OwnerClient(NodeHttp http, Duration briefTimeout) {
     this.http = http;
-    this.brief = brief;
+    this.briefTimeout = briefTimeout;
   }
 
   /**
@@ -85,7 +85,7 @@ public final class OwnerClient {
   AttemptResult attemptBriefly(NodeAddress worker, KvRequest request) {
     Timeouts usual = timeouts(request);
     boolean mayGoElsewhere = request.reads() || request.expectContinue();
-    return attempt(worker, request, mayGoElsewhere ? usual.withHead(brief) : usual);
+    return attempt(worker, request, mayGoElsewhere ? usual.withHead(briefTimeout) : usual);
   }
 
   private AttemptResult attempt(NodeAddress worker, KvRequest request, Timeouts timeouts) {
@@ -95,7 +95,7 @@ public final class OwnerClient {
           response -> {
             if (response.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH)
                 > ReplayableBody.SMALL_BYTES) {
-              NodeHttp.allowSilence(sent, Timeouts.TRANSFER.silence());
+              NodeHttp.setIdleTimeout(sent, Timeouts.TRANSFER.silence());
             }
           });
     }
@@ -103,7 +103,7 @@ public final class OwnerClient {
       return classify(http.send(sent, timeouts));
     } catch (IOException e) {
       return new AttemptResult.Failed(
-          NodeHttp.sent(sent, e),
+          NodeHttp.howMuchWasSent(sent, e),
           NodeUnreachableException.isUntrusted(e)
               ? CertificateDates.problem(e)
                   .map(dates -> "has a certificate that " + dates)
@@ -114,9 +114,9 @@ public final class OwnerClient {
 
   private static Timeouts timeouts(KvRequest request) {
     if (request.expectContinue()) {
-      return LARGE_WRITE;
+      return LARGE_WRITE_TIMEOUTS;
     }
-    return request.reads() ? READ : WRITE;
+    return request.reads() ? READ_TIMEOUTS : WRITE_TIMEOUTS;
   }
 
   /** Builds the HTTP request for a worker. It can be sent only once. */
@@ -153,7 +153,7 @@ public final class OwnerClient {
           NodeHttp.Sent.NOTHING,
           "rejected this node's credentials: both need the same --cluster-secret-file");
     }
-    if (!isWorkers(status, response.header(NodeIdentity.CLUSTER) != null)) {
+    if (!isFromWorker(status, response.header(NodeIdentity.CLUSTER) != null)) {
       response.close();
       return new AttemptResult.Failed(
           NodeHttp.Sent.ALL, "does not answer like a worker of this cluster");
@@ -165,7 +165,7 @@ public final class OwnerClient {
    * Whether a response comes from a worker. Workers name their cluster in a header, except when the
    * server refuses an overlong URL or header before the worker sees the request.
    */
-  static boolean isWorkers(int status, boolean namesCluster) {
+  static boolean isFromWorker(int status, boolean namesCluster) {
     return namesCluster
         || status == HttpStatus.URI_TOO_LONG_414
         || status == HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431;

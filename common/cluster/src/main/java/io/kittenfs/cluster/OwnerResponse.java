@@ -65,11 +65,12 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
    * Reports to the listener of a stale read which copy has answered, and how old its data may be.
    */
   static void reportCopy(HttpFields fields, ReadOptions options) {
-    if (options.source() instanceof ReadSource.Stale stale && fields.contains(KvProtocol.COPY)) {
+    if (options.source() instanceof ReadSource.Stale stale
+        && fields.contains(KvProtocol.ANSWERING_COPY_HEADER)) {
       stale
           .listener()
           .answeredBy(
-              (int) fields.getLongField(KvProtocol.COPY),
+              (int) fields.getLongField(KvProtocol.ANSWERING_COPY_HEADER),
               Duration.ofMillis(fields.getLongField(KvProtocol.STALENESS)));
     }
   }
@@ -120,7 +121,7 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
    * Returns the result of the write, or empty if the key did not exist. Throws if the response
    * reports a failure.
    */
-  Optional<WriteResult> changed() {
+  Optional<WriteResult> resultIfKeyExisted() {
     return hasChanged() ? Optional.of(written()) : Optional.empty();
   }
 
@@ -153,12 +154,12 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
           Optional.ofNullable(written.expiresAt()),
           tags.version());
     } catch (IOException e) {
-      throw brokenOff(e);
+      throw unreadableResponseError(e);
     }
   }
 
   /** The failure of a write whose response cannot be read. */
-  static KittenException brokenOff(Exception cause) {
+  static KittenException unreadableResponseError(Exception cause) {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,
         "The response of the key's owner broke off. The write may or may not have been stored:"

@@ -79,7 +79,7 @@ public final class RemoteRules implements RuleChanges {
     try {
       sender.accept(http.request(NodeAddress.ofMaster(url), endpoint.sending(change)), DEADLINE);
     } catch (NodeUnreachableException e) {
-      throw e.neverSent() || e.isSomebodyElse()
+      throw e.neverSent() || e.isWrongNode()
           ? unavailable(e.getMessage())
           : new KittenException(
               ErrorCode.OUTCOME_UNKNOWN,

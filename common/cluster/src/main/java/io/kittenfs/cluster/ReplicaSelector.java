@@ -22,19 +22,19 @@ import java.util.stream.Collectors;
  */
 final class ReplicaSelector {
   private final KnownCluster cluster;
-  private final boolean takesAnyReplica;
+  private final boolean allowsStaleRead;
 
   private final Set<Integer> asked = new HashSet<>();
   private final Set<Integer> silent = new HashSet<>();
-  private final Map<Integer, Instant> gone = new HashMap<>();
+  private final Map<Integer, Instant> downSinceByWorker = new HashMap<>();
   private int group = SlotTable.NOBODY;
 
   /**
-   * @param takesAnyReplica whether any member may answer, so that the leader is spared
+   * @param allowsStaleRead whether any member may answer, so that the leader is spared
    */
-  ReplicaSelector(KnownCluster cluster, boolean takesAnyReplica) {
+  ReplicaSelector(KnownCluster cluster, boolean allowsStaleRead) {
     this.cluster = cluster;
-    this.takesAnyReplica = takesAnyReplica;
+    this.allowsStaleRead = allowsStaleRead;
   }
 
   /** The member of this group to ask now; empty when the round is over, or no member is known. */
@@ -60,7 +60,7 @@ final class ReplicaSelector {
     if (cluster.isSilent(member.worker(), member.address())) {
       return Rank.SILENT;
     }
-    if (member.leads() && !takesAnyReplica) {
+    if (member.leads() && !allowsStaleRead) {
       return Rank.LEADER;
     }
     if (cluster.local().contains(member.worker())) {
@@ -82,20 +82,20 @@ final class ReplicaSelector {
   }
 
   /** Skips a member for the rest of this round. */
-  void pass(GroupMember member) {
+  void skip(GroupMember member) {
     asked.add(member.worker());
   }
 
   /** Skips a member that did not answer. */
-  void passSilent(GroupMember member) {
-    pass(member);
+  void skipSilent(GroupMember member) {
+    skip(member);
     silent.add(member.worker());
   }
 
   /** Skips a member that is known to be down. */
-  void passDown(GroupMember member, Instant since) {
-    passSilent(member);
-    gone.put(member.worker(), since);
+  void skipDown(GroupMember member, Instant since) {
+    skipSilent(member);
+    downSinceByWorker.put(member.worker(), since);
   }
 
   /**
@@ -104,8 +104,8 @@ final class ReplicaSelector {
    *
    * @return whether the leader was unknown
    */
-  boolean passNotLeader(GroupMember member, AttemptResult.NotLeader refusal) {
-    pass(member);
+  boolean skipNotLeader(GroupMember member, AttemptResult.NotLeader refusal) {
+    skip(member);
     boolean isNews = cluster.maps().learnLeader(group, refusal);
     if (isNews) {
       asked.remove(refusal.leader().get().worker());
@@ -117,12 +117,12 @@ final class ReplicaSelector {
   void startOver() {
     asked.clear();
     silent.clear();
-    gone.clear();
+    downSinceByWorker.clear();
   }
 
   /** Whether so many members are known to be down that the others cannot elect a leader. */
   boolean isWithoutMajority() {
-    return lacksMajority(gone.size());
+    return lacksMajority(downSinceByWorker.size());
   }
 
   private boolean lacksMajority(int missing) {
@@ -136,10 +136,12 @@ final class ReplicaSelector {
   String text() {
     List<Integer> members =
         cluster.maps().members(group).stream().map(GroupMember::worker).sorted().toList();
-    return text(group, members) + "; " + why(members.stream().filter(silent::contains).toList());
+    return text(group, members)
+        + "; "
+        + whyNoLeader(members.stream().filter(silent::contains).toList());
   }
 
-  private String why(List<Integer> missing) {
+  private String whyNoLeader(List<Integer> missing) {
     if (missing.isEmpty()) {
       return "none of them leads it now.";
     }

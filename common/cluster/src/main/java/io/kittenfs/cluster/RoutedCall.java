@@ -26,7 +26,7 @@ import java.util.Set;
  */
 final class RoutedCall {
   /** An upper estimate of the time that the members of a group need to elect a leader. */
-  private static final Duration ELECTION = Duration.ofSeconds(1);
+  private static final Duration MAX_ELECTION_TIME = Duration.ofSeconds(1);
 
   /**
    * How often a request retries at a leader that does not own the slot yet. The pauses add up to
@@ -35,7 +35,7 @@ final class RoutedCall {
   private static final int MAX_WAITS_FOR_SLOT = 10;
 
   private final KnownCluster cluster;
-  private final OwnerClient calls;
+  private final OwnerClient ownerClient;
   private final LeaderSearch search;
   private final KvRequest request;
   private final ClusterClient.LocalHandler handler;
@@ -43,13 +43,13 @@ final class RoutedCall {
   private final Deadline deadline;
   private final ReplicaSelector members;
   private final Set<Integer> askedBefore = new HashSet<>();
-  private Integer waitingFor;
+  private Integer awaitedWorker;
 
   /**
    * The reason for the last refusal by the leader of a replicated group or, if any copy may answer,
    * by any member; null if there was none.
    */
-  private String whyNot;
+  private String lastRefusalReason;
 
   private boolean leaderIsClosed;
 
@@ -57,7 +57,7 @@ final class RoutedCall {
    * The refusal of a member whose copy is closed. It is added to the message, since it may explain
    * why the group has no leader.
    */
-  private String closedMember = "";
+  private String closedMemberMessage = "";
 
   /** Whether the slot is moving between two groups, which does not affect their other slots. */
   private boolean isBetweenGroups;
@@ -66,19 +66,19 @@ final class RoutedCall {
 
   RoutedCall(
       KnownCluster cluster,
-      OwnerClient calls,
+      OwnerClient ownerClient,
       LeaderSearch search,
       KvRequest request,
       ClusterClient.LocalHandler handler,
       Deadline deadline) {
     this.cluster = cluster;
-    this.calls = calls;
+    this.ownerClient = ownerClient;
     this.search = search;
     this.request = request;
     this.handler = handler;
     this.deadline = deadline;
     this.slot = request.slot();
-    this.members = new ReplicaSelector(cluster, request.takesAnyReplica());
+    this.members = new ReplicaSelector(cluster, request.allowsStaleRead());
   }
 
   /**
@@ -94,7 +94,7 @@ final class RoutedCall {
           beforeWaiting.run();
         }
         if (member.isEmpty()) {
-          nobodyAnswered();
+          afterNobodyAnswered();
         } else {
           AttemptResult attempt = attempt(member.get());
           if (attempt instanceof AttemptResult.AnsweredLocally) {
@@ -122,7 +122,7 @@ final class RoutedCall {
   }
 
   private AttemptResult attempt(GroupMember member) throws IOException {
-    if (waitingFor != null && waitingFor != member.worker()) {
+    if (awaitedWorker != null && awaitedWorker != member.worker()) {
       stopWaiting();
     }
     if (cluster.local().contains(member.worker())) {
@@ -132,12 +132,12 @@ final class RoutedCall {
     if (since.isPresent()) {
       return new AttemptResult.Down(since.get());
     }
-    if (cluster.down().isFailing(member.worker()) && !waitFor(member)) {
+    if (cluster.unreachableWorkers().isFailing(member.worker()) && !tryTakeWaitingPlace(member)) {
       return new AttemptResult.Crowded();
     }
     AttemptResult attempt = send(member);
     if (!(attempt instanceof AttemptResult.Failed)) {
-      cluster.down().answered(member.worker());
+      cluster.unreachableWorkers().answered(member.worker());
     }
     return attempt;
   }
@@ -150,8 +150,8 @@ final class RoutedCall {
   private AttemptResult send(GroupMember member) {
     boolean isFirst = askedBefore.add(member.worker());
     return isFirst && !member.isAlone()
-        ? calls.attemptBriefly(member.address(), request)
-        : calls.attempt(member.address(), request);
+        ? ownerClient.attemptBriefly(member.address(), request)
+        : ownerClient.attempt(member.address(), request);
   }
 
   private AttemptResult attemptLocally(GroupMember member) throws IOException {
@@ -190,11 +190,11 @@ final class RoutedCall {
       afterNotLeader(member, refusal);
     } else if (attempt instanceof AttemptResult.Frozen) {
       requireReplayable();
-      tryAgainOr(member.text() + " accepts no writes to slot " + slot + " for a moment.");
+      pauseForRetryOrFail(member.text() + " accepts no writes to slot " + slot + " for a moment.");
     } else if (attempt instanceof AttemptResult.Closed refusal) {
       afterClosed(member, refusal);
     } else if (attempt instanceof AttemptResult.Crowded) {
-      afterCrowded(member, "cannot be reached");
+      afterTooManyWaiting(member, "cannot be reached");
     } else if (attempt instanceof AttemptResult.Down gone) {
       afterDown(member, gone);
     } else if (attempt instanceof AttemptResult.Failed failed) {
@@ -204,30 +204,30 @@ final class RoutedCall {
 
   private void afterNotOwner(GroupMember member, AttemptResult.NotOwner refusal) {
     requireReplayable();
-    if (refusal.successor().filter(next -> cluster.maps().correct(slot, next)).isPresent()) {
+    if (refusal.successor().filter(next -> cluster.maps().learnOwner(slot, next)).isPresent()) {
       return;
     }
     String text = member.text() + " does not own slot " + slot + " now: the slot is moving.";
     if (member.isAlone()) {
-      tryAgainOr(text);
+      pauseForRetryOrFail(text);
     } else if (member.leads()
         && refusal.successor().isEmpty()
         && waitsForSlot < MAX_WAITS_FOR_SLOT) {
       // The leader receives a new slot first, so the request waits for it. The followers could only
       // refuse, and at a silent follower the outcome of a write would be unknown.
       waitsForSlot++;
-      tryAgainOr(text);
+      pauseForRetryOrFail(text);
     } else {
       // Either the slot is moving, or this member does not know yet that its group owns the slot.
       isBetweenGroups |= refusal.successor().isPresent();
-      pass(member, text, false);
+      skipRefusingMember(member, text, false);
     }
   }
 
   private void afterNotLeader(GroupMember member, AttemptResult.NotLeader refusal) {
     requireReplayable();
-    if (members.passNotLeader(member, refusal) && deadline.isOver()) {
-      throw unavailable(nobodyLeads());
+    if (members.skipNotLeader(member, refusal) && deadline.isOver()) {
+      throw unavailable(noLeaderMessage());
     }
   }
 
@@ -237,21 +237,21 @@ final class RoutedCall {
       throw unavailable(text);
     }
     requireReplayable();
-    closedMember = " " + text;
+    closedMemberMessage = " " + text;
     // A stale read does not give up at this refusal: the copy is contacting its leader meanwhile,
     // and may be recent enough at the next attempt.
-    pass(member, text, !request.takesAnyReplica());
+    skipRefusingMember(member, text, !request.allowsStaleRead());
   }
 
-  private void pass(GroupMember member, String said, boolean isClosed) {
-    if (member.leads() || request.takesAnyReplica()) {
-      whyNot = said;
+  private void skipRefusingMember(GroupMember member, String said, boolean isClosed) {
+    if (member.leads() || request.allowsStaleRead()) {
+      lastRefusalReason = said;
       leaderIsClosed = isClosed;
     }
-    members.pass(member);
+    members.skip(member);
   }
 
-  private void afterCrowded(GroupMember member, String why) {
+  private void afterTooManyWaiting(GroupMember member, String why) {
     if (member.isAlone()) {
       throw unavailable(
           member.text()
@@ -259,12 +259,12 @@ final class RoutedCall {
               + why
               + ", and too many requests wait for it already. Try again later.");
     }
-    members.passSilent(member);
+    members.skipSilent(member);
   }
 
   private void afterDown(GroupMember member, AttemptResult.Down gone) {
     if (!member.isAlone()) {
-      members.passDown(member, gone.since());
+      members.skipDown(member, gone.since());
     } else if (cluster.maps().members(cluster.maps().group(slot)).contains(member)) {
       throw new WorkerDownException(member.text(), gone.since());
     }
@@ -274,7 +274,7 @@ final class RoutedCall {
     // A member of a replicated group that did not ask for a large body may only be busy with other
     // uploads, so it is not marked as failing.
     if (member.isAlone() || failed.sent() != Sent.HEAD) {
-      cluster.down().failed(member.worker(), member.address());
+      cluster.unreachableWorkers().failed(member.worker(), member.address());
     }
     String what = member.text() + " " + failed.why();
     if (!request.reads() && failed.sent() == Sent.ALL) {
@@ -286,17 +286,17 @@ final class RoutedCall {
     }
     if (!member.isAlone()) {
       requireReplayable();
-      members.passSilent(member);
+      members.skipSilent(member);
       return;
     }
     if (!request.reads() && failed.sent() == Sent.HEAD) {
       throw unavailable(what + ". Nothing was stored; try again.");
     }
     requireReplayable();
-    if (!waitFor(member)) {
-      afterCrowded(member, failed.why());
+    if (!tryTakeWaitingPlace(member)) {
+      afterTooManyWaiting(member, failed.why());
     }
-    tryAgainOr(what + ". Keys of other workers are not affected.");
+    pauseForRetryOrFail(what + ". Keys of other workers are not affected.");
     cluster.refresh();
   }
 
@@ -309,71 +309,78 @@ final class RoutedCall {
    * Takes one of the limited places for requests that wait for a failing worker, unless this
    * request has one. Returns whether the request now has a place.
    */
-  private boolean waitFor(GroupMember member) {
-    if (waitingFor == null && cluster.down().enter(member.worker())) {
-      waitingFor = member.worker();
+  private boolean tryTakeWaitingPlace(GroupMember member) {
+    if (awaitedWorker == null
+        && cluster.unreachableWorkers().tryTakeWaitingPlace(member.worker())) {
+      awaitedWorker = member.worker();
     }
-    return waitingFor != null;
+    return awaitedWorker != null;
   }
 
   private void stopWaiting() {
-    if (waitingFor != null) {
-      cluster.down().leave(waitingFor);
-      waitingFor = null;
+    if (awaitedWorker != null) {
+      cluster.unreachableWorkers().releaseWaitingPlace(awaitedWorker);
+      awaitedWorker = null;
     }
   }
 
-  private void nobodyAnswered() {
+  private void afterNobodyAnswered() {
     if (cluster.maps().members(cluster.maps().group(slot)).isEmpty()) {
-      tryAgainOr(
+      pauseForRetryOrFail(
           "The owner of this key is unknown (slot "
               + slot
               + "). Check that the workers are running and were started with --master.");
       return;
     }
-    if (request.takesAnyReplica() && whyNot != null && members.isWithoutMajority()) {
-      throw unavailable(whyNot);
+    if (request.allowsStaleRead() && lastRefusalReason != null && members.isWithoutMajority()) {
+      throw unavailable(lastRefusalReason);
     }
     if (members.isWithoutMajority()) {
-      throw WorkerDownException.withoutMajority(nobodyLeads());
+      throw WorkerDownException.withoutMajority(noLeaderMessage());
     }
-    String why = whyNot == null ? nobodyLeads() : whyNot;
-    if (whyNot != null && leaderIsClosed && deadline.hasLasted(ELECTION)) {
+    String why = lastRefusalReason == null ? noLeaderMessage() : lastRefusalReason;
+    if (lastRefusalReason != null && leaderIsClosed && deadline.hasLasted(MAX_ELECTION_TIME)) {
       throw unavailable(why);
     }
-    whyNot = null;
+    lastRefusalReason = null;
     // This request now pauses before it asks all members again, so it releases its place among the
     // requests that wait for a failing worker.
     stopWaiting();
-    boolean isForItself = request.takesAnyReplica() || isBetweenGroups;
+    boolean isForItself = request.allowsStaleRead() || isBetweenGroups;
     isBetweenGroups = false;
     if (isForItself || search.tryBecomeSearcher(this, cluster.maps().group(slot))) {
-      tryAgainOr(why);
+      pauseForRetryOrFail(why);
     } else {
-      awaitSearchOr(why);
+      awaitSearchOrFail(why);
     }
   }
 
   /** Waits while another request asks the members. */
-  private void awaitSearchOr(String detail) {
-    requireTime(detail);
+  private void awaitSearchOrFail(String detail) {
+    requireTimeLeft(detail);
     deadline.pause(left -> search.await(this, cluster.maps().group(slot), left));
     members.startOver();
   }
 
-  private String nobodyLeads() {
-    return "Slot " + slot + " is in " + members.text() + closedMember + " Nothing was stored.";
+  private String noLeaderMessage() {
+    return "Slot "
+        + slot
+        + " is in "
+        + members.text()
+        + closedMemberMessage
+        + " Nothing was stored.";
   }
 
-  private void requireTime(String detail) {
+  private void requireTimeLeft(String detail) {
     if (deadline.isOver()) {
       throw unavailable(detail + " Try again.");
     }
   }
 
-  private void tryAgainOr(String detail) {
-    requireTime(detail);
-    if (deadline.isLong() || cluster.maps().members(cluster.maps().group(slot)).isEmpty()) {
+  private void pauseForRetryOrFail(String detail) {
+    requireTimeLeft(detail);
+    if (deadline.hasReachedLongestPause()
+        || cluster.maps().members(cluster.maps().group(slot)).isEmpty()) {
       cluster.refresh();
     }
     deadline.pause();

@@ -82,9 +82,9 @@ public final class RoutedKeys implements ClusterKeys {
   public Optional<Value> get(Key key, ReadOptions options) {
     return call(
         store -> store.get(key, options),
-        KvRequests.get(key, client.nearest().question(options)),
+        KvRequests.get(key, client.nearestBytes().optionsForOwner(options)),
         response -> {
-          if (!response.fields().contains(KvProtocol.OMITTED)) {
+          if (!response.fields().contains(KvProtocol.OMITTED_BYTES_HEADER)) {
             return OwnerResponse.value(response, options);
           }
           response.close();
@@ -101,7 +101,7 @@ public final class RoutedKeys implements ClusterKeys {
    * #beforeWaiting} does not apply.
    */
   private CompletableFuture<Optional<Value>> openNearest(Key key, HttpFields answer) {
-    return client.nearest().open(key, answer, beforeWaiting(() -> {}));
+    return client.nearestBytes().open(key, answer, beforeWaiting(() -> {}));
   }
 
   @Override
@@ -112,7 +112,7 @@ public final class RoutedKeys implements ClusterKeys {
             ? write(
                 locally.andThen(Optional::of),
                 KvRequests.copy(key, options, source),
-                OwnerResponse::changed)
+                OwnerResponse::resultIfKeyExisted)
             : Optional.empty();
     if (copy.isPresent()) {
       return copy.get();
@@ -224,7 +224,7 @@ public final class RoutedKeys implements ClusterKeys {
           .map(result)
           .orElseGet(localResult::get);
     } catch (IOException | UncheckedIOException e) {
-      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e);
+      throw new KittenException(ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, e);
     }
   }
 
@@ -254,11 +254,12 @@ public final class RoutedKeys implements ClusterKeys {
     CompletableFuture<OwnerResponse> withoutValue = new CompletableFuture<>();
     return client
         .trySend(
-            withId(KvRequests.get(key, client.nearest().question(options))),
+            withId(KvRequests.get(key, client.nearestBytes().optionsForOwner(options))),
             NO_BODY,
             (status, fields, body) -> {
               OwnerResponse.reportCopy(fields, options);
-              return OwnerResponse.hasValue(status) && !fields.contains(KvProtocol.OMITTED)
+              return OwnerResponse.hasValue(status)
+                      && !fields.contains(KvProtocol.OMITTED_BYTES_HEADER)
                   ? receiver
                       .found(ValueHeaders.info(fields), ValueHeaders.range(fields), body)
                       .thenApply(done -> true)

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 public final class ServingCheck {
   /** How long a result is cached, because anybody may trigger the check. */
-  private static final Duration RESULT_KEPT = Duration.ofSeconds(1);
+  private static final Duration RESULT_CACHE_TIME = Duration.ofSeconds(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final int SOLO_GROUPS_ASKED = 3;
@@ -34,7 +34,7 @@ public final class ServingCheck {
 
   // Guarded by this.
   private CompletableFuture<Optional<String>> latest;
-  private long began;
+  private long latestStartNanos;
 
   ServingCheck(KnownCluster cluster, Supplier<PageSource> pages, Scheduler scheduler) {
     this.cluster = cluster;
@@ -47,7 +47,7 @@ public final class ServingCheck {
    *
    * @throws KittenException UNAVAILABLE with the reason, after three seconds at most
    */
-  public void require() {
+  public void requireServing() {
     CompletableFuture<Optional<String>> check = recentCheck();
     Optional<String> problem =
         scheduler.awaitUninterruptibly(check, TIMEOUT)
@@ -61,8 +61,9 @@ public final class ServingCheck {
 
   private synchronized CompletableFuture<Optional<String>> recentCheck() {
     long now = scheduler.nanoTime();
-    if (latest == null || (latest.isDone() && now - began >= RESULT_KEPT.toNanos())) {
-      began = now;
+    if (latest == null
+        || (latest.isDone() && now - latestStartNanos >= RESULT_CACHE_TIME.toNanos())) {
+      latestStartNanos = now;
       latest = CompletableFuture.supplyAsync(this::problem, scheduler.threads("serving-check"));
     }
     return latest;
@@ -93,7 +94,7 @@ public final class ServingCheck {
     return cluster.maps().groups().stream()
         .sorted(
             Comparator.<Integer, Boolean>comparing(worker -> !cluster.local().contains(worker))
-                .thenComparing(cluster.down()::isFailing))
+                .thenComparing(cluster.unreachableWorkers()::isFailing))
         .limit(SOLO_GROUPS_ASKED)
         .toList();
   }

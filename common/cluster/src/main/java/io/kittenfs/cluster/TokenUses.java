@@ -30,7 +30,7 @@ public final class TokenUses implements Closeable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenUses.class);
   private static final Duration DEADLINE = Duration.ofSeconds(10);
-  private static final Duration RETRY = Duration.ofSeconds(10);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
   private static final long MILLIS_PER_DAY = Duration.ofDays(1).toMillis();
 
   private final Consumer<Report> master;
@@ -38,7 +38,7 @@ public final class TokenUses implements Closeable {
   private final Scheduler scheduler;
 
   /** The day of the last use, in days since 1970, by the id of the token. */
-  private final Map<String, Long> seen = new ConcurrentHashMap<>();
+  private final Map<String, Long> lastUseDays = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final Map<String, LocalDate> unreported = new TreeMap<>();
@@ -70,15 +70,15 @@ public final class TokenUses implements Closeable {
   /** Notes that a token is used now. */
   public void add(Credential token) {
     long today = Math.floorDiv(clock.millis(), MILLIS_PER_DAY);
-    Long last = seen.get(token.id());
+    Long last = lastUseDays.get(token.id());
     if (last == null || last != today) {
       addFirstOfDay(token.id(), today);
     }
   }
 
   private synchronized void addFirstOfDay(String id, long today) {
-    seen.values().removeIf(day -> day != today);
-    seen.put(id, today);
+    lastUseDays.values().removeIf(day -> day != today);
+    lastUseDays.put(id, today);
     unreported.put(id, LocalDate.ofEpochDay(today));
     if (!isReporting) {
       isReporting = true;
@@ -92,12 +92,14 @@ public final class TokenUses implements Closeable {
 
   private void report() {
     try {
-      for (Report next = next(Map.of()); !next.days().isEmpty(); next = next(next.days())) {
+      for (Report next = nextReport(Map.of());
+          !next.days().isEmpty();
+          next = nextReport(next.days())) {
         master.accept(next);
       }
     } catch (RuntimeException e) {
       LOG.debug("The master did not take the days on which tokens were used", e);
-      Scheduler.Timer unused = scheduler.after(RETRY, this::reportSoon);
+      Scheduler.Timer unused = scheduler.after(RETRY_DELAY, this::reportSoon);
     }
   }
 
@@ -105,7 +107,7 @@ public final class TokenUses implements Closeable {
    * Forgets the reported days, and returns the unreported ones. An empty result ends the reporting
    * task.
    */
-  private synchronized Report next(Map<String, LocalDate> reported) {
+  private synchronized Report nextReport(Map<String, LocalDate> reported) {
     reported.forEach(unreported::remove);
     isReporting = !isClosed && !unreported.isEmpty();
     return new Report(isReporting ? unreported : Map.of());

@@ -29,7 +29,7 @@ public final class FeedReader {
    * After this many changes in the cluster, a subscription reads all groups even if its own keys
    * are unchanged. This keeps its cursor among the changes that the stores remember.
    */
-  public static final int MAX_UNREAD = 2_000;
+  public static final int MAX_UNREAD_CHANGES = 2_000;
 
   private static final int PAGE_KEYS = 500;
   private static final int MIN_KEYS_PER_GROUP = 10;
@@ -51,7 +51,7 @@ public final class FeedReader {
   private final GroupFeeds feeds;
   private final String prefix;
   private final boolean isDurable;
-  private final boolean isOfObjects;
+  private final boolean returnsObjectChanges;
   private final Map<String, Instant> closedUntil;
   private final UUID cluster;
 
@@ -59,7 +59,7 @@ public final class FeedReader {
    * The text with which each cursor of this reader begins, before its positions in the slots: a
    * digest of the cluster's id, and a digest of the prefix and the durable flag.
    */
-  private final String head;
+  private final String cursorPrefix;
 
   private FeedCursor cursor;
 
@@ -83,10 +83,10 @@ public final class FeedReader {
       String prefix,
       String since,
       boolean isDurable,
-      boolean isOfObjects,
+      boolean returnsObjectChanges,
       Map<String, Instant> closedUntil) {
     this.closedUntil = closedUntil;
-    this.isOfObjects = isOfObjects;
+    this.returnsObjectChanges = returnsObjectChanges;
     this.feeds = feeds;
     this.prefix = prefix;
     this.isDurable = isDurable;
@@ -97,7 +97,7 @@ public final class FeedReader {
                 () ->
                     new KittenException(
                         ErrorCode.UNAVAILABLE, "This node is in no cluster yet. Try again."));
-    this.head = digest(cluster.toString()) + "." + digest(isDurable + prefix) + ".";
+    this.cursorPrefix = digest(cluster.toString()) + "." + digest(isDurable + prefix) + ".";
     if (since.equals("start") && !isDurable) {
       throw KittenException.invalid("since=start and durable=false exclude each other.");
     }
@@ -119,11 +119,12 @@ public final class FeedReader {
   }
 
   private FeedCursor parse(String since) {
-    FeedCursor parsed = FeedCursor.parse(since.substring(Math.min(since.length(), head.length())));
+    FeedCursor parsed =
+        FeedCursor.parse(since.substring(Math.min(since.length(), cursorPrefix.length())));
     if (!since.startsWith(digest(cluster.toString()))) {
       throw gone("This cursor is of another cluster.");
     }
-    if (!since.startsWith(head)) {
+    if (!since.startsWith(cursorPrefix)) {
       throw KittenException.invalid("This cursor is for another ?prefix= or ?durable=.");
     }
     return parsed;
@@ -174,7 +175,7 @@ public final class FeedReader {
                     cursor,
                     isDurable,
                     Math.max(MIN_KEYS_PER_GROUP, PAGE_KEYS / groups.size()),
-                    isOfObjects,
+                    returnsObjectChanges,
                     closedUntil));
       } catch (KittenException e) {
         failure = Optional.of("Group " + group + " does not report its changes: " + e.getMessage());
@@ -200,7 +201,7 @@ public final class FeedReader {
     }
     return new Page(
         changes,
-        head + cursor.text(),
+        cursorPrefix + cursor.text(),
         cluster,
         hasMore,
         isDelayed ? failure.orElse("Slots are moving between workers.") : null);

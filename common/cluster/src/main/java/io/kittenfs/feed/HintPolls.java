@@ -26,7 +26,7 @@ public final class HintPolls {
    * How long polling continues after the last request has left, because clients that wait in a loop
    * come back at once.
    */
-  private static final Duration LINGERING = Duration.ofSeconds(10);
+  private static final Duration IDLE_POLLING_TIME = Duration.ofSeconds(10);
 
   /**
    * Receives the change hints of all groups, which name the keys that may have changed. Its methods
@@ -46,12 +46,12 @@ public final class HintPolls {
   private final Executor threads;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final Set<Integer> polled = ConcurrentHashMap.newKeySet();
-  private volatile Set<Integer> wanted = Set.of();
+  private volatile Set<Integer> groupsToPoll = Set.of();
   private volatile boolean isStopped;
 
   // Guarded by this.
   private boolean isRunning;
-  private long neededAt;
+  private long lastNeededNanos;
 
   public HintPolls(GroupFeeds feeds, Scheduler scheduler) {
     this.feeds = feeds;
@@ -68,7 +68,7 @@ public final class HintPolls {
    * answer to a new poll reports a gap, which means that any key of the group may have changed.
    */
   public synchronized void start() {
-    neededAt = scheduler.nanoTime();
+    lastNeededNanos = scheduler.nanoTime();
     if (!isRunning) {
       isRunning = true;
       threads.execute(this::supervise);
@@ -85,12 +85,14 @@ public final class HintPolls {
 
   private void supervise() {
     while (isNeeded(listeners.stream().anyMatch(Listener::isWaiting))) {
-      TaskFailures.logging(
+      TaskFailures.runAndLogFailure(
           () -> {
-            wanted = feeds.groups();
-            wanted.stream()
+            groupsToPoll = feeds.groups();
+            groupsToPoll.stream()
                 .filter(polled::add)
-                .forEach(group -> threads.execute(() -> TaskFailures.logging(() -> poll(group))));
+                .forEach(
+                    group ->
+                        threads.execute(() -> TaskFailures.runAndLogFailure(() -> poll(group))));
           });
       scheduler.sleepUninterruptibly(PAUSE);
     }
@@ -98,18 +100,18 @@ public final class HintPolls {
 
   private synchronized boolean isNeeded(boolean isAnyWaiting) {
     if (isAnyWaiting) {
-      neededAt = scheduler.nanoTime();
+      lastNeededNanos = scheduler.nanoTime();
     }
-    isRunning = !isStopped && scheduler.nanoTime() - neededAt < LINGERING.toNanos();
+    isRunning = !isStopped && scheduler.nanoTime() - lastNeededNanos < IDLE_POLLING_TIME.toNanos();
     if (!isRunning) {
-      wanted = Set.of();
+      groupsToPoll = Set.of();
     }
     return isRunning;
   }
 
   private void poll(int group) {
     try {
-      for (long index = -1; wanted.contains(group) && !isStopped; ) {
+      for (long index = -1; groupsToPoll.contains(group) && !isStopped; ) {
         index = pollOnce(group, index);
       }
     } finally {

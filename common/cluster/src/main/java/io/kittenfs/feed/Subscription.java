@@ -52,7 +52,7 @@ final class Subscription {
   private boolean areAllDue;
   private boolean isBusy;
   private boolean wasDelayed;
-  private int unread;
+  private int unreadChanges;
   private Scheduler.Timer timer = () -> {};
 
   Subscription(Node node, FeedReader reader, Subscriber client) {
@@ -67,8 +67,8 @@ final class Subscription {
   }
 
   synchronized void changed(int group, ChangeHints hints) {
-    unread += hints.keys().size();
-    if (hints.gap() || !hints.slots().isEmpty() || unread > FeedReader.MAX_UNREAD) {
+    unreadChanges += hints.keys().size();
+    if (hints.gap() || !hints.slots().isEmpty() || unreadChanges > FeedReader.MAX_UNREAD_CHANGES) {
       readAll();
     } else if (hints.keys().stream().anyMatch(key -> key.startsWith(reader.prefix()))) {
       dueGroups.add(group);
@@ -97,7 +97,7 @@ final class Subscription {
       return;
     }
     Set<Integer> only = areAllDue || wasDelayed ? Set.of() : new TreeSet<>(dueGroups);
-    unread = only.isEmpty() ? 0 : unread;
+    unreadChanges = only.isEmpty() ? 0 : unreadChanges;
     isBusy = true;
     areAllDue = false;
     dueGroups.clear();
@@ -122,9 +122,9 @@ final class Subscription {
               page.delayed() + " A feed begins only while all keys can be read.");
         }
         heartbeatAt = Duration.ZERO;
-        rest(page);
+        scheduleNextRead(page);
       } else if (client.pageWait().isPresent()) {
-        answerOrRest(page, client.pageWait().get());
+        answerOrKeepWaiting(page, client.pageWait().get());
       } else {
         stream(page, isDue);
       }
@@ -133,11 +133,11 @@ final class Subscription {
     }
   }
 
-  private void answerOrRest(FeedReader.Page page, Duration wait) {
+  private void answerOrKeepWaiting(FeedReader.Page page, Duration wait) {
     if (page.changes().isEmpty() && !page.more() && elapsed().compareTo(wait) < 0 && !mustEnd()) {
-      rest(page);
+      scheduleNextRead(page);
     } else {
-      after(client.send(page), () -> ended.complete(null));
+      afterSent(client.send(page), () -> ended.complete(null));
     }
   }
 
@@ -146,14 +146,15 @@ final class Subscription {
     FeedReader.Page rest = page.withoutChanges();
     boolean isBehind = page.more() || page.delayed() != null;
     if (page.changes().isEmpty() && !isDue && !isLast && isBehind == wasBehind) {
-      rest(rest);
+      scheduleNextRead(rest);
       return;
     }
     wasBehind = isBehind;
-    after(client.send(page), isLast ? () -> ended.complete(null) : () -> rest(rest));
+    afterSent(
+        client.send(page), isLast ? () -> ended.complete(null) : () -> scheduleNextRead(rest));
   }
 
-  private void after(CompletableFuture<?> sent, Runnable next) {
+  private void afterSent(CompletableFuture<?> sent, Runnable next) {
     Future<?> unused =
         sent.whenComplete(
             (nothing, failure) -> {
@@ -169,7 +170,7 @@ final class Subscription {
    * Marks the subscription as idle after a page. Schedules the next read: at once if changes are
    * waiting, otherwise for the next retry, heartbeat or the end of the client's wait.
    */
-  private synchronized void rest(FeedReader.Page last) {
+  private synchronized void scheduleNextRead(FeedReader.Page last) {
     isBusy = false;
     wasDelayed = last.delayed() != null;
     areAllDue |= last.more();
@@ -183,6 +184,6 @@ final class Subscription {
   }
 
   private void fail(Throwable failure) {
-    after(client.fail(failure), () -> ended.complete(null));
+    afterSent(client.fail(failure), () -> ended.complete(null));
   }
 }

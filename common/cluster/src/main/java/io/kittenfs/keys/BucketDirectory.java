@@ -47,9 +47,9 @@ public record BucketDirectory(
     Supplier<ClusterSettings> rules,
     RuleChanges changes) {
   /** The creation time shown for a bucket that was never explicitly created. */
-  public static final Instant NO_DATE = Instant.EPOCH;
+  public static final Instant UNKNOWN_CREATION_TIME = Instant.EPOCH;
 
-  private static final int FEW_UPLOADS = 8;
+  private static final int MAX_UPLOADS_LISTED_SINGLY = 8;
 
   /** Why a bucket cannot be deleted. */
   public enum Obstacle {
@@ -88,18 +88,18 @@ public record BucketDirectory(
    * existing if that bucket exists.
    */
   public boolean exists(String name) {
-    return PastBucket.namedIn(name + "/").filter(past -> isReal(past.bucket())).isPresent()
-        || isReal(name);
+    return PastBucket.namedIn(name + "/").filter(past -> existsLiterally(past.bucket())).isPresent()
+        || existsLiterally(name);
   }
 
   /**
    * Whether a bucket of exactly this name exists. The name is never interpreted as a view of
    * another bucket at a past time.
    */
-  public boolean isReal(String name) {
+  public boolean existsLiterally(String name) {
     return flagged.contains(name)
         || !settings(name).equals(BucketSettings.NONE)
-        || keys.head(mark(name)).isPresent()
+        || keys.head(creationMarkerKey(name)).isPresent()
         || !isEmpty(name);
   }
 
@@ -113,7 +113,7 @@ public record BucketDirectory(
         && keys.hasAny(ListScope.of(name + "/").ofDeleted());
   }
 
-  private static Key mark(String name) {
+  private static Key creationMarkerKey(String name) {
     return Key.of(InternalKeys.BUCKETS + name);
   }
 
@@ -123,7 +123,7 @@ public record BucketDirectory(
 
   private Stream<Key> keysOf(ListScope scope) {
     return keys.list(scope, Optional.empty(), Integer.MAX_VALUE).stream()
-        .map(listed -> scope.storedAs(listed.key()));
+        .map(listed -> scope.storedKeyOf(listed.key()));
   }
 
   private Iterator<Key> uploadsOf(ListScope bucket) {
@@ -145,14 +145,14 @@ public record BucketDirectory(
    * after a failure.
    */
   private void abortUploads(Iterator<Key> all) {
-    Iterators.partition(all, ClusterKeys.KEYS_PER_STEP)
+    Iterators.partition(all, ClusterKeys.KEYS_PER_BATCH)
         .forEachRemaining(
             uploads -> {
               Set<String> folders =
                   uploads.stream().map(upload -> upload.text() + "/").collect(Collectors.toSet());
               // For many uploads, one list of all parts costs less than a list for each.
               deleteAll(
-                  folders.size() <= FEW_UPLOADS
+                  folders.size() <= MAX_UPLOADS_LISTED_SINGLY
                       ? folders.stream().flatMap(folder -> keysOf(ListScope.of(folder)))
                       : keysOf(ListScope.of(PartKey.PREFIX))
                           .filter(
@@ -167,7 +167,7 @@ public record BucketDirectory(
   private void deleteAll(Stream<Key> all) {
     Iterators.partition(
             all.map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true)).iterator(),
-            ClusterKeys.KEYS_PER_STEP)
+            ClusterKeys.KEYS_PER_BATCH)
         .forEachRemaining(calls -> keys.runAll(calls).forEach(KeyOutcome::orThrow));
   }
 
@@ -194,7 +194,7 @@ public record BucketDirectory(
       throws IOException {
     NavigableMap<String, Instant> shown = new TreeMap<>();
     for (String from = after; ; ) {
-      int wanted = from.equals(after) ? count : Math.max(count, ClusterKeys.KEYS_PER_STEP);
+      int wanted = from.equals(after) ? count : Math.max(count, ClusterKeys.KEYS_PER_BATCH);
       NavigableMap<String, Instant> page = list(allowed, prefix, from, wanted);
       page.entrySet().stream()
           .filter(it -> isShown.test(it.getKey()))
@@ -212,7 +212,7 @@ public record BucketDirectory(
   public void create(String name) {
     try {
       keys.put(
-          mark(name),
+          creationMarkerKey(name),
           PutOptions.ofType(MediaTypes.BYTES).withChange(ChangeOptions.IF_ABSENT),
           ReplayableBody.of(new byte[0]));
     } catch (PreconditionFailedException e) {
@@ -234,7 +234,7 @@ public record BucketDirectory(
     if (settings(name).versioning() != Versioning.OFF
         && new VersionListing(
                 keys,
-                ListScope.of(name + "/").as(ListScope.Kind.VERSIONS),
+                ListScope.of(name + "/").withKind(ListScope.Kind.VERSIONS),
                 Optional.empty(),
                 Optional.empty(),
                 1)
@@ -269,7 +269,9 @@ public record BucketDirectory(
           SettingsChange.removing(name, settings).leavingHistory(leavesHistory).by(token));
     }
     keys.delete(
-        mark(name), new ChangeOptions(new Precondition.None(), Optional.empty(), holds), !holds);
+        creationMarkerKey(name),
+        new ChangeOptions(new Precondition.None(), Optional.empty(), holds),
+        !holds);
     return Optional.empty();
   }
 }

@@ -84,7 +84,7 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
       if (first.isPresent() && first.get().key().equals(mark)) {
         dates.put(name, first.get().entry().modifiedAt());
       } else if (declared.contains(name) || keys.hasAny(ListScope.of(name + "/"))) {
-        dates.put(name, BucketDirectory.NO_DATE);
+        dates.put(name, BucketDirectory.UNKNOWN_CREATION_TIME);
       }
     }
   }
@@ -97,8 +97,9 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
         .filter(range::has)
         .filter(BucketName::isValid)
         .limit(range.count())
-        .forEach(name -> dates.putIfAbsent(name, BucketDirectory.NO_DATE));
-    withObjects(range).forEach(name -> dates.putIfAbsent(name, BucketDirectory.NO_DATE));
+        .forEach(name -> dates.putIfAbsent(name, BucketDirectory.UNKNOWN_CREATION_TIME));
+    withObjects(range)
+        .forEach(name -> dates.putIfAbsent(name, BucketDirectory.UNKNOWN_CREATION_TIME));
     String place = InternalKeys.BUCKETS;
     KeyListing created =
         keys.list(ListScope.of(place + range.prefix()), range.startIn(place), range.count());

@@ -35,7 +35,7 @@ public record ChangeOptions(
       new ChangeOptions(new Precondition.None(), Optional.empty(), false);
 
   /** A deletion by a lifecycle rule. */
-  public static final ChangeOptions BY_RULE = NONE.by("lifecycle rule");
+  public static final ChangeOptions BY_LIFECYCLE_RULE = NONE.by("lifecycle rule");
 
   /** A write that only creates a key. */
   public static final ChangeOptions IF_ABSENT = NONE.when(new Precondition.Absent());

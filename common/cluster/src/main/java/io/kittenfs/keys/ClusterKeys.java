@@ -16,7 +16,7 @@ import java.util.Optional;
 public interface ClusterKeys extends KeyOperations {
 
   /** How many keys of a long list go into one {@link #runAll}. */
-  int KEYS_PER_STEP = 1_000;
+  int KEYS_PER_BATCH = 1_000;
 
   /**
    * Reads the metadata of many keys at once, and returns the outcome for each key. It is the batch

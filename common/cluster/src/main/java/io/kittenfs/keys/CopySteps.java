@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The steps of copying a key that all protocols share. */
 public final class CopySteps {
   /** A condition that never holds, because no value has the ETag "0". */
-  private static final Precondition NEVER = Precondition.matching("\"0\"");
+  private static final Precondition IMPOSSIBLE_CONDITION = Precondition.matching("\"0\"");
 
   private CopySteps() {}
 
@@ -85,7 +85,7 @@ public final class CopySteps {
     try {
       return keys.put(
           target,
-          PutOptions.of(RepresentationFields.NONE).withChange(change.when(NEVER)),
+          PutOptions.of(RepresentationFields.NONE).withChange(change.when(IMPOSSIBLE_CONDITION)),
           ReplayableBody.of(new byte[0]));
     } catch (PreconditionFailedException e) {
       throw failure;

@@ -24,7 +24,8 @@ public record DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
   public static final DigestClaims NONE = new DigestClaims(List.of(), List.of());
 
   /** The header fields that hold such claims. */
-  public static final List<String> NAMES = List.of("Content-Digest", "Repr-Digest", "Content-MD5");
+  public static final List<String> HEADER_NAMES =
+      List.of("Content-Digest", "Repr-Digest", "Content-MD5");
 
   /**
    * One claimed digest.
@@ -42,7 +43,7 @@ public record DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
    */
   public static DigestClaims of(Exchange exchange) {
     for (String trailer : exchange.headers("Trailer")) {
-      if (NAMES.stream().anyMatch(it -> contains(trailer, it))) {
+      if (HEADER_NAMES.stream().anyMatch(it -> contains(trailer, it))) {
         throw invalid(
             "Digests in trailers are not supported. Send them as header fields; nothing was"
                 + " stored.");

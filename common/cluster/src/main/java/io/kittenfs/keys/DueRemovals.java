@@ -53,7 +53,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   }
 
   /** Whether a rule removes anything but uploads, which expire by themselves. */
-  public static boolean hasAny(LifecycleRule rule) {
+  public static boolean removesAnything(LifecycleRule rule) {
     return rule.deletesKeys() || rule.noncurrentDays() > 0 || rule.expiredMarkers();
   }
 
@@ -90,11 +90,14 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
         ListingEntry value = key.get().entry();
         if (!now.isBefore(rule.dueFor(value.modifiedAt())) && rule.fits(value.size())) {
           // The condition spares a key that is stored again meanwhile.
-          ChangeOptions unchanged = ChangeOptions.BY_RULE.when(Precondition.matching(value.etag()));
+          ChangeOptions unchanged =
+              ChangeOptions.BY_LIFECYCLE_RULE.when(Precondition.matching(value.etag()));
           oldEnough.add(new Due(new KeyCall.Delete(key.get().key(), unchanged, false), value));
         }
       }
-      if (rule.tags().isEmpty() || key.isEmpty() || oldEnough.size() == ClusterKeys.KEYS_PER_STEP) {
+      if (rule.tags().isEmpty()
+          || key.isEmpty()
+          || oldEnough.size() == ClusterKeys.KEYS_PER_BATCH) {
         due.addAll(withTags(oldEnough));
         oldEnough.clear();
       }
@@ -148,7 +151,8 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
         new VersionListing(
                 keys,
                 ListScope.of(rule.prefix())
-                    .as(rule.tags().isEmpty() ? ListScope.Kind.VERSIONS : ListScope.Kind.HISTORY))
+                    .withKind(
+                        rule.tags().isEmpty() ? ListScope.Kind.VERSIONS : ListScope.Kind.HISTORY))
             .stream()
                 .filter(item -> item.entry().orElseThrow().kind() != VersionEntry.Kind.UNDO)
                 .iterator());
@@ -166,7 +170,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
      */
     private Optional<VersionEntry> marker = Optional.empty();
 
-    private int oldOnes;
+    private int olderVersionCount;
 
     OldVersions(Iterator<VersionListing.Item> all) {
       this.entries = Iterators.peekingIterator(all);
@@ -181,8 +185,8 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       VersionEntry entry = item.entry().orElseThrow();
       if (newer.isEmpty()) {
         marker = Optional.of(entry).filter(top -> top.kind() == VersionEntry.Kind.MARKER);
-        oldOnes = 0;
-      } else if (++oldOnes > rule.newerVersions()
+        olderVersionCount = 0;
+      } else if (++olderVersionCount > rule.newerVersions()
           && isDue(entry, newer.get())
           && isSelected(item)) {
         due.add(removal(entry));
@@ -234,7 +238,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       return new Due(
           new KeyCall.Delete(
               Key.of(entry.key()),
-              ChangeOptions.BY_RULE,
+              ChangeOptions.BY_LIFECYCLE_RULE,
               Removal.ofOldVersion(VersionId.of(entry.version()))),
           entry.value());
     }

@@ -53,15 +53,16 @@ public record FolderPlans(FolderLists lists) {
    * Adds the note {@code NOT_KEPT} to each step of a deletion plan whose key has both a current
    * value and an older value that is held.
    */
-  public Iterator<FolderStep> notingHeld(Iterator<FolderStep> plan) {
-    return noting(plan, Note.NOT_KEPT, entry -> entry.latest() && entry.value() != null);
+  public Iterator<FolderStep> withNotesOnHeldValues(Iterator<FolderStep> plan) {
+    return addNoteIfOlderValueHeld(
+        plan, Note.NOT_KEPT, entry -> entry.latest() && entry.value() != null);
   }
 
   /**
    * Adds a note to the steps whose key has a held value that is older than an entry matching {@code
    * isAbove}.
    */
-  private Iterator<FolderStep> noting(
+  private Iterator<FolderStep> addNoteIfOlderValueHeld(
       Iterator<FolderStep> plan, Note note, Predicate<VersionEntry> isAbove) {
     PeekingIterator<VersionEntry> entries =
         Iterators.peekingIterator(lists.history(ListScope.Kind.FORMER));
@@ -70,12 +71,12 @@ public record FolderPlans(FolderLists lists) {
         step ->
             step.changes()
                     && step.note() == Note.NONE
-                    && holdsBelow(entries, Key.of(step.key()), isAbove)
+                    && hasOlderHeldValue(entries, Key.of(step.key()), isAbove)
                 ? step.withNote(note)
                 : step);
   }
 
-  private static boolean holdsBelow(
+  private static boolean hasOlderHeldValue(
       PeekingIterator<VersionEntry> entries, Key key, Predicate<VersionEntry> isAbove) {
     boolean isBelow = false;
     while (skipsTo(entries, key)) {
@@ -145,7 +146,7 @@ public record FolderPlans(FolderLists lists) {
   }
 
   /** Plans to apply the bucket's default object lock to each current value that lacks it. */
-  public Iterator<FolderStep> protect(LockRule rule, Instant now) {
+  public Iterator<FolderStep> applyDefaultLock(LockRule rule, Instant now) {
     ObjectLock lock = rule.lockUntil(now.plus(rule.length()));
     return Iterators.transform(
         Iterators.filter(
@@ -153,7 +154,7 @@ public record FolderPlans(FolderLists lists) {
             entry -> ListedKey.isUnprotected(entry, rule, now)),
         entry ->
             ListedKey.lockOf(entry).governsBeyond(lock)
-                ? FolderStep.staying(entry.key(), Note.LOCKED)
+                ? FolderStep.leavingUnchanged(entry.key(), Note.LOCKED)
                 : FolderStep.changing(entry.key(), Action.LOCK, null, null, size(entry)));
   }
 
@@ -210,7 +211,7 @@ public record FolderPlans(FolderLists lists) {
    */
   public Iterator<FolderStep> undo(FolderUndo undo) {
     if (undo.time().isEmpty()) {
-      return noting(
+      return addNoteIfOlderValueHeld(
           undoLast(undo, any -> true),
           Note.OLDER_HELD,
           entry -> !entry.latest() && entry.value() != null);
@@ -248,7 +249,7 @@ public record FolderPlans(FolderLists lists) {
           }
           Optional<ListingEntry> now = take(present, kept.key());
           return now.isPresent() && !FolderUndo.isOlder(kept, now.get())
-              ? FolderStep.staying(kept.key(), Note.NOT_OLDER)
+              ? FolderStep.leavingUnchanged(kept.key(), Note.NOT_OLDER)
               : FolderStep.restoring(kept, null, now);
         });
   }
@@ -265,7 +266,7 @@ public record FolderPlans(FolderLists lists) {
         newer ->
             Optional.of(
                 isInGap.test(newer.key())
-                    ? FolderStep.staying(newer.key(), Note.UNKNOWN)
+                    ? FolderStep.leavingUnchanged(newer.key(), Note.UNKNOWN)
                     : FolderStep.deletingNewer(newer)));
   }
 
@@ -286,7 +287,7 @@ public record FolderPlans(FolderLists lists) {
             Optional<FolderStep> step =
                 isNewer ? now.flatMap(ofNewer) : restoration(then.next(), now);
             if (step.isPresent()
-                && !InternalKeys.isOfUpload(key)
+                && !InternalKeys.isUploadOrWebhookKey(key)
                 && !InternalKeys.isMirrorState(key)) {
               return step;
             }
@@ -297,7 +298,7 @@ public record FolderPlans(FolderLists lists) {
 
   private static Optional<FolderStep> restoration(VersionEntry then, Optional<ListingEntry> now) {
     if (then.kind() == VersionEntry.Kind.LOST) {
-      return Optional.of(FolderStep.staying(then.key(), Note.LOST));
+      return Optional.of(FolderStep.leavingUnchanged(then.key(), Note.LOST));
     }
     return then.latest()
         ? Optional.empty()

@@ -65,7 +65,7 @@ public record FolderStep(
     OLDER_HELD
   }
 
-  static FolderStep staying(String key, Note why) {
+  static FolderStep leavingUnchanged(String key, Note why) {
     return new FolderStep(key, Action.STAY, null, null, Instant.EPOCH, 0, why, Note.NONE);
   }
 
@@ -105,13 +105,13 @@ public record FolderStep(
    * @param isConfirmed whether the user has seen this step in a dry run; if so, the line leaves a
    *     newer value alone
    */
-  public Map<String, Object> line(boolean isConfirmed) {
+  public Map<String, Object> toBatchLine(boolean isConfirmed) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put(action == Action.RESTORE ? "undo" : "delete", key);
     switch (action) {
-      case DELETE_AND_HOLD -> line.put(KvProtocol.HOLD, true);
+      case DELETE_AND_HOLD -> line.put(KvProtocol.HOLD_PARAMETER, true);
       case DESTROY -> line.put(KvProtocol.FOREVER, true);
-      case DESTROY_HELD -> line.put(KvProtocol.HELD, true);
+      case DESTROY_HELD -> line.put(KvProtocol.HELD_PARAMETER, true);
       case DESTROY_VERSION, RESTORE ->
           Optional.ofNullable(version).ifPresent(id -> line.put(KvProtocol.VERSION, id));
       case DELETE -> {}

@@ -72,7 +72,7 @@ public sealed interface KeyOutcome {
   }
 
   /** This outcome, with a failed precondition turned into {@link Missing}. */
-  default KeyOutcome ignoringUnmet() {
+  default KeyOutcome ignoringFailedPrecondition() {
     return this instanceof Failed failed && failed.failure() instanceof PreconditionFailedException
         ? new Missing()
         : this;

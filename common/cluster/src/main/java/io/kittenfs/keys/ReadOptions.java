@@ -82,14 +82,14 @@ public record ReadOptions(
     Instant modified = present.modified();
     boolean failed =
         ifMatch.isPresent()
-            ? !ifMatch.get().matchStrongly(present::isTagged)
+            ? !ifMatch.get().matchStrongly(present::matchesEtag)
             : ifUnmodifiedSince.filter(modified::isAfter).isPresent();
     if (failed) {
       return Verdict.FAILED;
     }
     boolean known =
         ifNoneMatch.isPresent()
-            ? ifNoneMatch.get().matchWeakly(present::isTagged)
+            ? ifNoneMatch.get().matchWeakly(present::matchesEtag)
             : ifModifiedSince.filter(since -> !modified.isAfter(since)).isPresent();
     return known ? Verdict.NOT_MODIFIED : Verdict.SEND;
   }
@@ -100,7 +100,7 @@ public record ReadOptions(
    * combine parts of both.
    */
   private ByteRange rangeOf(ValueInfo present) {
-    return wantsContent && range.isPresent() && ifRange.map(present::isTagged).orElse(true)
+    return wantsContent && range.isPresent() && ifRange.map(present::matchesEtag).orElse(true)
         ? ByteRange.of(List.of(range.get()), present.size())
         : new ByteRange.Whole();
   }

@@ -29,7 +29,7 @@ public record UploadDescription(Key key, String target, Instant initiated) {
     Stream<ListedKey> uploads =
         keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE).stream()
             .filter(listed -> UploadName.idIn(listed.key()).isPresent());
-    return Streams.stream(Iterators.partition(uploads.iterator(), ClusterKeys.KEYS_PER_STEP))
+    return Streams.stream(Iterators.partition(uploads.iterator(), ClusterKeys.KEYS_PER_BATCH))
         .flatMap(
             step ->
                 read(

@@ -102,7 +102,7 @@ public record Value(
             ErrorCode.UNAVAILABLE,
             "The connection to the owner of the key broke during its response. Try again.",
             cause)
-        : new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, cause);
+        : new KittenException(ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, cause);
   }
 
   @Override

@@ -28,7 +28,7 @@ public final class ValueHeaders {
    * The header that is sent when a value was stored with a Cache-Control that equals the default.
    * It lets the receiver distinguish that case from a value stored without a Cache-Control.
    */
-  public static final String STORED = "Kitten-Stored";
+  public static final String STORED_HEADER = "Kitten-Stored";
 
   /** The Cache-Control of a value that was stored without one. */
   public static final String DEFAULT_CACHE_CONTROL = "no-cache";
@@ -38,7 +38,7 @@ public final class ValueHeaders {
    * its reader's credentials, so it cannot run scripts, submit forms or send pings. Its links,
    * downloads and fonts still work.
    */
-  private static final String SANDBOX =
+  private static final String SANDBOX_POLICY =
       "sandbox allow-downloads allow-popups allow-popups-to-escape-sandbox allow-same-origin;"
           + " connect-src 'none'";
 
@@ -46,7 +46,8 @@ public final class ValueHeaders {
    * Characters outside ISO 8859-1, which a header cannot carry. Only fields written by the oldest
    * releases have them.
    */
-  private static final CharMatcher NO_BYTE = CharMatcher.inRange((char) 0x100, Character.MAX_VALUE);
+  private static final CharMatcher NON_LATIN1 =
+      CharMatcher.inRange((char) 0x100, Character.MAX_VALUE);
 
   private static final Pattern CONTENT_RANGE = Pattern.compile("bytes ([0-9]+)-[0-9]+/([0-9]+)");
 
@@ -60,7 +61,7 @@ public final class ValueHeaders {
     header.accept(
         RepresentationFields.CACHE_CONTROL, value.cacheControl().orElse(DEFAULT_CACHE_CONTROL));
     if (value.cacheControl().filter(DEFAULT_CACHE_CONTROL::equals).isPresent()) {
-      header.accept(STORED, RepresentationFields.CACHE_CONTROL);
+      header.accept(STORED_HEADER, RepresentationFields.CACHE_CONTROL);
     }
     value.expires().ifPresent(end -> header.accept("Expires", Conditions.httpDate(end)));
     value.s3Expires().ifPresent(text -> header.accept(RepresentationFields.S3_EXPIRES, text));
@@ -77,7 +78,7 @@ public final class ValueHeaders {
     writeStored(value, header);
     header.accept("Accept-Ranges", "bytes");
     header.accept("X-Content-Type-Options", "nosniff");
-    header.accept("Content-Security-Policy", SANDBOX);
+    header.accept("Content-Security-Policy", SANDBOX_POLICY);
     header.accept(
         "Content-Length", Long.toString(range.isPresent() ? range.get().length() : value.size()));
   }
@@ -93,7 +94,7 @@ public final class ValueHeaders {
     value
         .fields()
         .values()
-        .forEach((name, text) -> header.accept(name, NO_BYTE.replaceFrom(text, '?')));
+        .forEach((name, text) -> header.accept(name, NON_LATIN1.replaceFrom(text, '?')));
     value.digest().ifPresent(digest -> header.accept(DIGEST, Metadata.reprDigestOf(digest)));
     value.version().ifPresent(version -> write(version, header));
   }
@@ -102,7 +103,7 @@ public final class ValueHeaders {
   public static void write(VersionTag version, BiConsumer<String, String> header) {
     header.accept(KvProtocol.VERSION_ID, version.id().text());
     if (version.isMarker()) {
-      header.accept(KvProtocol.MARKER, "true");
+      header.accept(KvProtocol.DELETE_MARKER_HEADER, "true");
     }
   }
 
@@ -110,7 +111,7 @@ public final class ValueHeaders {
   public static Optional<VersionTag> version(HttpFields response) {
     return optional(response, KvProtocol.VERSION_ID)
         .flatMap(VersionId::parse)
-        .map(id -> new VersionTag(id, response.contains(KvProtocol.MARKER)));
+        .map(id -> new VersionTag(id, response.contains(KvProtocol.DELETE_MARKER_HEADER)));
   }
 
   /**
@@ -125,7 +126,8 @@ public final class ValueHeaders {
         date(required(response, HttpHeader.LAST_MODIFIED)),
         optional(response, HttpHeader.EXPIRES).map(ValueHeaders::date),
         optional(response, RepresentationFields.CACHE_CONTROL)
-            .filter(text -> !text.equals(DEFAULT_CACHE_CONTROL) || response.contains(STORED)),
+            .filter(
+                text -> !text.equals(DEFAULT_CACHE_CONTROL) || response.contains(STORED_HEADER)),
         optional(response, RepresentationFields.S3_EXPIRES));
   }
 
@@ -136,7 +138,7 @@ public final class ValueHeaders {
     for (String name : RepresentationFields.NAMES) {
       optional(response, name).ifPresent(text -> fields.put(name, text));
     }
-    if (!response.contains(STORED)) {
+    if (!response.contains(STORED_HEADER)) {
       fields.remove(RepresentationFields.CACHE_CONTROL, DEFAULT_CACHE_CONTROL);
     }
     return new ValueInfo(
@@ -177,7 +179,7 @@ public final class ValueHeaders {
 
   private static long length(HttpFields response) {
     return Long.parseLong(
-        optional(response, KvProtocol.OMITTED)
+        optional(response, KvProtocol.OMITTED_BYTES_HEADER)
             .orElseGet(() -> required(response, HttpHeader.CONTENT_LENGTH)));
   }
 

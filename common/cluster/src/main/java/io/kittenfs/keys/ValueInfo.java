@@ -49,9 +49,9 @@ public record ValueInfo(
 
   /**
    * Whether an entity tag from a request identifies this value, by its ETag or by its MD5. Agrees
-   * with {@link Metadata#isTagged}.
+   * with {@link Metadata#matchesEtag}.
    */
-  public boolean isTagged(String tag) {
+  public boolean matchesEtag(String tag) {
     return tag.equals(etag) || fields.isMd5Tag(tag);
   }
 

@@ -58,7 +58,7 @@ public final class VersionListing {
             .filter(
                 key ->
                     key.text().startsWith(scope.prefix())
-                        && scope.beginning(key).isEmpty()
+                        && scope.commonPrefixOf(key).isEmpty()
                         && scope.kind() != ListScope.Kind.AT)
             .flatMap(key -> afterVersion.map(id -> scope.below(key, id.value())));
   }

@@ -99,7 +99,7 @@ class ClusterListingTest {
       String next = null;
       Optional<Key> last = after;
       for (Key key : after.map(from -> keys.tailSet(from, false)).orElse(keys)) {
-        Optional<Key> beginning = scope.beginning(key);
+        Optional<Key> beginning = scope.commonPrefixOf(key);
         Key told = beginning.orElse(key);
         if (owners[slot(key)] == worker && last.filter(told::equals).isEmpty()) {
           if (entries.size() == pageSize) {
@@ -206,7 +206,7 @@ class ClusterListingTest {
           source.scope = new ListScope("", "7");
           List<String> expected =
               source.keys.stream()
-                  .map(key -> source.scope.beginning(key).orElse(key).text())
+                  .map(key -> source.scope.commonPrefixOf(key).orElse(key).text())
                   .distinct()
                   .toList();
           check(source, Optional.empty(), expected);

@@ -61,7 +61,7 @@ class NodesNameWhomTheyAskTest {
     calls.put("version", node -> client.version(node, DEADLINE).join());
     calls.put("health", node -> client.health(node, DEADLINE));
     calls.put("worker", node -> client.worker(node, 1, DEADLINE));
-    calls.put("gets", node -> client.gets(node, 1, DEADLINE));
+    calls.put("gets", node -> client.masterMetadata(node, 1, DEADLINE));
     calls.put("entries", node -> client.entries(node, 1, DEADLINE));
     calls.put("deleteKey", node -> client.deleteKey(node, "a", DEADLINE));
     calls.put("deleteHash", node -> client.deleteHash(node, "ab", DEADLINE));

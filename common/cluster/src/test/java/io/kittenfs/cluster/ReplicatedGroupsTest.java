@@ -238,7 +238,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   private static KvRequest stale() {
     return new KvRequest(
         "GET",
-        KvProtocol.VALUES,
+        KvProtocol.VALUES_ROUTE,
         KEY,
         Map.of(KvProtocol.CONSISTENCY, KvProtocol.STALE),
         List.of(),

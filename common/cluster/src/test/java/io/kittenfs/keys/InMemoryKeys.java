@@ -318,7 +318,7 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   private long nextVersion() {
-    version = Math.max(version + 1, clock.millis() * Metadata.PER_MILLI);
+    version = Math.max(version + 1, clock.millis() * Metadata.VERSIONS_PER_MILLI);
     return version;
   }
 
@@ -346,10 +346,10 @@ public final class InMemoryKeys implements ClusterKeys {
             (key, entry) -> {
               if (key.text().startsWith(scope.prefix())
                   && (scope.kind() == ListScope.Kind.KEPT
-                      || find(scope.storedAs(key)).isEmpty() == scope.deleted())) {
+                      || find(scope.storedKeyOf(key)).isEmpty() == scope.deleted())) {
                 ListedKey line =
                     scope
-                        .beginning(key)
+                        .commonPrefixOf(key)
                         .map(ListedKey::ofPrefix)
                         .orElseGet(
                             () ->

@@ -54,7 +54,8 @@ public final class Bulkhead {
   /** Creates the limit for requests that this node forwards to other nodes. */
   public static Bulkhead forForwarding() {
     return new Bulkhead(
-        ThreadBudget.FORWARDING, "Too many forwarded requests. Retry, or use another node.");
+        ThreadBudget.THREADS_FOR_FORWARDING,
+        "Too many forwarded requests. Retry, or use another node.");
   }
 
   /**
@@ -64,10 +65,10 @@ public final class Bulkhead {
    * @param heap how much memory this process may use, in bytes
    */
   public static Bulkhead forLists(long heap, Scheduler scheduler) {
-    int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST));
+    int max = (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS, heap / HEAP_PER_LIST));
     return new Bulkhead(
         max,
-        ThreadBudget.WAITING_LISTS,
+        ThreadBudget.THREADS_FOR_WAITING_LISTS,
         turn -> {
           boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
         },
@@ -81,7 +82,8 @@ public final class Bulkhead {
    * @param heap how much memory this process may use, in bytes
    */
   public static Bulkhead forBatches(long heap) {
-    int max = (int) Math.max(1, Math.min(ThreadBudget.LISTS / 2, heap / HEAP_PER_BATCH));
+    int max =
+        (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS / 2, heap / HEAP_PER_BATCH));
     return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
   }
 
@@ -92,7 +94,7 @@ public final class Bulkhead {
   public static Bulkhead forPasswordHashes(Scheduler scheduler) {
     return new Bulkhead(
         1,
-        ThreadBudget.FORWARDING / 2,
+        ThreadBudget.THREADS_FOR_FORWARDING / 2,
         turn -> {
           boolean unused = scheduler.awaitUninterruptibly(turn, Duration.ofMinutes(1));
         },
@@ -106,7 +108,7 @@ public final class Bulkhead {
   public static Bulkhead forLogins(Scheduler scheduler) {
     return new Bulkhead(
         1,
-        ThreadBudget.UNKNOWN_SENDERS / 2,
+        ThreadBudget.THREADS_FOR_UNKNOWN_SENDERS / 2,
         turn -> {
           boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
         },
@@ -131,20 +133,21 @@ public final class Bulkhead {
   }
 
   private static int maxArchives(long heap) {
-    return (int) Math.max(2, Math.min(ThreadBudget.LISTS, heap / HEAP_PER_LIST) / 4);
+    return (int) Math.max(2, Math.min(ThreadBudget.THREADS_FOR_LISTS, heap / HEAP_PER_LIST) / 4);
   }
 
   /** Creates the limit for requests that a master sends to workers while a client waits. */
-  public static Bulkhead forQuestions() {
+  public static Bulkhead forRequestsToWorkers() {
     return new Bulkhead(
-        ThreadBudget.UNREACHABLE_WORKER,
+        ThreadBudget.THREADS_PER_UNREACHABLE_WORKER,
         "Too many requests to workers at once. Retry, or ask the worker itself.");
   }
 
   /** Creates the limit for requests that a standby sends to the acting master. */
   public static Bulkhead forActingMaster() {
     return new Bulkhead(
-        ThreadBudget.ACTING_MASTER, "Too many requests wait for the acting master. Retry.");
+        ThreadBudget.THREADS_FOR_ACTING_MASTER,
+        "Too many requests wait for the acting master. Retry.");
   }
 
   /**
@@ -152,7 +155,8 @@ public final class Bulkhead {
    * signature or password is in the body.
    */
   public static Bulkhead forUnknownSenders() {
-    return new Bulkhead(ThreadBudget.UNKNOWN_SENDERS, "Too many forms or logins at once. Retry.");
+    return new Bulkhead(
+        ThreadBudget.THREADS_FOR_UNKNOWN_SENDERS, "Too many forms or logins at once. Retry.");
   }
 
   /**
@@ -160,7 +164,7 @@ public final class Bulkhead {
    * again.
    */
   public static Bulkhead forPages() {
-    return new Bulkhead(ThreadBudget.PAGES, "Too many list pages at once. Retry.");
+    return new Bulkhead(ThreadBudget.THREADS_FOR_LIST_PAGES, "Too many list pages at once. Retry.");
   }
 
   /** The work of one request. */

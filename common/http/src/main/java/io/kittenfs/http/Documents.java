@@ -30,7 +30,7 @@ public final class Documents {
 
   /**
    * The body of a request; empty if it is longer than the limit. Throws as {@link
-   * Exchange#reserve}.
+   * Exchange#reserveMemory}.
    */
   public static Optional<byte[]> read(Exchange exchange, int limit) throws IOException {
     return read(exchange, exchange::body, exchange.contentLength(), limit);
@@ -46,7 +46,7 @@ public final class Documents {
     if (length > limit) {
       return Optional.empty();
     }
-    exchange.reserve(MEMORY_PER_BYTE * Math.max(0, length));
+    exchange.reserveMemory(MEMORY_PER_BYTE * Math.max(0, length));
     InputStream body = source.open();
     ByteArrayOutputStream all = new ByteArrayOutputStream((int) Math.max(0, length));
     byte[] piece = new byte[length < 0 ? PIECE_BYTES : (int) Math.min(PIECE_BYTES, length + 1)];
@@ -54,19 +54,19 @@ public final class Documents {
       if (all.size() + read > limit) {
         return Optional.empty();
       }
-      exchange.reserve(length < 0 ? (long) MEMORY_PER_BYTE * read : 0);
+      exchange.reserveMemory(length < 0 ? (long) MEMORY_PER_BYTE * read : 0);
       all.write(piece, 0, read);
     }
     return Optional.of(all.toByteArray());
   }
 
   /** Reserves the further memory that parsing all of an XML or JSON document takes. */
-  public static byte[] forParser(Exchange exchange, byte[] document) {
+  public static byte[] reserveForParsing(Exchange exchange, byte[] document) {
     long nodes = 0;
     for (byte each : document) {
       nodes += each == '<' || each == '=' || each == '[' || each == '{' || each == ',' ? 1 : 0;
     }
-    exchange.reserve(nodes * MEMORY_PER_NODE + 2L * document.length);
+    exchange.reserveMemory(nodes * MEMORY_PER_NODE + 2L * document.length);
     return document;
   }
 }

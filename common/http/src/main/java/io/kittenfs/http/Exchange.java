@@ -90,7 +90,7 @@ public interface Exchange extends RequestHeaders {
    * @throws KittenException UNAVAILABLE if other documents use the memory, VALUE_TOO_LARGE if it
    *     can never fit
    */
-  default void reserve(long bytes) {}
+  default void reserveMemory(long bytes) {}
 
   /** The length of the body in bytes, or -1 when unknown. */
   long contentLength();

@@ -47,7 +47,8 @@ public final class Failures {
    *
    * @param details details of the refusal, such as the methods that a route has
    */
-  public static void answerServer(Exchange exchange, int status, Map<String, String> details) {
+  public static void answerServerRefusal(
+      Exchange exchange, int status, Map<String, String> details) {
     String allowed =
         details.getOrDefault("availableMethods", details.getOrDefault("Available methods", ""));
     Problem problem;
@@ -68,7 +69,7 @@ public final class Failures {
    * Answers a request that ended in an error of the virtual machine, after which little is
    * reliable.
    */
-  public static void answerError(HttpServletResponse response, Error error) {
+  public static void answerJvmError(HttpServletResponse response, Error error) {
     LOG.error("a request failed", error);
     response.setStatus(ErrorCode.INTERNAL.status());
   }
@@ -77,7 +78,7 @@ public final class Failures {
    * The error response for an unexpected exception, which indicates a bug: a 500 without details.
    */
   public static Problem unexpected() {
-    return Problem.of(ErrorCode.INTERNAL, KittenException.DEFECT);
+    return Problem.of(ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL);
   }
 
   private static boolean isClientGone(Throwable failure) {
@@ -100,7 +101,7 @@ public final class Failures {
 
   /** A request as logs show it, without characters that could look like another line. */
   private static String nameOf(Exchange exchange) {
-    String path = LogText.visible(LogText.withoutCredentials(exchange.rawPath()));
+    String path = LogText.onlyVisibleAscii(LogText.withoutCredentials(exchange.rawPath()));
     return exchange.method() + " " + path + " (request " + exchange.requestId() + ")";
   }
 

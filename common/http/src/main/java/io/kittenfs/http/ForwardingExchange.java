@@ -127,8 +127,8 @@ public abstract class ForwardingExchange implements Exchange {
   }
 
   @Override
-  public void reserve(long bytes) {
-    exchange.reserve(bytes);
+  public void reserveMemory(long bytes) {
+    exchange.reserveMemory(bytes);
   }
 
   @Override

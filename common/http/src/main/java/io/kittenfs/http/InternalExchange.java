@@ -80,12 +80,12 @@ public abstract class InternalExchange implements Exchange {
   }
 
   /** The header fields of the response. */
-  public final HttpFields.Mutable answered() {
+  public final HttpFields.Mutable responseHeaders() {
     return fields;
   }
 
   /** The body of the response. */
-  public final ByteArrayOutputStream answeredBody() {
+  public final ByteArrayOutputStream responseBody() {
     return body;
   }
 

@@ -34,7 +34,7 @@ public final class JsonBodies {
    *
    * @param fields the names that the body may contain
    */
-  public static <T> T parseOnly(
+  public static <T> T parseStrictly(
       byte[] body, Class<T> type, Set<String> fields, String whatIsWrong) {
     Map<?, ?> sent = WireJson.parse(body, Map.class, whatIsWrong);
     for (Object field : sent.keySet()) {
@@ -59,7 +59,7 @@ public final class JsonBodies {
 
   /** The body as bytes, empty when there is none; limits as in {@link #read}. */
   public static byte[] body(Exchange exchange, int limit, String whatIsWrong) throws IOException {
-    return Documents.forParser(
+    return Documents.reserveForParsing(
         exchange, Documents.read(exchange, limit).orElseThrow(() -> invalid(whatIsWrong)));
   }
 }

@@ -19,7 +19,7 @@ public final class LogText {
    * Matches a path under /tokens in which the id is longer than a token id can be. The client may
    * have sent the secret token instead of its id.
    */
-  private static final Pattern MISTAKEN_ID =
+  private static final Pattern TOKEN_IN_PLACE_OF_ID =
       Pattern.compile("(?i)^(/+tokens?/)(?![0-9a-f]{12}/(?:rotate|password))[^?]{13,}");
 
   private static final Pattern TOKEN = Pattern.compile("kfs_[\\w-]{43}");
@@ -29,7 +29,9 @@ public final class LogText {
   /** The target of a request without the credentials that it may have, also by mistake. */
   public static String withoutCredentials(String target) {
     return withoutTokens(
-        PARAMETER.matcher(MISTAKEN_ID.matcher(target).replaceFirst("$1{id}")).replaceAll("$1=..."));
+        PARAMETER
+            .matcher(TOKEN_IN_PLACE_OF_ID.matcher(target).replaceFirst("$1{id}"))
+            .replaceAll("$1=..."));
   }
 
   /** Any text without the tokens in it. */
@@ -40,13 +42,13 @@ public final class LogText {
   /**
    * The text with a question mark for each space, and for each character that is not visible ASCII.
    */
-  public static String visible(String text) {
+  public static String onlyVisibleAscii(String text) {
     return NOT_VISIBLE.replaceFrom(text, '?');
   }
 
   /**
    * The text with a question mark for each character that is not printable ASCII. Unlike {@link
-   * #visible}, this keeps spaces.
+   * #onlyVisibleAscii}, this keeps spaces.
    */
   public static String inOneLine(String text) {
     return NOT_VISIBLE.and(CharMatcher.isNot(' ')).replaceFrom(text, '?');

@@ -33,7 +33,7 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private final Scheduler scheduler;
   private final long maxReports;
   private final AtomicLong bytesRead = new AtomicLong();
-  private final BooleanSupplier isPassingOn;
+  private final BooleanSupplier isForwarding;
 
   /**
    * Whether the route waits for the sender. That wait causes no reports, because they would keep
@@ -48,21 +48,21 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   private Scheduler.Timer timer = () -> {};
   private CompletableFuture<?> sending = CompletableFuture.completedFuture(null);
   private boolean isOver;
-  private long diskReports;
-  private long passingReports;
+  private long reportsWhileWaitingForDisk;
+  private long reportsWhileForwarding;
 
   /**
    * Wraps an exchange. Close the wrapper before anything else answers the request.
    *
-   * @param isPassingOn whether this node is forwarding data to further nodes; that transfer has its
-   *     own idle timeout
+   * @param isForwarding whether this node is forwarding data to further nodes; that transfer has
+   *     its own idle timeout
    * @param maxWait how long the route may wait for its own disk after the last byte
    */
   public ProgressReports(
-      Exchange exchange, Scheduler scheduler, BooleanSupplier isPassingOn, Duration maxWait) {
+      Exchange exchange, Scheduler scheduler, BooleanSupplier isForwarding, Duration maxWait) {
     super(exchange);
     this.maxReports = maxWait.dividedBy(INTERVAL);
-    this.isPassingOn = isPassingOn;
+    this.isForwarding = isForwarding;
     this.scheduler = scheduler;
   }
 
@@ -77,7 +77,7 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
       @Override
       public int read() throws IOException {
         waitsForSender = true;
-        return noted(super.read());
+        return recordRead(super.read());
       }
 
       @Override
@@ -85,12 +85,12 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
         waitsForSender = true;
         int count = super.read(bytes, offset, length);
         bytesRead.addAndGet(Math.max(0, count));
-        return noted(count);
+        return recordRead(count);
       }
     };
   }
 
-  private int noted(int result) {
+  private int recordRead(int result) {
     waitsForSender = false;
     hasRead = true;
     hasReadAll = result < 0;
@@ -113,9 +113,9 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   }
 
   private boolean mayWaitLonger() {
-    return (isPassingOn.getAsBoolean()
-            && passingReports++ < maxReports + bytesRead.get() / BYTES_PER_REPORT)
-        || (hasReadAll && diskReports++ < maxReports);
+    return (isForwarding.getAsBoolean()
+            && reportsWhileForwarding++ < maxReports + bytesRead.get() / BYTES_PER_REPORT)
+        || (hasReadAll && reportsWhileWaitingForDisk++ < maxReports);
   }
 
   @Override

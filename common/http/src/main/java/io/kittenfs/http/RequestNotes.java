@@ -156,7 +156,7 @@ public final class RequestNotes {
    * Creates the notes of a request that is not logged. They record only the sender, because the
    * history of a key names the author of each change.
    */
-  public static RequestNotes ofSender() {
+  public static RequestNotes recordingOnlySender() {
     return new RequestNotes();
   }
 
@@ -171,11 +171,11 @@ public final class RequestNotes {
    * Notes that the request uses the admin right, or is about an account or the settings of a
    * bucket. If it is a change, the log of the node names its sender, who must be known by now.
    */
-  public void administers() {
+  public void markAsAdministrative() {
     administrator = sender;
   }
 
-  /** The sender that {@link #administers} has noted. Only the first call returns it. */
+  /** The sender that {@link #markAsAdministrative} has noted. Only the first call returns it. */
   public Optional<Sender> takeAdministrator() {
     Optional<Sender> noted = Optional.ofNullable(administrator);
     administrator = null;
@@ -188,7 +188,7 @@ public final class RequestNotes {
    * @param name of the operation, such as {@code DELETE_OBJECT}
    * @param fullKey with its bucket; empty for none
    */
-  public void about(String name, String fullKey) {
+  public void noteS3Operation(String name, String fullKey) {
     if (isLogged) {
       operation = name;
       key = fullKey;
@@ -202,12 +202,13 @@ public final class RequestNotes {
    * @param method of the same request for this key alone
    * @return takes the status of such a request
    */
-  public IntConsumer list(String method, String fullKey, String version) {
-    return list(method, fullKey, version, Removal.Kind.PRESENT);
+  public IntConsumer noteListedKey(String method, String fullKey, String version) {
+    return noteListedKey(method, fullKey, version, Removal.Kind.PRESENT);
   }
 
   /** Notes a key that the body lists, for a request that may delete more than the present value. */
-  public IntConsumer list(String method, String fullKey, String version, Removal.Kind removal) {
+  public IntConsumer noteListedKey(
+      String method, String fullKey, String version, Removal.Kind removal) {
     if (!isLogged) {
       return status -> {};
     }
@@ -228,7 +229,7 @@ public final class RequestNotes {
   }
 
   /** Notes the object that a request copies. */
-  public void copies(String fullKey, String version) {
+  public void noteCopySource(String fullKey, String version) {
     if (isLogged) {
       source = new NamedKey("GET", fullKey, version, Removal.Kind.PRESENT);
     }
@@ -238,13 +239,13 @@ public final class RequestNotes {
    * Stores the parsed form of the request, so that it need not be parsed again if the request moves
    * from the non-blocking route to a thread.
    */
-  public void keep(Object request) {
+  public void keepParsedRequest(Object request) {
     if (this != NONE) {
       parsed = request;
     }
   }
 
-  public <T> Optional<T> kept(Class<T> type) {
+  public <T> Optional<T> parsedRequest(Class<T> type) {
     return Optional.ofNullable(parsed).map(type::cast);
   }
 

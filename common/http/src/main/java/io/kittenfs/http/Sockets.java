@@ -7,7 +7,7 @@ public final class Sockets {
   private Sockets() {}
 
   /** The end point itself, or the one below its TLS. */
-  public static EndPoint below(EndPoint end) {
+  public static EndPoint unwrapTls(EndPoint end) {
     return end instanceof EndPoint.Wrapper tls ? tls.unwrap() : end;
   }
 }

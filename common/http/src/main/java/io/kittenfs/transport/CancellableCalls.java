@@ -16,17 +16,17 @@ public final class CancellableCalls {
   /** Kept in insertion order, so that a simulation is deterministic. */
   private final Set<Request> requests = Collections.synchronizedSet(new LinkedHashSet<>());
 
-  private volatile boolean over;
+  private volatile boolean isCancelled;
 
-  /** Registers a request that was begun; {@link #ended} must follow. */
-  void begun(Request request) {
+  /** Registers a request that was begun; {@link #unregister} must follow. */
+  void register(Request request) {
     requests.add(request);
-    if (over) {
+    if (isCancelled) {
       cancel(request);
     }
   }
 
-  void ended(Request request) {
+  void unregister(Request request) {
     requests.remove(request);
   }
 
@@ -36,7 +36,7 @@ public final class CancellableCalls {
 
   /** Cancels running requests, and all that begin after this. */
   public void cancelAll() {
-    over = true;
+    isCancelled = true;
     List.copyOf(requests).forEach(CancellableCalls::cancel);
   }
 }

@@ -81,7 +81,7 @@ public final class HttpWebhook implements Webhook {
         Optional<String> obstacle =
             redirects == MAX_REDIRECTS
                 ? Optional.of("is one too many")
-                : obstacle(answer.code(), url, next.get());
+                : whyNotFollowed(answer.code(), url, next.get());
         if (obstacle.isPresent()) {
           String why =
               "status %d, a redirect to %s that %s. Give the final URL instead."
@@ -126,7 +126,7 @@ public final class HttpWebhook implements Webhook {
    * Why a redirect is not followed. Another port may be another program, which must get neither the
    * token nor the event. The step from HTTP to HTTPS on the usual ports is the exception.
    */
-  static Optional<String> obstacle(int status, HttpUrl from, HttpUrl to) {
+  static Optional<String> whyNotFollowed(int status, HttpUrl from, HttpUrl to) {
     if (status != 307 && status != 308) {
       return Optional.of("would turn the POST into a GET");
     }

@@ -45,7 +45,7 @@ public final class JettyConnections implements Connections {
    * The most connections to one node. The limit is high because each client that slowly downloads a
    * large value occupies one connection.
    */
-  private static final int CONNECTIONS_TO_ONE_NODE = 4096;
+  private static final int MAX_CONNECTIONS_PER_NODE = 4096;
 
   /**
    * The size limit for the line and headers of an outgoing request. It exceeds what a node accepts
@@ -53,10 +53,10 @@ public final class JettyConnections implements Connections {
    */
   private static final int MAX_HEAD_BYTES = 32 << 10;
 
-  private static final int WAITING_FOR_ONE_NODE = 1024;
+  private static final int MAX_QUEUED_REQUESTS_PER_NODE = 1024;
   private static final long CONNECT_MILLIS = 1_000;
 
-  private final UnaryOperator<InetSocketAddress> network;
+  private final UnaryOperator<InetSocketAddress> addressMapping;
 
   private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(connector(new NoTls())));
   private final Supplier<HttpClient> https;
@@ -64,11 +64,11 @@ public final class JettyConnections implements Connections {
   private final Queue<HttpClient> started = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param network maps an address to the one to connect to
+   * @param addressMapping maps an address to the one to connect to
    * @param tls decides which certificates of other nodes to trust
    */
-  public JettyConnections(UnaryOperator<InetSocketAddress> network, NodeTls tls) {
-    this.network = network;
+  public JettyConnections(UnaryOperator<InetSocketAddress> addressMapping, NodeTls tls) {
+    this.addressMapping = addressMapping;
     this.https = Suppliers.memoize(() -> start(connector(trusting(tls))));
   }
 
@@ -100,7 +100,7 @@ public final class JettyConnections implements Connections {
         new ClientConnector() {
           @Override
           public void connect(SocketAddress address, Map<String, Object> context) {
-            super.connect(network.apply((InetSocketAddress) address), context);
+            super.connect(addressMapping.apply((InetSocketAddress) address), context);
           }
         };
     connector.setSslContextFactory(tls);
@@ -123,7 +123,7 @@ public final class JettyConnections implements Connections {
     // Jetty would turn Content-Encoding: GZIP into gzip.
     transport.setHeaderCacheCaseSensitive(true);
     transport.setHeaderCacheSize(0);
-    transport.setConnectionPoolFactory(node -> new LiveConnections(node, CONNECTIONS_TO_ONE_NODE));
+    transport.setConnectionPoolFactory(node -> new LiveConnections(node, MAX_CONNECTIONS_PER_NODE));
     HttpClient client = new HttpClient(transport);
     client.setExecutor(connector.getExecutor());
     client.setFollowRedirects(false);
@@ -131,7 +131,7 @@ public final class JettyConnections implements Connections {
     client.setDefaultRequestContentType(null);
     client.setMaxRequestHeadersSize(MAX_HEAD_BYTES);
     client.setHttpCookieStore(new HttpCookieStore.Empty());
-    client.setMaxRequestsQueuedPerDestination(WAITING_FOR_ONE_NODE);
+    client.setMaxRequestsQueuedPerDestination(MAX_QUEUED_REQUESTS_PER_NODE);
     client.setConnectTimeout(CONNECT_MILLIS);
     client.setIdleTimeout(LiveConnections.IDLE_MILLIS);
     try {
@@ -153,7 +153,7 @@ public final class JettyConnections implements Connections {
     @Override
     protected Runnable onContinue(Request request) {
       if (request.getBody() instanceof StreamedBody body) {
-        body.want();
+        body.markAccepted();
       }
       return null;
     }

@@ -60,7 +60,7 @@ final class LiveConnections extends DuplexConnectionPool {
     if (connection instanceof org.eclipse.jetty.io.Connection io) {
       EndPoint end = io.getEndPoint();
       // Over TLS the socket, whose timeout applies, is wrapped.
-      EndPoint socket = Sockets.below(end);
+      EndPoint socket = Sockets.unwrapTls(end);
       if (socket instanceof org.eclipse.jetty.io.IdleTimeout timed) {
         // Restart the idle time: the connection may have been idle for longer than the new timeout.
         timed.notIdle();

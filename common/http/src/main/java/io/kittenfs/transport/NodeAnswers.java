@@ -18,7 +18,7 @@ final class NodeAnswers {
   private static final String PROBLEM = "application/problem+json";
 
   /** The end of the error message for a 401 response from another node. */
-  private static final String STRANGER =
+  private static final String CREDENTIALS_REJECTED =
       "rejected this node's credentials, and did nothing. Start both with the same"
           + " --cluster-secret-file.";
 
@@ -31,20 +31,21 @@ final class NodeAnswers {
    * @throws NodeUnreachableException when it does not come from a node of this cluster, or comes
    *     from another node than the one that was asked
    */
-  static byte[] successful(Response response, byte[] body) {
+  static byte[] requireSuccess(Response response, byte[] body) {
     int status = response.getStatus();
     if (HttpStatus.isSuccess(status)) {
       return body;
     }
     if (!isProblem(response)) {
-      throw strange(response.getRequest(), "is not a KittenFS node: it answered " + status + ".");
+      throw unusableResponse(
+          response.getRequest(), "is not a KittenFS node: it answered " + status + ".");
     }
     if (status == ErrorCode.UNAUTHENTICATED.status()) {
-      throw strange(response.getRequest(), STRANGER);
+      throw unusableResponse(response.getRequest(), CREDENTIALS_REJECTED);
     }
     ProblemDocument problem = ProblemDocument.parse(body);
     if (ErrorCode.ofAnswer(status, problem.reason()) == ErrorCode.MISDIRECTED) {
-      throw NodeUnreachableException.somebodyElse(nodeOf(response.getRequest()), problem.detail());
+      throw NodeUnreachableException.wrongNode(nodeOf(response.getRequest()), problem.detail());
     }
     throw new NodeRefusedException(status, problem);
   }
@@ -54,7 +55,8 @@ final class NodeAnswers {
     try {
       return WireJson.read(answer, type);
     } catch (IOException e) {
-      throw strange(request, "sent an unexpected response: it may be another kind of node.");
+      throw unusableResponse(
+          request, "sent an unexpected response: it may be another kind of node.");
     }
   }
 
@@ -63,7 +65,7 @@ final class NodeAnswers {
     return type != null && type.startsWith(PROBLEM);
   }
 
-  static NodeUnreachableException strange(Request request, String what) {
+  static NodeUnreachableException unusableResponse(Request request, String what) {
     return new NodeUnreachableException(nodeOf(request), what);
   }
 

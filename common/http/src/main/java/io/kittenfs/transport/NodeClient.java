@@ -36,7 +36,7 @@ import org.eclipse.jetty.http.HttpHeader;
  * NodeRefusedException} when the other node refuses. Safe for use by many threads.
  */
 public final class NodeClient implements Closeable {
-  private static final Duration HEARTBEAT_REQUEST = Duration.ofSeconds(2);
+  private static final Duration HEARTBEAT_REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
   private final NodeHttp http;
 
@@ -113,8 +113,10 @@ public final class NodeClient implements Closeable {
       Duration deadline) {
     String route =
         scope.coversHistory()
-            ? KvProtocol.HISTORIES
-            : scope.kind() == ListScope.Kind.UPLOADS ? KvProtocol.UPLOADS : KvProtocol.VALUES;
+            ? KvProtocol.HISTORIES_ROUTE
+            : scope.kind() == ListScope.Kind.UPLOADS
+                ? KvProtocol.UPLOADS_ROUTE
+                : KvProtocol.VALUES_ROUTE;
     RequestTarget url = RequestTarget.of(route).with("prefix", scope.prefix());
     if (!scope.delimiter().isEmpty()) {
       url.with("delimiter", scope.delimiter());
@@ -145,7 +147,9 @@ public final class NodeClient implements Closeable {
   public CompletableFuture<KeyReplica> explain(
       NodeAddress worker, int group, Key key, Duration deadline) {
     RequestTarget url =
-        RequestTarget.of(KvProtocol.EXPLAIN).with("key", key.text()).with(KvProtocol.GROUP, group);
+        RequestTarget.of(KvProtocol.EXPLAIN_ROUTE)
+            .with("key", key.text())
+            .with(KvProtocol.GROUP, group);
     return http.ask(get(worker, url), deadline, KeyReplica.class);
   }
 
@@ -196,7 +200,7 @@ public final class NodeClient implements Closeable {
   }
 
   /** A master's whole metadata, as unparsed JSON: {@code GET /gets}. */
-  public byte[] gets(NodeAddress master, int limit, Duration deadline) {
+  public byte[] masterMetadata(NodeAddress master, int limit, Duration deadline) {
     RequestTarget url = RequestTarget.of("/gets").with("limit", limit);
     return http.call(get(master, url), deadline);
   }
@@ -276,7 +280,7 @@ public final class NodeClient implements Closeable {
    * @return completes when nothing more will come from the worker; how it completes does not matter
    */
   public CompletableFuture<?> requestHeartbeat(NodeAddress worker) {
-    return http.ask(worker, Endpoints.REQUEST_HEARTBEAT.with(), HEARTBEAT_REQUEST);
+    return http.ask(worker, Endpoints.REQUEST_HEARTBEAT.with(), HEARTBEAT_REQUEST_TIMEOUT);
   }
 
   private boolean delete(NodeAddress worker, RequestTarget url, Duration deadline) {

@@ -110,18 +110,18 @@ public final class NodeHttp implements Closeable {
   }
 
   /** Changes the idle timeout of a request whose response has begun. */
-  public static void allowSilence(Request request, Duration atMost) {
+  public static void setIdleTimeout(Request request, Duration atMost) {
     LiveConnections.setIdleTimeout(request.getConnection(), atMost.toMillis());
   }
 
   /** How much of a request that failed for this cause may have arrived. */
-  public static Sent sent(Request request, Throwable cause) {
+  public static Sent howMuchWasSent(Request request, Throwable cause) {
     // Over TLS, Jetty assigns the connection before the handshake has verified the other node. If
     // that check fails, nothing was sent although the request has a connection.
     if (request.getConnection() == null || NodeUnreachableException.isUntrusted(cause)) {
       return Sent.NOTHING;
     }
-    return request.getBody() instanceof StreamedBody body && !body.isWanted()
+    return request.getBody() instanceof StreamedBody body && !body.isAccepted()
         ? Sent.HEAD
         : Sent.ALL;
   }
@@ -182,7 +182,7 @@ public final class NodeHttp implements Closeable {
                 connections.prepare(request, Timeouts.within(deadline)), MAX_ANSWER_BYTES)
             .send()
             .handleAsync(
-                (response, failure) -> read(request, whole(request, response, failure), type),
+                (response, failure) -> read(request, bodyOrThrow(request, response, failure), type),
                 connections.executor(request))
             .whenComplete(
                 (value, failure) -> {
@@ -196,11 +196,11 @@ public final class NodeHttp implements Closeable {
     return answer;
   }
 
-  private byte[] whole(Request request, ContentResponse response, Throwable failure) {
+  private byte[] bodyOrThrow(Request request, ContentResponse response, Throwable failure) {
     if (failure != null) {
       throw unreachable(request, AwaitedResponse.asIo(failure));
     }
-    return NodeAnswers.successful(response, response.getContent());
+    return NodeAnswers.requireSuccess(response, response.getContent());
   }
 
   private static NodeUnreachableException unreachable(Request request, IOException cause) {
@@ -233,21 +233,21 @@ public final class NodeHttp implements Closeable {
    * @param running lets other threads cancel the request
    */
   public byte[] call(Request request, Timeouts timeouts, CancellableCalls running) {
-    try (NodeStream response = exchange(request, timeouts, running::begun)) {
+    try (NodeStream response = exchange(request, timeouts, running::register)) {
       return successful(request, response);
     } catch (IOException e) {
       throw unreachable(request, e);
     } finally {
-      running.ended(request);
+      running.unregister(request);
     }
   }
 
   private byte[] successful(Request request, NodeStream response) throws IOException {
     byte[] body = response.body().readNBytes(MAX_ANSWER_BYTES + 1);
     if (body.length > MAX_ANSWER_BYTES) {
-      throw NodeAnswers.strange(request, "sent a response that is too large.");
+      throw NodeAnswers.unusableResponse(request, "sent a response that is too large.");
     }
-    return NodeAnswers.successful(response.response(), body);
+    return NodeAnswers.requireSuccess(response.response(), body);
   }
 
   /** Sends a request. The body of the response is read as it arrives. */

@@ -24,7 +24,7 @@ public final class NodeStream implements Closeable {
    * The largest body whose unread rest is read and discarded on close, to keep the connection. For
    * larger bodies, opening a new connection is cheaper.
    */
-  private static final long SHORT = 64 << 10;
+  private static final long MAX_DRAINED_BYTES = 64 << 10;
 
   private static final int BUFFER_BYTES = 32 << 10;
 
@@ -122,6 +122,6 @@ public final class NodeStream implements Closeable {
       return true;
     }
     long length = response.getHeaders().getLongField(HttpHeader.CONTENT_LENGTH);
-    return length >= 0 && length <= SHORT;
+    return length >= 0 && length <= MAX_DRAINED_BYTES;
   }
 }

@@ -64,7 +64,7 @@ public final class NodeUnreachableException extends KittenException {
   }
 
   /** Another node than the intended one answers at that address, and did nothing. */
-  static NodeUnreachableException somebodyElse(String node, String detail) {
+  static NodeUnreachableException wrongNode(String node, String detail) {
     return new NodeUnreachableException(node, "is not the intended one. " + detail, true);
   }
 
@@ -74,7 +74,7 @@ public final class NodeUnreachableException extends KittenException {
   }
 
   /** Whether another node answers at that address, so that nothing was done. */
-  public boolean isSomebodyElse() {
+  public boolean isWrongNode() {
     return somebodyElse;
   }
 }

@@ -20,7 +20,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
   private final long length;
   private final Writer writer;
   private final Runnable onProgress;
-  private final CompletableFuture<Void> decided = new CompletableFuture<>();
+  private final CompletableFuture<Void> acceptedOrAnswered = new CompletableFuture<>();
   private volatile boolean isWanted;
   private volatile boolean isRefused;
 
@@ -60,9 +60,9 @@ public final class StreamedBody extends OutputStreamRequestContent {
   }
 
   /** Lets {@link #write} begin; called when the other node accepts the body. */
-  public void want() {
+  public void markAccepted() {
     isWanted = true;
-    decided.complete(null);
+    acceptedOrAnswered.complete(null);
   }
 
   /** Called when the other node reports progress. */
@@ -71,7 +71,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
   }
 
   /** Whether part of the body may have left this node. */
-  boolean isWanted() {
+  boolean isAccepted() {
     return isWanted;
   }
 
@@ -82,14 +82,14 @@ public final class StreamedBody extends OutputStreamRequestContent {
   void watch(Request request) {
     request.headers(fields -> fields.put(KvProtocol.REPORT_PROGRESS, "true"));
     if (!request.getHeaders().contains(HttpHeader.EXPECT)) {
-      want();
+      markAccepted();
     }
     request.onResponseHeaders(
         response -> {
           isRefused = response.getStatus() >= HttpStatus.BAD_REQUEST_400;
-          decided.complete(null);
+          acceptedOrAnswered.complete(null);
         });
-    request.onComplete(result -> decided.complete(null));
+    request.onComplete(result -> acceptedOrAnswered.complete(null));
   }
 
   /**
@@ -132,7 +132,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
 
   private void awaitDecision(Scheduler scheduler, Duration atMost) throws IOException {
     try {
-      if (!scheduler.await(decided, atMost.isZero() ? Scheduler.FOREVER : atMost)) {
+      if (!scheduler.await(acceptedOrAnswered, atMost.isZero() ? Scheduler.FOREVER : atMost)) {
         throw new SocketTimeoutException("the node did not accept the body in time");
       }
     } catch (InterruptedException e) {

@@ -45,7 +45,7 @@ class FailedConnectTest {
         ((HttpDestination) connections.destination(first)).failed(new ConnectException());
 
         assertThat(result.join().getFailure()).isInstanceOf(ConnectException.class);
-        assertThat(NodeHttp.sent(second, result.join().getFailure()))
+        assertThat(NodeHttp.howMuchWasSent(second, result.join().getFailure()))
             .isEqualTo(NodeHttp.Sent.NOTHING);
       } finally {
         ended.countDown();

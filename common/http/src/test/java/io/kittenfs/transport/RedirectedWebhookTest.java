@@ -113,7 +113,7 @@ class RedirectedWebhookTest {
     "http://a.invalid:8080/, https://a.invalid/, false"
   })
   void tlsMayBeginButNotEnd(String from, String to, boolean isFollowed) {
-    assertThat(HttpWebhook.obstacle(308, HttpUrl.get(from), HttpUrl.get(to)).isEmpty())
+    assertThat(HttpWebhook.whyNotFollowed(308, HttpUrl.get(from), HttpUrl.get(to)).isEmpty())
         .isEqualTo(isFollowed);
   }
 }

@@ -65,7 +65,7 @@ class UntrustedNodesTest {
   }
 
   private byte[] ask(NodeAddress node) {
-    return client.gets(node, 1, DEADLINE);
+    return client.masterMetadata(node, 1, DEADLINE);
   }
 
   @Test

@@ -7,9 +7,9 @@ package io.kittenfs.leveldb;
  * always the last one. Not thread-safe.
  */
 final class BatchOrder {
-  private static final long ANY = -1;
+  private static final long ANY_NUMBER = -1;
 
-  private long next = ANY;
+  private long next = ANY_NUMBER;
   private boolean isFirstOfLog = true;
   private boolean isFirstLog = true;
   private boolean hole;
@@ -30,7 +30,7 @@ final class BatchOrder {
    * @param changes the count of its changes
    */
   boolean follows(long offset, long number, int changes) {
-    hole |= (isFirstOfLog && offset != 0) || (next != ANY && number != next);
+    hole |= (isFirstOfLog && offset != 0) || (next != ANY_NUMBER && number != next);
     isFirstOfLog = false;
     next = number + changes;
     return !hole;

@@ -13,17 +13,17 @@ public final class CompactionPass {
   private final Database database;
   private final Compactor compactor;
   private final byte family;
-  private final boolean isOfFamily;
+  private final boolean coversWholeFamily;
   private final double minDeadShare;
-  private KeyRange rest;
+  private KeyRange remainingRange;
   private boolean hasBegun;
   private boolean hasWritten;
 
   /** The dead bytes that were counted before this pass, and that it has not freed. */
-  private long expected;
+  private long expectedDeadBytes;
 
   /** The dead bytes in ranges that were not worth a compaction. */
-  private long skipped;
+  private long skippedDeadBytes;
 
   /**
    * The next key that may be live: no live row lies between the last range and this key. It is
@@ -36,10 +36,10 @@ public final class CompactionPass {
     this.database = database;
     this.compactor = compactor;
     this.family = range.from()[0];
-    this.isOfFamily = range.isFamily();
+    this.coversWholeFamily = range.isFamily();
     this.minDeadShare = minDeadShare;
-    this.rest = range;
-    this.nextLive = rest.from();
+    this.remainingRange = range;
+    this.nextLive = remainingRange.from();
   }
 
   /**
@@ -50,23 +50,23 @@ public final class CompactionPass {
    */
   public boolean step() throws IOException {
     if (!hasBegun) {
-      expected = database.deadBytes().of(family);
+      expectedDeadBytes = database.deadBytes().of(family);
       hasWritten = database.hasNewRows();
       compactor.flush();
       hasBegun = true;
       return false;
     }
-    if (!rest.isEmpty()) {
-      KeyRange range = rest.head(Compactor.MAX_STEP_BYTES, compactor::tableBytes);
+    if (!remainingRange.isEmpty()) {
+      KeyRange range = remainingRange.head(Compactor.MAX_STEP_BYTES, compactor::tableBytes);
       compactIfWorthIt(range);
-      rest = rest.after(range);
+      remainingRange = remainingRange.after(range);
       return false;
     }
     if (hasWritten) {
       compactor.removeOldTables();
     }
-    if (isOfFamily) {
-      database.deadBytes().add(family, skipped - expected);
+    if (coversWholeFamily) {
+      database.deadBytes().add(family, skippedDeadBytes - expectedDeadBytes);
     }
     return true;
   }
@@ -75,13 +75,13 @@ public final class CompactionPass {
     long size = compactor.tableBytes(range);
     long dead = Math.max(0, size - liveBytes(range));
     if (dead <= minDeadShare * size) {
-      skipped += dead;
+      skippedDeadBytes += dead;
       return;
     }
     compactor.compact(range);
     hasWritten = true;
-    long freed = Math.min(dead, expected);
-    expected -= freed;
+    long freed = Math.min(dead, expectedDeadBytes);
+    expectedDeadBytes -= freed;
     database.deadBytes().add(family, -freed);
   }
 
@@ -100,7 +100,7 @@ public final class CompactionPass {
         size.add(cursor.key(), cursor.value());
       }
     }
-    nextLive = rest.to();
+    nextLive = remainingRange.to();
     return size.bytes();
   }
 }

@@ -18,7 +18,7 @@ public final class Compactor {
    * The free space that one step needs. It exceeds the size of the step's range, because tables
    * that reach beyond the range are rewritten, too.
    */
-  private static final long STEP_ROOM = MAX_STEP_BYTES + (32 << 20);
+  private static final long STEP_SPACE_BYTES = MAX_STEP_BYTES + (32 << 20);
 
   /** LevelDB compacts level 1 by itself down to 10 MiB; a level above this size shows a backlog. */
   private static final long MAX_FIRST_LEVEL_BYTES = 16 << 20;
@@ -41,7 +41,7 @@ public final class Compactor {
 
   /** About how many bytes the tables have for a range, with dead rows. */
   public long tableBytes(KeyRange range) {
-    return database.ask(engine -> engine.tableBytes(range));
+    return database.readFromEngine(engine -> engine.tableBytes(range));
   }
 
   /**
@@ -49,7 +49,7 @@ public final class Compactor {
    * once.
    */
   public long unmergedBytes() {
-    return database.ask(engine -> engine.logBytes() + engine.levelBytes(0));
+    return database.readFromEngine(engine -> engine.logBytes() + engine.levelBytes(0));
   }
 
   /**
@@ -59,8 +59,10 @@ public final class Compactor {
    */
   public long roomNeeded(long liveBytes) {
     long merged =
-        Math.max(STEP_ROOM, unmergedBytes() + database.ask(engine -> engine.levelBytes(1)));
-    return Math.min(merged, liveBytes + database.ask(EngineDatabase::logBytes));
+        Math.max(
+            STEP_SPACE_BYTES,
+            unmergedBytes() + database.readFromEngine(engine -> engine.levelBytes(1)));
+    return Math.min(merged, liveBytes + database.readFromEngine(EngineDatabase::logBytes));
   }
 
   /**
@@ -77,7 +79,7 @@ public final class Compactor {
    */
   public boolean isBehind() {
     return database.hasNewRows()
-        && database.ask(engine -> engine.levelBytes(1)) > MAX_FIRST_LEVEL_BYTES;
+        && database.readFromEngine(engine -> engine.levelBytes(1)) > MAX_FIRST_LEVEL_BYTES;
   }
 
   /**
@@ -85,7 +87,8 @@ public final class Compactor {
    * Any thread may ask.
    */
   public long backlogBytes() {
-    return Math.max(0, database.ask(engine -> engine.levelBytes(0)) - NORMAL_LEVEL_ZERO_BYTES);
+    return Math.max(
+        0, database.readFromEngine(engine -> engine.levelBytes(0)) - NORMAL_LEVEL_ZERO_BYTES);
   }
 
   /** Merges the newest rows into the tables. Writes nothing if there are none. */

@@ -23,7 +23,7 @@ final class CurrentFile {
   private CurrentFile() {}
 
   /** The manifest that CURRENT names, which may be missing. */
-  static Optional<Path> named(Path directory) throws IOException {
+  static Optional<Path> namedManifest(Path directory) throws IOException {
     return SyncedFile.read(directory.resolve("CURRENT"))
         .filter(CurrentFile::namesManifest)
         .map(name -> directory.resolve(new String(name, StandardCharsets.US_ASCII).strip()));
@@ -31,7 +31,7 @@ final class CurrentFile {
 
   /** Makes CURRENT name this manifest, if CURRENT is missing or names no manifest. */
   static void restore(Path manifest) throws IOException {
-    if (named(manifest.getParent()).isEmpty()) {
+    if (namedManifest(manifest.getParent()).isEmpty()) {
       Path next = manifest.resolveSibling("CURRENT.dbtmp");
       SyncedFile.write(next, manifest.getFileName() + "\n");
       Files.move(next, manifest.resolveSibling("CURRENT"), StandardCopyOption.ATOMIC_MOVE);

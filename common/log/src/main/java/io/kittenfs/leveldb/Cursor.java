@@ -34,8 +34,8 @@ public final class Cursor implements Closeable {
    * Runs a step while the cursor and its database are open. The native library crashes the process
    * when a closed iterator is used.
    */
-  private <T> T use(Supplier<T> step) {
-    Lock use = database.use();
+  private <T> T runWhileOpen(Supplier<T> step) {
+    Lock use = database.lockOpen();
     try {
       if (ended) {
         throw new KittenException(
@@ -45,7 +45,7 @@ public final class Cursor implements Closeable {
       try {
         return step.get();
       } catch (RuntimeException e) {
-        throw Database.failed(e);
+        throw Database.databaseError(e);
       }
     } finally {
       use.unlock();
@@ -55,7 +55,7 @@ public final class Cursor implements Closeable {
   /** Moves to just before the first key that is equal to or greater than this one. */
   public void seek(byte[] key) {
     entry =
-        use(
+        runWhileOpen(
             () -> {
               iterator.seek(key);
               return null;
@@ -64,7 +64,7 @@ public final class Cursor implements Closeable {
 
   /** Moves to the next key; returns false after the last one. */
   public boolean next() {
-    entry = use(iterator::next);
+    entry = runWhileOpen(iterator::next);
     return entry != null;
   }
 
@@ -85,7 +85,7 @@ public final class Cursor implements Closeable {
    */
   public byte[] get(byte[] key) {
     seek(key);
-    Map.Entry<byte[], byte[]> found = use(iterator::peek);
+    Map.Entry<byte[], byte[]> found = runWhileOpen(iterator::peek);
     return found != null && Arrays.equals(found.getKey(), key) ? found.getValue() : null;
   }
 
@@ -118,7 +118,7 @@ public final class Cursor implements Closeable {
   public void close() {
     Lock use;
     try {
-      use = database.use();
+      use = database.lockOpen();
     } catch (KittenException e) {
       // The database has closed this cursor, too.
       return;

@@ -41,7 +41,7 @@ public final class Database implements Closeable {
    * Serialises writes. The lock is fair, like LevelDB's own queue of writers: with a monitor, some
    * of many writers wait long.
    */
-  private final Lock writing = new ReentrantLock(true);
+  private final Lock writeOrderLock = new ReentrantLock(true);
 
   private final DeadBytes dead = new DeadBytes();
   private final DeadRuns runs = new DeadRuns(this);
@@ -84,21 +84,21 @@ public final class Database implements Closeable {
 
   /** The value under this key, or null. */
   public byte[] get(byte[] key) {
-    if (resident.keep(key)) {
+    if (resident.isResident(key)) {
       checkOpen();
       return resident.get(key);
     }
     reads.increment();
-    return ask(engine -> engine.get(key));
+    return readFromEngine(engine -> engine.get(key));
   }
 
   /** Reads from the engine while the database stays open. */
-  <T> T ask(Function<EngineDatabase, T> question) {
-    Lock use = use();
+  <T> T readFromEngine(Function<EngineDatabase, T> question) {
+    Lock use = lockOpen();
     try {
       return question.apply(db);
     } catch (RuntimeException e) {
-      throw failed(e);
+      throw databaseError(e);
     } finally {
       use.unlock();
     }
@@ -120,17 +120,17 @@ public final class Database implements Closeable {
    *     earlier
    */
   public void write(Changes writes, boolean sync) throws IOException {
-    Lock use = use();
-    writing.lock();
+    Lock use = lockOpen();
+    writeOrderLock.lock();
     try {
       hasNewRows = true;
-      versions.changing(writes, () -> append(writes, sync));
+      versions.runWrite(writes, () -> append(writes, sync));
       // Count the dead rows only after the write. Otherwise a compaction pass could find counted
       // rows still alive, and would remove them from the count for good.
       dead.count(writes);
       runs.sample(writes);
     } finally {
-      writing.unlock();
+      writeOrderLock.unlock();
       use.unlock();
     }
   }
@@ -139,7 +139,7 @@ public final class Database implements Closeable {
     if (failure != null) {
       throw new IOException("The disk failed earlier; nothing was written", failure);
     }
-    orFail(
+    runOrStopWrites(
         () -> {
           if (db.write(writes, sync)) {
             db.sync();
@@ -160,11 +160,11 @@ public final class Database implements Closeable {
    * @throws IOException when the disk fails; the database accepts no more writes then
    */
   void compact(KeyRange range) throws IOException {
-    Lock use = use();
+    Lock use = lockOpen();
     try {
       hasNewRows = false;
       writeTombstones(range.from(), range.to());
-      orFail(() -> db.compact(range));
+      runOrStopWrites(() -> db.compact(range));
       // The old log is open, and keeps its space, until a write goes to the new one.
       writeTombstones(range.to());
     } finally {
@@ -177,7 +177,7 @@ public final class Database implements Closeable {
    * deleted.
    */
   private void writeTombstones(byte[]... places) throws IOException {
-    writing.lock();
+    writeOrderLock.lock();
     try {
       Changes tombstones = new Changes();
       for (byte[] place : places) {
@@ -185,12 +185,12 @@ public final class Database implements Closeable {
       }
       append(tombstones, false);
     } finally {
-      writing.unlock();
+      writeOrderLock.unlock();
     }
   }
 
   private byte[] unusedKeyAt(byte[] place) {
-    return ask(engine -> engine.get(place)) == null
+    return readFromEngine(engine -> engine.get(place)) == null
         ? place
         : unusedKeyAt(Arrays.copyOf(place, place.length + 1));
   }
@@ -218,7 +218,7 @@ public final class Database implements Closeable {
   }
 
   /** Runs a change of the files; if it fails, the database accepts no more writes. */
-  private void orFail(IoAction change) throws IOException {
+  private void runOrStopWrites(IoAction change) throws IOException {
     try {
       change.run();
     } catch (IOException | RuntimeException | Error e) {
@@ -236,9 +236,9 @@ public final class Database implements Closeable {
    * @throws IOException when the disk fails
    */
   public void sync() throws IOException {
-    Lock use = use();
+    Lock use = lockOpen();
     try {
-      orFail(db::sync);
+      runOrStopWrites(db::sync);
     } finally {
       use.unlock();
     }
@@ -270,7 +270,7 @@ public final class Database implements Closeable {
     NavigableMap<byte[], byte[]> rows = new TreeMap<>(residentRows());
     pending.forEach(
         (key, value) -> {
-          if (resident.keep(key)) {
+          if (resident.isResident(key)) {
             value.ifPresentOrElse(present -> rows.put(key, present), () -> rows.remove(key));
           }
         });
@@ -284,15 +284,15 @@ public final class Database implements Closeable {
 
   /** A new consistent view of the whole database, as of now. The caller closes it. */
   public Cursor cursor() {
-    Lock use = use();
+    Lock use = lockOpen();
     try {
-      long[] before = versions.now();
+      long[] before = versions.currentCounts();
       EngineIterator iterator = db.iterator();
-      Cursor cursor = new Cursor(this, iterator, versions.since(before));
+      Cursor cursor = new Cursor(this, iterator, versions.unchangedSince(before));
       cursors.add(cursor);
       return cursor;
     } catch (RuntimeException e) {
-      throw failed(e);
+      throw databaseError(e);
     } finally {
       use.unlock();
     }
@@ -303,7 +303,7 @@ public final class Database implements Closeable {
    * being changed. See {@link Cursor#versionOf}.
    */
   public OptionalLong versionOf(byte family) {
-    return versions.since(versions.now()).apply(family);
+    return versions.unchangedSince(versions.currentCounts()).apply(family);
   }
 
   /**
@@ -342,7 +342,7 @@ public final class Database implements Closeable {
       checkOpen();
       next.checkOpen();
       endCursors();
-      orFail(durably);
+      runOrStopWrites(durably);
       before = db;
       db = next.detachEngine();
       failure = next.failure;
@@ -378,7 +378,7 @@ public final class Database implements Closeable {
    * EngineDatabase#temporaryBytes}.
    */
   public long temporaryBytes() {
-    return ask(EngineDatabase::temporaryBytes);
+    return readFromEngine(EngineDatabase::temporaryBytes);
   }
 
   /** Waits for running calls, ends the cursors and closes the database. Idempotent. */
@@ -400,7 +400,7 @@ public final class Database implements Closeable {
   }
 
   /** Keeps the database open until the returned lock is released. */
-  Lock use() {
+  Lock lockOpen() {
     Lock use = lock.readLock();
     use.lock();
     try {
@@ -423,7 +423,7 @@ public final class Database implements Closeable {
     cursors.remove(cursor);
   }
 
-  static KittenException failed(RuntimeException cause) {
+  static KittenException databaseError(RuntimeException cause) {
     return new KittenException(
         ErrorCode.INTERNAL, "The database failed. See this node's log for the cause.", cause);
   }

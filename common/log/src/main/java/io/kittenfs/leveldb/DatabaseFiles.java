@@ -30,7 +30,7 @@ public final class DatabaseFiles {
       " Restore a backup. To give up the writes from there on instead, put an empty file RUNNING beside it, replacing any that is there.";
 
   /** The file that holds the name and the size of the newest log at the last clean close. */
-  private static final String LOG_SIZE = "LOG-SIZE";
+  private static final String LOG_SIZE_FILE = "LOG-SIZE";
 
   private static final Pattern TABLE = Pattern.compile("([0-9]{1,18})\\.(sst|ldb)");
 
@@ -85,7 +85,7 @@ public final class DatabaseFiles {
     Map<Long, Path> tables = tables(directory);
     List<Path> logs = LogFiles.list(directory);
     boolean hasRows = !tables.isEmpty() || logs.stream().anyMatch(log -> log.toFile().length() > 0);
-    Optional<Path> named = CurrentFile.named(directory);
+    Optional<Path> named = CurrentFile.namedManifest(directory);
     if (named.isEmpty() && !hasRows && Files.notExists(directory.resolve("CURRENT"))) {
       return Optional.empty();
     }
@@ -110,7 +110,7 @@ public final class DatabaseFiles {
     }
     if (logs.stream().noneMatch(log -> LogFiles.number(log) == manifest.oldestLog())) {
       if (manifest.oldestLog() == 0
-          ? hasRows || Files.exists(directory.resolve(LOG_SIZE))
+          ? hasRows || Files.exists(directory.resolve(LOG_SIZE_FILE))
           : !tables.isEmpty()) {
         throw new DamagedDatabaseException(manifest.file() + " does not name the files beside it.");
       }
@@ -155,7 +155,7 @@ public final class DatabaseFiles {
   private static void requireLogSize(Path directory, List<Path> logs) throws IOException {
     String noted =
         new String(
-            SyncedFile.read(directory.resolve(LOG_SIZE)).orElse(new byte[0]),
+            SyncedFile.read(directory.resolve(LOG_SIZE_FILE)).orElse(new byte[0]),
             StandardCharsets.US_ASCII);
     Long size = Longs.tryParse(noted.substring(noted.indexOf(' ') + 1));
     for (Path log : logs) {
@@ -169,7 +169,8 @@ public final class DatabaseFiles {
   static void noteLogSize(Path directory) {
     try {
       Path log = LogFiles.newest(directory);
-      Files.writeString(directory.resolve(LOG_SIZE), log.getFileName() + " " + Files.size(log));
+      Files.writeString(
+          directory.resolve(LOG_SIZE_FILE), log.getFileName() + " " + Files.size(log));
     } catch (IOException e) {
       // The disk may be full. The next opening then only lacks the current size to check.
     }

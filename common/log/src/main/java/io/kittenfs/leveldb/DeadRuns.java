@@ -35,7 +35,7 @@ public final class DeadRuns {
   // Guarded by this.
   private final Map<Byte, Integer> deletions = new HashMap<>();
   private final Queue<byte[]> samples = EvictingQueue.create(MAX_SAMPLES);
-  private boolean hasNews;
+  private boolean hasNewSamples;
 
   DeadRuns(Database database) {
     this.database = database;
@@ -57,22 +57,22 @@ public final class DeadRuns {
             deletions.put(key[0], count);
             if (count == 0) {
               samples.add(key);
-              hasNews = true;
+              hasNewSamples = true;
             }
           }
         });
   }
 
   /** Whether {@link #take} may find something. */
-  public synchronized boolean hasNews() {
-    return hasNews && samples.size() >= MIN_SAMPLES;
+  public synchronized boolean hasNewSamples() {
+    return hasNewSamples && samples.size() >= MIN_SAMPLES;
   }
 
   /**
    * Returns the runs that no earlier call has returned. This may read all dead rows of each run.
    */
   public List<KeyRange> take() {
-    List<byte[]> sorted = takeNews();
+    List<byte[]> sorted = takeSortedSamples();
     List<KeyRange> runs = new ArrayList<>();
     try (Cursor cursor = database.cursor()) {
       for (int first = 0; first + MIN_SAMPLES <= sorted.size(); ) {
@@ -91,8 +91,8 @@ public final class DeadRuns {
     return runs;
   }
 
-  private synchronized List<byte[]> takeNews() {
-    hasNews = false;
+  private synchronized List<byte[]> takeSortedSamples() {
+    hasNewSamples = false;
     return samples.stream().sorted(Arrays::compareUnsigned).toList();
   }
 

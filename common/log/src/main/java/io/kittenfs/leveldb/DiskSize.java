@@ -11,11 +11,11 @@ import java.nio.file.Path;
  * every tenth call, since a database also compacts some time after a write. Thread-safe.
  */
 final class DiskSize {
-  private static final int QUESTIONS = 10;
+  private static final int MAX_CACHED_CALLS = 10;
 
   private final Path directory;
   private volatile boolean stale = true;
-  private int answered;
+  private int callsSinceRefresh;
   private long bytes;
 
   DiskSize(Path directory) {
@@ -29,21 +29,21 @@ final class DiskSize {
 
   /** The size in bytes; 0 when it cannot be determined. */
   synchronized long bytes() {
-    if (stale || answered == QUESTIONS) {
+    if (stale || callsSinceRefresh == MAX_CACHED_CALLS) {
       stale = false;
-      answered = 0;
-      bytes = list("*");
+      callsSinceRefresh = 0;
+      bytes = sumFileSizes("*");
     }
-    answered++;
+    callsSinceRefresh++;
     return bytes;
   }
 
   /** The size of the tables in bytes, determined now. */
   long tableBytes() {
-    return list("*.{sst,ldb}");
+    return sumFileSizes("*.{sst,ldb}");
   }
 
-  private long list(String glob) {
+  private long sumFileSizes(String glob) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
       long sum = 0;
       for (Path file : files) {

@@ -112,7 +112,7 @@ public final class FailoverDatabase implements EngineDatabase {
   public synchronized boolean write(Changes writes, boolean sync) throws IOException {
     NavigableMap<byte[], byte[]> after = new TreeMap<>(rows);
     writes.forEach((key, value) -> after.compute(key, (same, before) -> value.orElse(null)));
-    keep(
+    applyOrFailOver(
         after,
         disk -> {
           if (disk.write(writes, sync)) {
@@ -125,19 +125,19 @@ public final class FailoverDatabase implements EngineDatabase {
 
   @Override
   public synchronized void sync() throws IOException {
-    keep(rows, EngineDatabase::sync);
+    applyOrFailOver(rows, EngineDatabase::sync);
   }
 
   /**
    * Applies a change to the current disk. If that disk fails or hangs, writes the whole resulting
    * state to another disk instead.
    */
-  private void keep(Map<byte[], byte[]> state, Openable.Use<EngineDatabase> change)
+  private void applyOrFailOver(Map<byte[], byte[]> state, Openable.Use<EngineDatabase> change)
       throws IOException {
     if (hasFault() && move(state, "its disk has a fault")) {
       return;
     }
-    lastUse = begin(change);
+    lastUse = startOnDisk(change);
     while (!scheduler.awaitUninterruptibly(lastUse, TIMEOUT)) {
       if (move(state, "its disk does not answer")) {
         return;
@@ -165,7 +165,7 @@ public final class FailoverDatabase implements EngineDatabase {
    * Starts an operation on the current disk, on another thread, once the previous operation has
    * ended.
    */
-  private CompletableFuture<Void> begin(Openable.Use<EngineDatabase> use) {
+  private CompletableFuture<Void> startOnDisk(Openable.Use<EngineDatabase> use) {
     EngineDatabase disk = onDisk;
     return lastUse.handleAsync(
         (none, earlierFailure) -> {
@@ -193,7 +193,7 @@ public final class FailoverDatabase implements EngineDatabase {
     }
     LOGGER.warn("{} takes the place of {}: {}", places.current(), before, why);
     if (onDisk != null) {
-      Future<?> unused = begin(EngineDatabase::close);
+      Future<?> unused = startOnDisk(EngineDatabase::close);
     }
     lastUse = CompletableFuture.completedFuture(null);
     onDisk = engine.open(places.current());
@@ -258,7 +258,7 @@ public final class FailoverDatabase implements EngineDatabase {
 
   @Override
   public synchronized void compact(KeyRange range) throws IOException {
-    keep(rows, disk -> disk.compact(range));
+    applyOrFailOver(rows, disk -> disk.compact(range));
   }
 
   @Override

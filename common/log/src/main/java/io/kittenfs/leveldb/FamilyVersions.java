@@ -29,7 +29,7 @@ final class FamilyVersions {
    * Runs a write, and raises the count of each family that it changes. If the write fails, those
    * counts stay odd, so that nothing read from these families is reused.
    */
-  void changing(Changes writes, IoAction write) throws IOException {
+  void runWrite(Changes writes, IoAction write) throws IOException {
     long[] during = counts.clone();
     for (ByteBuffer key : writes.rows().keySet()) {
       int position = Bytes.indexOf(families, key.get(0));
@@ -47,8 +47,8 @@ final class FamilyVersions {
     counts = Arrays.stream(counts).map(count -> (count | 1) + 1).toArray();
   }
 
-  /** The current counts, for {@link #since}. */
-  long[] now() {
+  /** The current counts, for {@link #unchangedSince}. */
+  long[] currentCounts() {
     return counts;
   }
 
@@ -56,7 +56,7 @@ final class FamilyVersions {
    * A function that returns a family's count, or empty if the family is being changed or has
    * changed since the given counts were taken.
    */
-  Function<Byte, OptionalLong> since(long[] before) {
+  Function<Byte, OptionalLong> unchangedSince(long[] before) {
     long[] after = counts;
     return family -> {
       int position = Bytes.indexOf(families, family);

@@ -54,7 +54,7 @@ final class LevelDbDirectory implements EngineDatabase {
     new LogRecovery(directory, running).run();
     this.db = openDb(directory, opener);
     try {
-      running.begin();
+      running.markOpen();
       this.follower = new LogFollower(directory);
     } catch (IOException | RuntimeException e) {
       db.close();
@@ -182,9 +182,9 @@ final class LevelDbDirectory implements EngineDatabase {
     } finally {
       if (isWhole) {
         DatabaseFiles.noteLogSize(directory);
-        running.end();
+        running.markClosed();
       } else {
-        running.fail();
+        running.markDiskFailed();
       }
     }
   }

@@ -24,8 +24,8 @@ final class LogFollower implements Closeable {
   private static final int BLOCK_BYTES = 32 << 10;
   private static final int HEADER_BYTES = 7;
   private static final byte NO_CHUNK = 0;
-  private static final byte WHOLE = 1;
-  private static final byte LAST = 4;
+  private static final byte WHOLE_BATCH_CHUNK = 1;
+  private static final byte LAST_CHUNK = 4;
 
   private final Path directory;
   private final ByteBuffer header =
@@ -86,7 +86,7 @@ final class LogFollower implements Closeable {
       if (left < HEADER_BYTES) {
         end += left;
       }
-      if (type == WHOLE || type == LAST) {
+      if (type == WHOLE_BATCH_CHUNK || type == LAST_CHUNK) {
         bytes = end;
         return true;
       }

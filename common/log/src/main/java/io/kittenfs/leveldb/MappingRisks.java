@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class MappingRisks {
   /** File systems that report damage as a read error, and may need space to overwrite a page. */
-  private static final ImmutableSet<String> CHECKSUMMING =
+  private static final ImmutableSet<String> CHECKSUMMING_FILE_SYSTEMS =
       ImmutableSet.of("btrfs", "zfs", "bcachefs");
 
   /**
@@ -50,7 +50,7 @@ public final class MappingRisks {
 
   private static boolean hasChecksums(Path data) {
     try {
-      return CHECKSUMMING.contains(Files.getFileStore(data).type());
+      return CHECKSUMMING_FILE_SYSTEMS.contains(Files.getFileStore(data).type());
     } catch (IOException e) {
       // Some containers do not list their mounts.
       return false;

@@ -60,7 +60,7 @@ final class ResidentRows {
   }
 
   /** Whether a row with this key is kept in memory, if it exists. */
-  boolean keep(byte[] key) {
+  boolean isResident(byte[] key) {
     for (byte family : families) {
       if (key[0] == family) {
         return true;
@@ -77,7 +77,7 @@ final class ResidentRows {
   synchronized void publish(Map<ByteBuffer, Optional<byte[]>> written) {
     written.forEach(
         (key, value) -> {
-          if (keep(key.array())) {
+          if (isResident(key.array())) {
             outdated.add(key);
             if (value.isPresent()) {
               rows.put(key, value.get());

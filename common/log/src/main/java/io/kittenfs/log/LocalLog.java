@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalLog implements CommandLog {
   private static final Logger LOGGER = LoggerFactory.getLogger(LocalLog.class);
-  private static final int BATCH_COMMANDS = 1024;
-  private static final int BATCH_BYTES = 4 << 20;
-  private static final int WAITING_COMMANDS = 1 << 16;
-  private static final long WAITING_BYTES = 64 << 20;
+  private static final int MAX_BATCH_COMMANDS = 1024;
+  private static final int MAX_BATCH_BYTES = 4 << 20;
+  private static final int MAX_WAITING_COMMANDS = 1 << 16;
+  private static final long MAX_WAITING_BYTES = 64 << 20;
   private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
   private final Database database;
@@ -119,8 +119,8 @@ public final class LocalLog implements CommandLog {
 
   /** Whether the queue is full. An empty queue accepts a command of any size. */
   private boolean hasNoRoomFor(Pending<?> pending) {
-    return waiting.size() >= WAITING_COMMANDS
-        || (!waiting.isEmpty() && waitingBytes + pending.weight > WAITING_BYTES);
+    return waiting.size() >= MAX_WAITING_COMMANDS
+        || (!waiting.isEmpty() && waitingBytes + pending.weight > MAX_WAITING_BYTES);
   }
 
   /** Returns at once: the only copy is never behind. */
@@ -138,7 +138,7 @@ public final class LocalLog implements CommandLog {
 
   @Override
   public LogStatus status() {
-    return broken ? LogStatus.FAILED : LogStatus.ALONE;
+    return broken ? LogStatus.FAILED : LogStatus.SINGLE_COPY;
   }
 
   @Override
@@ -211,11 +211,11 @@ public final class LocalLog implements CommandLog {
 
   private List<Pending<?>> takeBatch() {
     synchronized (waiting) {
-      List<Pending<?>> batch = new ArrayList<>(Math.min(waiting.size(), BATCH_COMMANDS));
+      List<Pending<?>> batch = new ArrayList<>(Math.min(waiting.size(), MAX_BATCH_COMMANDS));
       long bytes = 0;
-      while (!waiting.isEmpty() && batch.size() < BATCH_COMMANDS) {
+      while (!waiting.isEmpty() && batch.size() < MAX_BATCH_COMMANDS) {
         bytes += waiting.peek().weight;
-        if (bytes > BATCH_BYTES && !batch.isEmpty()) {
+        if (bytes > MAX_BATCH_BYTES && !batch.isEmpty()) {
           break;
         }
         waitingBytes -= waiting.peek().weight;
@@ -235,7 +235,7 @@ public final class LocalLog implements CommandLog {
     try {
       applied = applier.apply(batch.stream().map(pending -> pending.command).toList());
     } catch (KittenException e) {
-      commitOthers(batch, e);
+      commitInHalves(batch, e);
       return;
     } catch (Throwable e) {
       // Catches errors as well, so that the callers always get a result.
@@ -259,7 +259,7 @@ public final class LocalLog implements CommandLog {
    * and no other copy has applied it, so only that command fails and the store continues. The batch
    * is split in halves, so that the others still share most of their syncs.
    */
-  private void commitOthers(List<Pending<?>> batch, KittenException failure) {
+  private void commitInHalves(List<Pending<?>> batch, KittenException failure) {
     if (batch.size() == 1) {
       fail(batch, failure);
     } else {

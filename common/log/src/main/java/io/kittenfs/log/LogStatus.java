@@ -23,7 +23,8 @@ public record LogStatus(
   public static final long TERMS_PER_RECOVERY = 1_000_000_000;
 
   /** The status of the only copy. */
-  public static final LogStatus ALONE = new LogStatus(Role.LEADER, 0, OptionalInt.empty(), 0, 0, 0);
+  public static final LogStatus SINGLE_COPY =
+      new LogStatus(Role.LEADER, 0, OptionalInt.empty(), 0, 0, 0);
 
   /** The status of the only copy after its disk failed. */
   public static final LogStatus FAILED =

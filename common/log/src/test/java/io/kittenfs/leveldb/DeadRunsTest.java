@@ -45,7 +45,7 @@ class DeadRunsTest {
   void scatteredOnesAreNone() throws IOException {
     delete(IntStream.range(0, ROWS).filter(number -> number % 1_000 > 0));
     assertThat(database.deadRuns().take()).isEmpty();
-    assertThat(database.deadRuns().hasNews()).isFalse();
+    assertThat(database.deadRuns().hasNewSamples()).isFalse();
   }
 
   @Test

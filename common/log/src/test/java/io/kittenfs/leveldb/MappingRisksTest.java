@@ -22,13 +22,13 @@ class MappingRisksTest {
     Path database = Files.createDirectories(data.resolve("cluster/0/db"));
     Files.writeString(database.resolve("000005.sst"), "rows");
     RunningFile running = new RunningFile(database, BootId.read());
-    running.begin();
+    running.markOpen();
     assertThat(MappingRisks.of(data)).isEmpty();
 
     Files.createDirectory(database.resolve("000006.sst"));
     assertThat(MappingRisks.of(data)).get().asString().contains("cannot be read");
 
-    running.end();
+    running.markClosed();
     assertThat(MappingRisks.of(data)).isEmpty();
   }
 }

@@ -206,9 +206,12 @@ class SameAsCommandsIT {
     for (String bucket : List.of(clicked, typed)) {
       command("bucket create " + bucket + " --quota 1GB" + kind.flags);
       if (kind != Kind.PLAIN) {
-        VersionId id = new VersionId(LONG_AGO.toEpochMilli() * Metadata.PER_MILLI);
+        VersionId id = new VersionId(LONG_AGO.toEpochMilli() * Metadata.VERSIONS_PER_MILLI);
         String aged = "/kv:versions/" + bucket + "/aged?version=";
-        send("PUT", aged + new VersionId(id.value() + Metadata.PER_MILLI) + "&kind=marker", "");
+        send(
+            "PUT",
+            aged + new VersionId(id.value() + Metadata.VERSIONS_PER_MILLI) + "&kind=marker",
+            "");
         send("PUT", aged + id + "&ended_at=" + LONG_AGO.plusMillis(1), "ancient");
       }
       send("PUT", "/kv/" + bucket + "/old?modified_at=" + LONG_AGO, "old");

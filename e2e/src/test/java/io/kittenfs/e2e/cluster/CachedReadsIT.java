@@ -84,7 +84,12 @@ class CachedReadsIT {
     if (expected.status() < 400) {
       assertThat(Arrays.mismatch(found.body(), expected.body())).as(condition).isEqualTo(-1);
       for (String name :
-          List.of("ETag", "Content-Range", "Content-Length", "Repr-Digest", KvProtocol.OMITTED)) {
+          List.of(
+              "ETag",
+              "Content-Range",
+              "Content-Length",
+              "Repr-Digest",
+              KvProtocol.OMITTED_BYTES_HEADER)) {
         assertThat(found.header(name)).as(name).isEqualTo(expected.header(name));
       }
     }

@@ -38,7 +38,7 @@ final class LostPower {
   /** Damages the files. */
   void happen() throws IOException {
     for (Path running : find("glob:**/RUNNING")) {
-      new RunningFile(running.getParent(), Optional.of("a boot before")).begin();
+      new RunningFile(running.getParent(), Optional.of("a boot before")).markOpen();
     }
     for (Path log : find("glob:**/log_inprogress_*")) {
       tearWhatFollows(log);

@@ -82,7 +82,7 @@ final class Disk implements AutoCloseable {
       running = files.filter(file -> file.endsWith("RUNNING")).toList();
     }
     for (Path file : running) {
-      new RunningFile(file.getParent(), Optional.of("a boot before")).begin();
+      new RunningFile(file.getParent(), Optional.of("a boot before")).markOpen();
     }
   }
 

@@ -62,7 +62,7 @@ final class Servers implements RunningCluster {
   private static HandshakeCertificates authority(Path directory)
       throws IOException, GeneralSecurityException {
     Home home = new Home(directory.resolve("clients"));
-    Protection.keepSecret(home, GuardedRoutes.SECRET);
+    Protection.saveSecret(home, GuardedRoutes.SECRET);
     Protection.addCertificate(home, List.of("localhost"));
     return new HandshakeCertificates.Builder()
         .addTrustedCertificate(

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Finds where the history of a folder is incomplete. Safe for use by many threads. */
 public record HistoryGaps(ClusterKeys keys, Supplier<ClusterSettings> rules) {
   public List<Gap> below(String prefix) {
-    return keys.gaps(prefix).below(prefix, rules.get().of(prefix));
+    return keys.gaps(prefix).gapsUnder(prefix, rules.get().of(prefix));
   }
 
   public List<Gap> at(String prefix, Instant time) {

@@ -56,7 +56,7 @@ public record KeysWithPast(
   /**
    * Whether a key cannot belong to a {@link PastBucket}, so that {@link #names} need not be asked.
    */
-  private static boolean isPlain(Key key) {
+  private static boolean cannotBeInPastBucket(Key key) {
     return PastNames.createdBy(key.text()).isEmpty();
   }
 
@@ -78,23 +78,28 @@ public record KeysWithPast(
   @Override
   public List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
     Iterator<KeyOutcome> ofPlain =
-        real.runAll(calls.stream().filter(call -> isPlain(call.key())).toList()).iterator();
+        real.runAll(calls.stream().filter(call -> cannotBeInPastBucket(call.key())).toList())
+            .iterator();
     return calls.stream()
         .map(
             call ->
-                isPlain(call.key()) ? ofPlain.next() : KeyOutcome.attempt(() -> call.runOn(this)))
+                cannotBeInPastBucket(call.key())
+                    ? ofPlain.next()
+                    : KeyOutcome.attempt(() -> call.runOn(this)))
         .toList();
   }
 
   @Override
   public CompletableFuture<Boolean> tryGet(Key key, ReadOptions options, ValueReceiver receiver) {
-    return isPlain(key) ? real.tryGet(key, options, receiver) : NonBlockingRoute.NEEDS_THREAD;
+    return cannotBeInPastBucket(key)
+        ? real.tryGet(key, options, receiver)
+        : NonBlockingRoute.NEEDS_THREAD;
   }
 
   @Override
   public CompletableFuture<Optional<WriteReceipt>> tryPut(
       Key key, PutOptions options, byte[] value) {
-    return isPlain(key)
+    return cannotBeInPastBucket(key)
         ? real.tryPut(key, options, value)
         : CompletableFuture.completedFuture(Optional.empty());
   }

@@ -28,26 +28,26 @@ public final class PastNames {
    * How long this node remembers that no real bucket has a given name. Caching is safe because only
    * an operator can create a real bucket with such a name.
    */
-  private static final Duration REMEMBERED = Duration.ofMinutes(1);
+  private static final Duration CACHE_DURATION = Duration.ofMinutes(1);
 
-  private static final int MAX_REMEMBERED = 1_000;
+  private static final int MAX_CACHED_NAMES = 1_000;
 
   private final BucketDirectory real;
-  private final Cache<PastBucket, Boolean> free;
+  private final Cache<PastBucket, Boolean> namesWithoutRealBucket;
 
   /**
    * The names that look like those of past buckets but belong to real buckets. This node never
    * treats them as past buckets afterwards, because a request may have been authorised for the real
    * bucket.
    */
-  private final Set<PastBucket> taken = ConcurrentHashMap.newKeySet();
+  private final Set<PastBucket> namesOfRealBuckets = ConcurrentHashMap.newKeySet();
 
   public PastNames(BucketDirectory real, Scheduler scheduler) {
     this.real = real;
-    this.free =
+    this.namesWithoutRealBucket =
         CacheBuilder.newBuilder()
-            .maximumSize(MAX_REMEMBERED)
-            .expireAfterWrite(REMEMBERED)
+            .maximumSize(MAX_CACHED_NAMES)
+            .expireAfterWrite(CACHE_DURATION)
             .ticker(
                 new Ticker() {
                   @Override
@@ -63,25 +63,25 @@ public final class PastNames {
    * of a past bucket.
    */
   public Optional<PastBucket> of(String start) {
-    return PastBucket.namedIn(start).filter(this::isFree);
+    return PastBucket.namedIn(start).filter(this::hasNoRealBucket);
   }
 
-  private boolean isFree(PastBucket named) {
-    if (!taken.contains(named) && free.getIfPresent(named) == null) {
+  private boolean hasNoRealBucket(PastBucket named) {
+    if (!namesOfRealBuckets.contains(named) && namesWithoutRealBucket.getIfPresent(named) == null) {
       if (exists(named)) {
-        taken.add(named);
+        namesOfRealBuckets.add(named);
       } else if (real.keys().gaps(named.bucket() + "/").completeFrom() >= Span.OPEN) {
         throw Releases.notUpgraded();
       } else {
-        free.put(named, true);
+        namesWithoutRealBucket.put(named, true);
       }
     }
-    return !taken.contains(named);
+    return !namesOfRealBuckets.contains(named);
   }
 
   private boolean exists(PastBucket named) {
-    return real.isReal(named.name())
-        || real.keys().hasAny(ListScope.of(named.name() + "/").as(ListScope.Kind.HISTORY));
+    return real.existsLiterally(named.name())
+        || real.keys().hasAny(ListScope.of(named.name() + "/").withKind(ListScope.Kind.HISTORY));
   }
 
   /**
@@ -90,10 +90,10 @@ public final class PastNames {
    */
   void requireWritable(String start) {
     createdBy(start)
-        .filter(named -> isFree(named) || !exists(named))
+        .filter(named -> hasNoRealBucket(named) || !exists(named))
         .ifPresent(
             named -> {
-              throw named.readOnly();
+              throw named.readOnlyError();
             });
   }
 

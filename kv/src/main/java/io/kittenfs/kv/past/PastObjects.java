@@ -30,14 +30,14 @@ import java.util.function.Supplier;
  * error GONE, and is never silently left out. Thread-safe.
  */
 record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> rules) {
-  private static final int MAX_UNCHECKED = 1_001;
+  private static final int MAX_ENTRIES_PER_GAP_CHECK = 1_001;
 
   Optional<Value> get(Key shown, ReadOptions options) {
-    Key key = Key.of(past.source(shown.text()));
+    Key key = Key.of(past.toRealKey(shown.text()));
     if (options.source() instanceof ReadSource.Held
         || (options.source() instanceof ReadSource.Version version
             && version.id().filter(id -> !id.isNull()).isPresent())) {
-      throw past.readOnly();
+      throw past.readOnlyError();
     }
     Optional<VersionEntry> then =
         keys.list(ListScope.ofKeyAt(key, past.time()), Optional.empty(), 1)
@@ -88,7 +88,7 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
    */
   KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
     if (scope.kind() != ListScope.Kind.PRESENT) {
-      throw past.readOnly();
+      throw past.readOnlyError();
     }
     String folder = past.name() + "/";
     if (after
@@ -96,14 +96,14 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
         .isPresent()) {
       return Optional::empty;
     }
-    String prefix = past.source(scope.prefix());
-    int step = Math.max(1, Math.min(atMost, MAX_UNCHECKED));
+    String prefix = past.toRealKey(scope.prefix());
+    int step = Math.max(1, Math.min(atMost, MAX_ENTRIES_PER_GAP_CHECK));
     KeyListing listing =
         keys.list(
             new ListScope(prefix, scope.delimiter()).at(past.time()),
             after
                 .filter(key -> key.text().startsWith(folder))
-                .map(key -> Key.of(past.source(key.text()))),
+                .map(key -> Key.of(past.toRealKey(key.text()))),
             atMost);
     Deque<Optional<ListedKey>> checked = new ArrayDeque<>();
     return () -> {

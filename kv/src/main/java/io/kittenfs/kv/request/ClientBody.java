@@ -23,7 +23,7 @@ public final class ClientBody extends ReplayableBody {
   private final Exchange exchange;
   private final boolean isSmall;
   private final Optional<ValueSource> source;
-  private byte[] kept;
+  private byte[] bufferedBody;
   private boolean consumed;
 
   public ClientBody(Exchange exchange) {
@@ -54,21 +54,21 @@ public final class ClientBody extends ReplayableBody {
    */
   public void readAhead() throws IOException {
     if (!expectContinue()) {
-      keep();
+      readIntoMemory();
     }
   }
 
-  private byte[] keep() throws IOException {
-    if (kept == null) {
+  private byte[] readIntoMemory() throws IOException {
+    if (bufferedBody == null) {
       byte[] bytes = new byte[(int) exchange.contentLength()];
       int read = exchange.body().readNBytes(bytes, 0, bytes.length);
       if (read < bytes.length) {
         throw invalid(
             "The body is shorter than its Content-Length. Nothing was stored; send it again.");
       }
-      kept = bytes;
+      bufferedBody = bytes;
     }
-    return kept;
+    return bufferedBody;
   }
 
   @Override
@@ -94,7 +94,7 @@ public final class ClientBody extends ReplayableBody {
   @Override
   public InputStream stream() throws IOException {
     if (isSmall) {
-      return new ByteArrayInputStream(keep());
+      return new ByteArrayInputStream(readIntoMemory());
     }
     consumed = true;
     return exchange.body();
@@ -103,7 +103,7 @@ public final class ClientBody extends ReplayableBody {
   @Override
   public void writeTo(OutputStream out) throws IOException {
     if (isSmall) {
-      out.write(keep());
+      out.write(readIntoMemory());
       return;
     }
     byte[] buffer = new byte[BUFFER_BYTES];

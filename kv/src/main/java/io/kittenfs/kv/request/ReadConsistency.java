@@ -36,14 +36,17 @@ public final class ReadConsistency {
       case "linearizable" -> ReadSource.CURRENT;
       case KvProtocol.STALE ->
           new ReadSource.Stale(
-              query.get(KvProtocol.MAX_STALE).map(ReadConsistency::span).orElse(DEFAULT_MAX_STALE),
-              (worker, age) -> nameCopy(exchange, worker, age));
+              query
+                  .get(KvProtocol.MAX_STALE)
+                  .map(ReadConsistency::parseMaxStale)
+                  .orElse(DEFAULT_MAX_STALE),
+              (worker, age) -> addStalenessHeaders(exchange, worker, age));
       default ->
           throw invalid("The parameter ?consistency= must be linearizable, the default, or stale.");
     };
   }
 
-  private static Duration span(String text) {
+  private static Duration parseMaxStale(String text) {
     if (text.matches("[0-9]{1,18}")) {
       return Duration.ofMillis(Long.parseLong(text));
     }
@@ -55,8 +58,8 @@ public final class ReadConsistency {
                         + " or a number of milliseconds."));
   }
 
-  private static void nameCopy(Exchange exchange, int worker, Duration age) {
-    exchange.header(KvProtocol.COPY, Integer.toString(worker));
+  private static void addStalenessHeaders(Exchange exchange, int worker, Duration age) {
+    exchange.header(KvProtocol.ANSWERING_COPY_HEADER, Integer.toString(worker));
     exchange.header(
         KvProtocol.STALENESS,
         Long.toString(LongMath.divide(age.toNanos(), 1_000_000, RoundingMode.CEILING)));

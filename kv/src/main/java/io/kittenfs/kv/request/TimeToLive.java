@@ -43,7 +43,7 @@ public final class TimeToLive {
    * @throws KittenException INVALID_REQUEST when it is missing or invalid
    */
   public static Optional<Duration> ofExisting(Exchange exchange) {
-    Duration ttl = parse(exchange, NAME).orElseThrow(TimeToLive::invalidNew);
+    Duration ttl = parse(exchange, NAME).orElseThrow(TimeToLive::missingTtlError);
     return ttl.isZero() ? Optional.empty() : Optional.of(ttl);
   }
 
@@ -67,7 +67,7 @@ public final class TimeToLive {
     return ttl.filter(time -> time.compareTo(MAX_TTL) <= 0).orElseThrow(() -> invalid(name, ""));
   }
 
-  private static KittenException invalidNew() {
+  private static KittenException missingTtlError() {
     return invalid(NAME, " 0 removes the expiry time.");
   }
 

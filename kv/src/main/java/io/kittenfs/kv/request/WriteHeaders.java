@@ -43,7 +43,7 @@ public final class WriteHeaders {
     return new ChangeOptions(
         condition,
         key(exchange),
-        !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD),
+        !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD_PARAMETER),
         author(exchange),
         exchange
             .header(KvProtocol.EVENT)

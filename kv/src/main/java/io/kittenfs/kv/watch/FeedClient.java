@@ -40,7 +40,7 @@ record FeedClient(
     format.begin(exchange);
     return format == FeedFormat.PAGE
         ? exchange.send(Content.Source.from(ByteBuffer.wrap(Json.bytes(page, exchange.query()))))
-        : exchange.sendPiece(format.piece(page));
+        : exchange.sendPiece(format.encodePage(page));
   }
 
   @Override

@@ -45,7 +45,7 @@ enum FeedFormat {
   }
 
   /** A page of a stream: its changes, then its cursor. */
-  byte[] piece(FeedReader.Page page) {
+  byte[] encodePage(FeedReader.Page page) {
     StringBuilder text = new StringBuilder();
     page.changes().forEach(change -> text.append(item("", change.json())));
     return text.append(

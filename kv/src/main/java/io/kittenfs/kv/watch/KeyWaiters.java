@@ -43,7 +43,7 @@ final class KeyWaiters implements HintPolls.Listener {
   private static final class Watched {
     final Key key;
     final Set<Waiter> waiters = new LinkedHashSet<>();
-    boolean isDue;
+    boolean isCheckScheduled;
 
     Watched(Key key) {
       this.key = key;
@@ -64,7 +64,7 @@ final class KeyWaiters implements HintPolls.Listener {
      * Whether the key's state ends the wait. A client that sent If-None-Match or If-Modified-Since
      * has seen a value, so for that client a missing key is a change.
      */
-    boolean isNews(Optional<ValueInfo> now) {
+    boolean endsWait(Optional<ValueInfo> now) {
       return now.map(value -> options.check(value) != ReadOptions.Verdict.NOT_MODIFIED)
           .orElse(options.ifNoneMatch().isPresent() || options.ifModifiedSince().isPresent());
     }
@@ -92,7 +92,7 @@ final class KeyWaiters implements HintPolls.Listener {
         scheduler.after(
             polls.isStopped() ? Duration.ZERO : atMost, () -> answerSoon(entry, waiter));
     polls.start();
-    lookSoon(entry);
+    scheduleCheck(entry);
     return () -> answerSoon(entry, waiter);
   }
 
@@ -104,9 +104,9 @@ final class KeyWaiters implements HintPolls.Listener {
         .execute(task);
   }
 
-  private synchronized void lookSoon(Watched entry) {
-    if (!entry.isDue && !entry.waiters.isEmpty()) {
-      entry.isDue = true;
+  private synchronized void scheduleCheck(Watched entry) {
+    if (!entry.isCheckScheduled && !entry.waiters.isEmpty()) {
+      entry.isCheckScheduled = true;
       execute(entry, () -> checkWaiters(entry));
     }
   }
@@ -114,7 +114,7 @@ final class KeyWaiters implements HintPolls.Listener {
   private void checkWaiters(Watched entry) {
     List<Waiter> waiters;
     synchronized (this) {
-      entry.isDue = false;
+      entry.isCheckScheduled = false;
       // Waiters that arrive later are left out: they may already have a newer value than this read
       // finds.
       waiters = List.copyOf(entry.waiters);
@@ -125,7 +125,7 @@ final class KeyWaiters implements HintPolls.Listener {
     try {
       Optional<ValueInfo> now = keys.head(entry.key);
       waiters.stream()
-          .filter(waiter -> waiter.isNews(now))
+          .filter(waiter -> waiter.endsWait(now))
           .forEach(waiter -> answerSoon(entry, waiter));
     } catch (KittenException e) {
       retryLater(entry);
@@ -133,8 +133,8 @@ final class KeyWaiters implements HintPolls.Listener {
   }
 
   private synchronized void retryLater(Watched entry) {
-    if (!entry.isDue && !entry.waiters.isEmpty()) {
-      entry.isDue = true;
+    if (!entry.isCheckScheduled && !entry.waiters.isEmpty()) {
+      entry.isCheckScheduled = true;
       scheduler.after(RETRY_PAUSE, () -> execute(entry, () -> checkWaiters(entry)));
     }
   }
@@ -163,12 +163,12 @@ final class KeyWaiters implements HintPolls.Listener {
 
   @Override
   public synchronized void changed(int group, ChangeHints hints) {
-    hints.keys().stream().map(watched::get).filter(Objects::nonNull).forEach(this::lookSoon);
+    hints.keys().stream().map(watched::get).filter(Objects::nonNull).forEach(this::scheduleCheck);
     if (hints.gap() || !hints.slots().isEmpty()) {
       Set<Integer> arrived = Set.copyOf(hints.slots());
       watched.values().stream()
           .filter(entry -> hints.gap() || arrived.contains(entry.key.slot()))
-          .forEach(this::lookSoon);
+          .forEach(this::scheduleCheck);
     }
   }
 
@@ -176,6 +176,6 @@ final class KeyWaiters implements HintPolls.Listener {
   public synchronized void unknown(int group) {
     watched.values().stream()
         .filter(entry -> feeds.groupOf(entry.key) == group)
-        .forEach(this::lookSoon);
+        .forEach(this::scheduleCheck);
   }
 }

@@ -33,7 +33,7 @@ public final class WatchRoutes {
    * How long a thread waits for one response before it wakes the next waiter. This keeps thousands
    * of waiters from asking the owner at once, while a slow client delays the others only briefly.
    */
-  private static final Duration MAX_TURN = Duration.ofMillis(50);
+  private static final Duration MAX_WAIT_PER_RESPONSE = Duration.ofMillis(50);
 
   private final Subscriptions subscriptions;
   private final KeyWaiters waiters;
@@ -56,7 +56,7 @@ public final class WatchRoutes {
   public void addTo(Routes routes) {
     routes
         .openTo(Access.PER_FEED)
-        .getLater(
+        .getAsync(
             KvProtocol.CHANGES,
             this::subscribe,
             (exchange, refusal) -> FeedFormat.of(exchange).fail(exchange, refusal));
@@ -97,7 +97,7 @@ public final class WatchRoutes {
             query.get("durable").isEmpty() || query.flag("durable"),
             control
                 .tokenOf(exchange)
-                .map(token -> control.history().closedNames(token, prefix))
+                .map(token -> control.history().hiddenBucketDeletionTimes(token, prefix))
                 .orElse(Map.of()));
     return subscriptions.serve(
         exchange,
@@ -137,7 +137,7 @@ public final class WatchRoutes {
     }
     CompletableFuture<Void> interrupted = new CompletableFuture<>();
     exchange.beginWait(() -> interrupted.complete(null));
-    exchange.header(KvProtocol.WAITED, Long.toString(wait.toMillis()));
+    exchange.header(KvProtocol.WAITED_HEADER, Long.toString(wait.toMillis()));
     CompletableFuture<Void> over = new CompletableFuture<>();
     CompletableFuture<Boolean> answered =
         over.thenCompose(nothing -> readAfterWait(exchange, key, read))
@@ -149,7 +149,8 @@ public final class WatchRoutes {
             wait,
             () -> {
               over.complete(null);
-              boolean unusedResult = scheduler.awaitUninterruptibly(answered, MAX_TURN);
+              boolean unusedResult =
+                  scheduler.awaitUninterruptibly(answered, MAX_WAIT_PER_RESPONSE);
             });
     Future<?> unused = interrupted.thenRun(endEarly);
     return answered;

@@ -24,11 +24,11 @@ final class ValueQueue {
   private static final int SMALL_BYTES = 32 << 10;
 
   /** The most bytes of small values that are in memory. */
-  private static final int STEP_BYTES = 1 << 20;
+  private static final int MAX_READ_AHEAD_BYTES = 1 << 20;
 
   private final KeyOperations keys;
   private final Receiver receiver;
-  private final List<KeyCall.Read> small = new ArrayList<>();
+  private final List<KeyCall.Read> queuedSmallReads = new ArrayList<>();
   private long bytes;
 
   /** Takes a value, which is closed afterwards. */
@@ -46,24 +46,24 @@ final class ValueQueue {
   void add(Key key, long size) throws IOException {
     if (size > SMALL_BYTES) {
       flush();
-      pass(key, keys.get(key, ReadOptions.NONE));
+      passToReceiver(key, keys.get(key, ReadOptions.NONE));
       return;
     }
-    small.add(new KeyCall.Read(key, (int) size));
+    queuedSmallReads.add(new KeyCall.Read(key, (int) size));
     bytes += size;
-    if (bytes >= STEP_BYTES || small.size() == ClusterKeys.KEYS_PER_STEP) {
+    if (bytes >= MAX_READ_AHEAD_BYTES || queuedSmallReads.size() == ClusterKeys.KEYS_PER_BATCH) {
       flush();
     }
   }
 
   /** Reads the queued small values, and passes them to the receiver. */
   void flush() throws IOException {
-    List<KeyOutcome> outcomes = keys.runAll(small);
-    for (int i = 0; i < small.size(); i++) {
-      Key key = small.get(i).key();
-      pass(key, outcomes.get(i).found().flatMap(found -> open(key, found)));
+    List<KeyOutcome> outcomes = keys.runAll(queuedSmallReads);
+    for (int i = 0; i < queuedSmallReads.size(); i++) {
+      Key key = queuedSmallReads.get(i).key();
+      passToReceiver(key, outcomes.get(i).found().flatMap(found -> open(key, found)));
     }
-    small.clear();
+    queuedSmallReads.clear();
     bytes = 0;
   }
 
@@ -76,7 +76,7 @@ final class ValueQueue {
         .or(() -> keys.get(key, ReadOptions.NONE));
   }
 
-  private void pass(Key key, Optional<Value> found) throws IOException {
+  private void passToReceiver(Key key, Optional<Value> found) throws IOException {
     if (found.isPresent()) {
       try (Value value = found.get()) {
         receiver.take(key, value);

@@ -61,7 +61,7 @@ public record ZipRoute(
     try (Bulkhead.Place anonymous = limits.anonymousArchives().place();
         Bulkhead.Place archive = limits.archives().place();
         Bulkhead.Place list = limits.lists().place()) {
-      if (control.isAnonymous(exchange) && !UrlSignature.isWhatIsAskedFor(exchange.query())) {
+      if (control.isAnonymous(exchange) && !UrlSignature.hasSignature(exchange.query())) {
         anonymous.take();
       }
       archive.take();

@@ -70,7 +70,7 @@ final class ZipWriter implements Closeable {
 
   private final CountingOutputStream counted;
   private final LittleEndianDataOutputStream out;
-  private final FileChannel scratch;
+  private final FileChannel centralDirectoryFile;
   private final LittleEndianDataOutputStream directory;
   private final Deflater deflater = new Deflater(Deflater.NO_COMPRESSION, true);
   private final DeflaterOutputStream deflated;
@@ -83,7 +83,7 @@ final class ZipWriter implements Closeable {
     counted = new CountingOutputStream(new BufferedOutputStream(target, BUFFER_BYTES));
     out = new LittleEndianDataOutputStream(counted);
     deflated = new DeflaterOutputStream(counted, deflater, BUFFER_BYTES);
-    scratch =
+    centralDirectoryFile =
         FileChannel.open(
             Files.createTempFile(temporary, "kittenfs-zip", null),
             StandardOpenOption.READ,
@@ -91,7 +91,7 @@ final class ZipWriter implements Closeable {
             StandardOpenOption.DELETE_ON_CLOSE);
     directory =
         new LittleEndianDataOutputStream(
-            new BufferedOutputStream(Channels.newOutputStream(scratch)));
+            new BufferedOutputStream(Channels.newOutputStream(centralDirectoryFile)));
   }
 
   private record Entry(byte[] name, Instant time, long size, long offset) {
@@ -124,21 +124,21 @@ final class ZipWriter implements Closeable {
     deflated.finish();
     Preconditions.checkState(deflater.getBytesRead() == size, "%s has another size", name);
     long packed = deflater.getBytesWritten();
-    ints(out, DESCRIPTOR, checksum.getValue());
+    writeInts(out, DESCRIPTOR, checksum.getValue());
     if (entry.isLarge()) {
-      longs(out, packed, size);
+      writeLongs(out, packed, size);
     } else {
-      ints(out, packed, size);
+      writeInts(out, packed, size);
     }
     writeCentralHeader(entry, checksum.getValue(), packed, FILE_MODE);
   }
 
   private void writeLocalHeader(Entry entry) throws IOException {
     long[] zip64 = new long[entry.isLarge() ? 2 : 0];
-    ints(out, LOCAL_HEADER);
+    writeInts(out, LOCAL_HEADER);
     writeMethodAndTime(out, entry);
-    ints(out, 0, entry.isLarge() ? MAX_32 : 0, entry.isLarge() ? MAX_32 : 0);
-    shorts(out, entry.name().length, extraBytes(zip64));
+    writeInts(out, 0, entry.isLarge() ? MAX_32 : 0, entry.isLarge() ? MAX_32 : 0);
+    writeShorts(out, entry.name().length, extraBytes(zip64));
     writeNameAndExtras(out, entry, zip64);
   }
 
@@ -146,19 +146,19 @@ final class ZipWriter implements Closeable {
       throws IOException {
     boolean isWide = entry.needsZip64();
     long[] zip64 = isWide ? new long[] {entry.size(), packed, entry.offset()} : new long[0];
-    ints(directory, CENTRAL_HEADER);
-    shorts(directory, MADE_ON_UNIX | ZIP64_VERSION);
+    writeInts(directory, CENTRAL_HEADER);
+    writeShorts(directory, MADE_ON_UNIX | ZIP64_VERSION);
     writeMethodAndTime(directory, entry);
-    ints(directory, checksum, isWide ? MAX_32 : packed, isWide ? MAX_32 : entry.size());
+    writeInts(directory, checksum, isWide ? MAX_32 : packed, isWide ? MAX_32 : entry.size());
     // No comment, the first disk, and no internal attributes.
-    shorts(directory, entry.name().length, extraBytes(zip64), 0, 0, 0);
-    ints(directory, mode, isWide ? MAX_32 : entry.offset());
+    writeShorts(directory, entry.name().length, extraBytes(zip64), 0, 0, 0);
+    writeInts(directory, mode, isWide ? MAX_32 : entry.offset());
     writeNameAndExtras(directory, entry, zip64);
   }
 
   private static void writeMethodAndTime(DataOutput to, Entry entry) throws IOException {
     LocalDateTime time = LocalDateTime.ofInstant(entry.time(), ZoneOffset.UTC);
-    shorts(
+    writeShorts(
         to,
         entry.needsZip64() ? ZIP64_VERSION : VERSION,
         entry.isFolder() ? UTF_8 : UTF_8 | HAS_DESCRIPTOR,
@@ -175,56 +175,56 @@ final class ZipWriter implements Closeable {
       throws IOException {
     to.write(entry.name());
     if (zip64.length > 0) {
-      shorts(to, ZIP64_EXTRA, zip64.length * Long.BYTES);
-      longs(to, zip64);
+      writeShorts(to, ZIP64_EXTRA, zip64.length * Long.BYTES);
+      writeLongs(to, zip64);
     }
-    shorts(to, TIME_EXTRA, TIME_EXTRA_BYTES - 4);
+    writeShorts(to, TIME_EXTRA, TIME_EXTRA_BYTES - 4);
     // The flags of the extra field: only the modification time follows.
     to.writeByte(1);
-    ints(to, entry.time().getEpochSecond());
+    writeInts(to, entry.time().getEpochSecond());
   }
 
   /** Writes the central directory, which makes the archive whole. */
   void finish() throws IOException {
     long start = counted.getCount();
     directory.flush();
-    long length = Channels.newInputStream(scratch.position(0)).transferTo(counted);
+    long length = Channels.newInputStream(centralDirectoryFile.position(0)).transferTo(counted);
     if (entries >= MAX_16 || start + length >= MAX_32) {
       writeZip64End(start, length);
     }
     int count = (int) Math.min(entries, MAX_16);
-    ints(out, END);
-    shorts(out, 0, 0, count, count);
-    ints(out, Math.min(length, MAX_32), Math.min(start, MAX_32));
-    shorts(out, 0);
+    writeInts(out, END);
+    writeShorts(out, 0, 0, count, count);
+    writeInts(out, Math.min(length, MAX_32), Math.min(start, MAX_32));
+    writeShorts(out, 0);
     out.flush();
   }
 
   private void writeZip64End(long start, long length) throws IOException {
     int restOfRecord = 44;
-    ints(out, ZIP64_END);
-    longs(out, restOfRecord);
-    shorts(out, ZIP64_VERSION, ZIP64_VERSION);
-    ints(out, 0, 0);
-    longs(out, entries, entries, length, start);
-    ints(out, ZIP64_LOCATOR, 0);
-    longs(out, start + length);
-    ints(out, 1);
+    writeInts(out, ZIP64_END);
+    writeLongs(out, restOfRecord);
+    writeShorts(out, ZIP64_VERSION, ZIP64_VERSION);
+    writeInts(out, 0, 0);
+    writeLongs(out, entries, entries, length, start);
+    writeInts(out, ZIP64_LOCATOR, 0);
+    writeLongs(out, start + length);
+    writeInts(out, 1);
   }
 
-  private static void shorts(DataOutput to, int... values) throws IOException {
+  private static void writeShorts(DataOutput to, int... values) throws IOException {
     for (int value : values) {
       to.writeShort(value);
     }
   }
 
-  private static void ints(DataOutput to, long... values) throws IOException {
+  private static void writeInts(DataOutput to, long... values) throws IOException {
     for (long value : values) {
       to.writeInt((int) value);
     }
   }
 
-  private static void longs(DataOutput to, long... values) throws IOException {
+  private static void writeLongs(DataOutput to, long... values) throws IOException {
     for (long value : values) {
       to.writeLong(value);
     }
@@ -234,6 +234,6 @@ final class ZipWriter implements Closeable {
   @Override
   public void close() throws IOException {
     deflater.end();
-    scratch.close();
+    centralDirectoryFile.close();
   }
 }

@@ -94,7 +94,7 @@ public final class CredentialRoutes {
                     token.prefixesFor(any -> true),
                     hasCa(),
                     buckets.stream()
-                        .filter(it -> token.mayForAll(Action.LIST_BUCKET, it + "/"))
+                        .filter(it -> token.isAllowedForAllKeys(Action.LIST_BUCKET, it + "/"))
                         .toList(),
                     NodeVersion.text(),
                     token.belongsToUser() ? token.accessKey() : null,

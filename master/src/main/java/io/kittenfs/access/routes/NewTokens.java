@@ -44,21 +44,21 @@ public final class NewTokens {
           "parent");
   private static final Set<String> FIELDS_OF_OWN_KEY = Set.of("name", "rights", "prefixes", "ttl");
   private static final Duration MAX_TTL = Duration.ofDays(3650);
-  private static final String EXPLANATION =
+  private static final String REQUEST_HELP =
       "Send a JSON object of at most 8 KiB, such as {\"name\": \"ci\", \"rights\": [\"read\","
           + " \"write\"], \"prefixes\": [\"photos/\"], \"ttl\": \"30d\"}. Rights are read, write,"
           + " safe_write and admin. Without prefixes the token is for all keys; without ttl it never"
           + " expires. With access_key and secret_key you choose its keys for S3. In place of rights and prefixes, give grants such as [{\"prefix\": \"inbox/\", \"actions\": [\"list\", \"put\"]}], policies, or the id of a parent.";
 
   private final RandomGenerator random;
-  private final Bulkhead hashes;
+  private final Bulkhead passwordHashLimit;
 
   /**
    * @param random must be unpredictable
-   * @param hashes limits how many passwords are hashed at once
+   * @param passwordHashLimit limits how many passwords are hashed at once
    */
-  public NewTokens(RandomGenerator random, Bulkhead hashes) {
-    this.hashes = hashes;
+  public NewTokens(RandomGenerator random, Bulkhead passwordHashLimit) {
+    this.passwordHashLimit = passwordHashLimit;
     this.random = random;
   }
 
@@ -93,7 +93,7 @@ public final class NewTokens {
           .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
     }
 
-    Wanted below(Credential owner) {
+    Wanted asChildOf(Credential owner) {
       return new Wanted(name, rights, prefixes, ttl, null, null, null, null, null, owner.id());
     }
   }
@@ -103,7 +103,7 @@ public final class NewTokens {
    *
    * @throws KittenException INVALID_REQUEST when the body is invalid
    */
-  Made read(Exchange exchange, Instant now) throws IOException {
+  Made createFromRequest(Exchange exchange, Instant now) throws IOException {
     return make(parseRequest(exchange, FIELDS), now);
   }
 
@@ -112,14 +112,15 @@ public final class NewTokens {
    * themselves. The key is a child token of {@code owner}, so it never has more rights than the
    * owner.
    */
-  Made readOwnKey(Exchange exchange, Credential owner, Instant now) throws IOException {
-    Made made = make(parseRequest(exchange, FIELDS_OF_OWN_KEY).below(owner), now);
+  Made createOwnKeyFromRequest(Exchange exchange, Credential owner, Instant now)
+      throws IOException {
+    Made made = make(parseRequest(exchange, FIELDS_OF_OWN_KEY).asChildOf(owner), now);
     return new Made(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
   }
 
   private static Wanted parseRequest(Exchange exchange, Set<String> fields) throws IOException {
-    return JsonBodies.parseOnly(
-        JsonBodies.body(exchange, BODY_LIMIT, EXPLANATION), Wanted.class, fields, EXPLANATION);
+    return JsonBodies.parseStrictly(
+        JsonBodies.body(exchange, BODY_LIMIT, REQUEST_HELP), Wanted.class, fields, REQUEST_HELP);
   }
 
   private ChosenKeys keysOf(Wanted wanted) {
@@ -132,11 +133,11 @@ public final class NewTokens {
       throw invalid(
           "A password is for a user who logs in to the console. Omit secret_key and parent.");
     }
-    return forLogin(wanted.accessKey(), wanted.password());
+    return hashLoginPassword(wanted.accessKey(), wanted.password());
   }
 
-  private ChosenKeys forLogin(String name, String password) {
-    try (Bulkhead.Place place = hashes.place()) {
+  private ChosenKeys hashLoginPassword(String name, String password) {
+    try (Bulkhead.Place place = passwordHashLimit.place()) {
       place.take();
       return ChosenKeys.forLogin(name, password, random);
     }
@@ -144,7 +145,7 @@ public final class NewTokens {
 
   private Made make(Wanted wanted, Instant now) {
     check(wanted);
-    String token = Credential.newText(random);
+    String token = Credential.newTokenText(random);
     return new Made(
         token,
         Credential.of(
@@ -153,14 +154,14 @@ public final class NewTokens {
                 wanted.hasGrants() || wanted.rights() == null ? List.of() : wanted.rights(),
                 Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
                 now,
-                Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(time(ttl))))
+                Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(parseTtl(ttl))))
             .with(keysOf(wanted))
             .with(wanted.account()));
   }
 
   /** A token with new keys that copies everything else from the old token. */
   Made successorOf(Credential old, Instant now) {
-    String token = Credential.newText(random);
+    String token = Credential.newTokenText(random);
     return new Made(
         token,
         Credential.of(
@@ -178,27 +179,27 @@ public final class NewTokens {
     record Body(String password, Boolean loginOnly) {}
     String usage = "Send {\"password\": \"…\"}.";
     Body body =
-        JsonBodies.parseOnly(
+        JsonBodies.parseStrictly(
             JsonBodies.body(exchange, BODY_LIMIT, usage),
             Body.class,
             Set.of("password", "login_only"),
             usage);
     return Objects.requireNonNullElse(body.loginOnly(), false)
-        ? user.renewed(random).with(forLogin(user.accessKey(), body.password()))
+        ? user.renewed(random).with(hashLoginPassword(user.accessKey(), body.password()))
         : user.withPassword(body.password(), random);
   }
 
   private static void check(Wanted wanted) {
     // The name appears in the log.
     if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
-      throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + EXPLANATION);
+      throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + REQUEST_HELP);
     }
     if (wanted.hasGrants() || (wanted.parent() != null && wanted.rights() == null)) {
       checkGrants(wanted);
       return;
     }
     if (wanted.rights() == null || wanted.rights().isEmpty() || wanted.rights().contains(null)) {
-      throw invalid("A token needs at least one right. " + EXPLANATION);
+      throw invalid("A token needs at least one right. " + REQUEST_HELP);
     }
     if (wanted.rights().contains(Right.SAFE_WRITE)
         && (wanted.rights().contains(Right.WRITE) || wanted.rights().contains(Right.ADMIN))) {
@@ -233,7 +234,7 @@ public final class NewTokens {
     }
   }
 
-  private static Duration time(String ttl) {
+  private static Duration parseTtl(String ttl) {
     return DurationText.parse(ttl)
         .filter(time -> !time.isZero() && time.compareTo(MAX_TTL) <= 0)
         .orElseThrow(

@@ -42,22 +42,22 @@ public final class TokenRoutes {
   private final MasterNode node;
   private final AdmittedTokens admitted;
   private final NewTokens newTokens;
-  private final ViewPropagation workers;
+  private final ViewPropagation propagation;
   private final MasterSettings settings;
 
   /**
-   * @param workers sends changed tokens to the other nodes
+   * @param propagation sends changed tokens to the other nodes
    */
   public TokenRoutes(
       MasterNode node,
       AdmittedTokens admitted,
       NewTokens newTokens,
-      ViewPropagation workers,
+      ViewPropagation propagation,
       MasterSettings settings) {
     this.node = node;
     this.admitted = admitted;
     this.newTokens = newTokens;
-    this.workers = workers;
+    this.propagation = propagation;
     this.settings = settings;
   }
 
@@ -67,7 +67,7 @@ public final class TokenRoutes {
         .get("/tokens", exchange -> list(exchange, any -> true));
     routes.post("/tokens", this::create, "endpoint", "ca_file");
     routes.openTo(Access.ADMINS_AND_THEIR_SESSIONS).delete("/tokens/{id}", this::delete);
-    routes.command("/tokens/{id}/rotate", this::rotate, "overlap");
+    routes.postWithoutBody("/tokens/{id}/rotate", this::rotate, "overlap");
     AccessControl control = routes.control();
     routes
         .openTo(Access.KNOWN)
@@ -81,7 +81,7 @@ public final class TokenRoutes {
    * Describes a token for the API. If the token has account data, such as grants, policies or a
    * parent, the rights and prefixes in the result only summarize what it may do.
    */
-  private static TokenInfo document(
+  private static TokenInfo describeToken(
       Credential known,
       TokenResolver resolver,
       String token,
@@ -114,7 +114,7 @@ public final class TokenRoutes {
   }
 
   private void list(Exchange exchange, Predicate<Credential> shown) throws IOException {
-    RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+    RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
     TokenResolver resolver = resolver();
     Json.write(
         exchange,
@@ -123,7 +123,8 @@ public final class TokenRoutes {
             .filter(token -> !token.wasDeleted() && shown.test(token))
             .map(
                 token ->
-                    document(token, resolver, null, null, now.lastUseOf(token.id()).orElse(null)))
+                    describeToken(
+                        token, resolver, null, null, now.lastUseOf(token.id()).orElse(null)))
             .toList());
   }
 
@@ -135,7 +136,7 @@ public final class TokenRoutes {
               + " `kittenfs serve --plain-http`, or with `--host ADDRESS` if other machines need"
               + " to reach it. Separate nodes need --cluster-secret-file.");
     }
-    NewTokens.Made made = newTokens.read(exchange, node.now());
+    NewTokens.Made made = newTokens.createFromRequest(exchange, node.now());
     requireUsable(made.known(), settings);
     Credential known = made.known();
     requireFormatFor(known);
@@ -148,11 +149,11 @@ public final class TokenRoutes {
         node.tokens().stream()
             .anyMatch(it -> !it.wasDeleted() && it.accessKey().equals(known.accessKey()));
     if (known.account().equals(Account.NONE) || isTaken) {
-      workers.change(node, new CreateToken(known));
+      propagation.change(node, new CreateToken(known));
     } else {
       change(known);
     }
-    answerNew(exchange, made);
+    sendNewToken(exchange, made);
   }
 
   /**
@@ -168,7 +169,7 @@ public final class TokenRoutes {
   private static Credential owner(Exchange exchange, AccessControl control) {
     return control
         .tokenOf(exchange)
-        .filter(Credential::ownsKeys)
+        .filter(Credential::canOwnAccessKeys)
         .orElseThrow(
             () ->
                 new KittenException(
@@ -183,11 +184,11 @@ public final class TokenRoutes {
   private void createOwnKey(Exchange exchange, AccessControl control) throws IOException {
     Credential owner = owner(exchange, control);
     owner.requireMayChangeKeys();
-    NewTokens.Made made = newTokens.readOwnKey(exchange, owner, node.now());
+    NewTokens.Made made = newTokens.createOwnKeyFromRequest(exchange, owner, node.now());
     requireUsable(made.known(), settings);
-    exchange.notes().administers();
+    exchange.notes().markAsAdministrative();
     change(AccountChange.of(made.known()).by(owner));
-    answerNew(exchange, made);
+    sendNewToken(exchange, made);
   }
 
   private void deleteOwnKey(Exchange exchange, AccessControl control) {
@@ -195,17 +196,21 @@ public final class TokenRoutes {
     owner.requireMayChangeKeys();
     Credential key = requestedToken(exchange, childOf(owner));
     owner.requireMayChange(key);
-    exchange.notes().administers();
+    exchange.notes().markAsAdministrative();
     change(AccountChange.deleting(key));
     exchange.status(204);
   }
 
-  private void answerNew(Exchange exchange, NewTokens.Made made) throws IOException {
+  private void sendNewToken(Exchange exchange, NewTokens.Made made) throws IOException {
     Json.write(
         exchange,
         201,
-        document(
-            made.known(), resolver(), made.token(), configurations(exchange.query(), made), null));
+        describeToken(
+            made.known(),
+            resolver(),
+            made.token(),
+            clientConfigurations(exchange.query(), made),
+            null));
   }
 
   private void change(Credential... tokens) {
@@ -213,7 +218,7 @@ public final class TokenRoutes {
   }
 
   private void change(AccountChange change) {
-    workers.change(node, new ChangeAccounts(change, node.now()));
+    propagation.change(node, new ChangeAccounts(change, node.now()));
   }
 
   private Credential requestedToken(Exchange exchange) {
@@ -265,7 +270,7 @@ public final class TokenRoutes {
     NewTokens.Made made = newTokens.successorOf(old, now);
     String id = made.known().id();
     Credential ending =
-        old.until(old.isExpired(end) ? old.expiresAt() : end)
+        old.expiringAt(old.isExpired(end) ? old.expiresAt() : end)
             .with(
                 Account.NONE
                     .withRevision(old.account().revision())
@@ -279,7 +284,7 @@ public final class TokenRoutes {
                     .filter(it -> old.id().equals(it.account().parent()))
                     .map(child -> child.with(child.account().withParent(id))))
             .toArray(Credential[]::new));
-    answerNew(exchange, made);
+    sendNewToken(exchange, made);
   }
 
   private void setPassword(Exchange exchange, AccessControl control) throws IOException {
@@ -298,12 +303,12 @@ public final class TokenRoutes {
     }
     Credential changed = newTokens.withPassword(user, exchange);
     requireFormatFor(changed);
-    exchange.notes().administers();
+    exchange.notes().markAsAdministrative();
     change(changed);
     exchange.status(204);
   }
 
-  private static Map<String, String> configurations(Query query, NewTokens.Made made) {
+  private static Map<String, String> clientConfigurations(Query query, NewTokens.Made made) {
     Credential known = made.known();
     return query
         .get("endpoint")
@@ -316,7 +321,7 @@ public final class TokenRoutes {
                     known.accessKey(),
                     known.secretKey(),
                     known.prefixes()))
-        .map(setup -> Maps.toMap(ClientSetup.PROGRAMS, setup::of))
+        .map(setup -> Maps.toMap(ClientSetup.PROGRAMS, setup::scriptFor))
         .orElse(null);
   }
 
@@ -343,7 +348,7 @@ public final class TokenRoutes {
   }
 
   private void delete(Exchange exchange) {
-    workers.change(node, new DeleteToken(exchange.pathParameter("id"), node.now()));
+    propagation.change(node, new DeleteToken(exchange.pathParameter("id"), node.now()));
     exchange.status(204);
   }
 }

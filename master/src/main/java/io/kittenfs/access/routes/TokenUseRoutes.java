@@ -22,7 +22,7 @@ public final class TokenUseRoutes {
    * The tolerated difference between clocks. Shortly before midnight, a node whose clock is ahead
    * by up to this much may already report uses for the next day.
    */
-  private static final Duration CLOCKS_APART = Duration.ofHours(1);
+  private static final Duration CLOCK_SKEW_TOLERANCE = Duration.ofHours(1);
 
   private final MasterNode node;
   private final NodeHttp http;
@@ -45,7 +45,7 @@ public final class TokenUseRoutes {
    * Saves the uses if this master answers requests itself; else sends them to the acting master.
    */
   public void report(TokenUses.Report report) {
-    String other = node.use(MasterStore::election).role().target();
+    String other = node.withStore(MasterStore::election).role().target();
     if (other == null) {
       save(report);
     } else {
@@ -56,9 +56,10 @@ public final class TokenUseRoutes {
   private void save(TokenUses.Report report) {
     RecordTokenUses command =
         new RecordTokenUses(
-            report.days(), LocalDate.ofInstant(node.now().plus(CLOCKS_APART), ZoneOffset.UTC));
+            report.days(),
+            LocalDate.ofInstant(node.now().plus(CLOCK_SKEW_TOLERANCE), ZoneOffset.UTC));
     boolean unused =
-        node.use(
+        node.withStore(
             store ->
                 command.changes(store.registry().snapshot()) && store.registry().change(command));
   }

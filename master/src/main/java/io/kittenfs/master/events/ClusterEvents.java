@@ -40,9 +40,9 @@ public final class ClusterEvents {
    * For each worker, by index, the record of which early removals (deleted values erased to make
    * room) have been reported. Guarded by this.
    */
-  private final Map<Integer, EarlyRemovalEvents> givenUp = new HashMap<>();
+  private final Map<Integer, EarlyRemovalEvents> earlyRemovalsByWorker = new HashMap<>();
 
-  private ClusterOverview before;
+  private ClusterOverview previousOverview;
 
   private final EventHistory history;
 
@@ -53,12 +53,12 @@ public final class ClusterEvents {
    */
   public ClusterEvents(ClusterOverview opened, EventHistory history) {
     this.history = history;
-    before = opened;
+    previousOverview = opened;
     info(
         "master-opened",
         "The master's store is open. Known workers: {}; slots with an owner: {} of {}",
         opened.workers().size(),
-        opened.owned(),
+        opened.ownedSlotCount(),
         SlotTable.SLOTS);
   }
 
@@ -80,36 +80,36 @@ public final class ClusterEvents {
 
   /** Reports what changed since the last call. */
   public synchronized void observe(ClusterOverview now) {
-    if (!now.facts().session().equals(before.facts().session())) {
+    if (!now.facts().session().equals(previousOverview.facts().session())) {
       warn(
           "master-cleared",
           "The master was cleared: it forgot {} workers and the owners of {} slots, and learns them"
               + " again from heartbeats",
-          before.workers().size(),
-          before.owned());
-      before = now.cleared();
+          previousOverview.workers().size(),
+          previousOverview.ownedSlotCount());
+      previousOverview = now.cleared();
     }
-    before.workers().forEach((index, worker) -> left(index, worker, now));
+    previousOverview.workers().forEach((index, worker) -> reportIfRemoved(index, worker, now));
     now.workers().forEach((index, worker) -> workerChanged(index, worker, now));
-    givenUp.keySet().retainAll(now.workers().keySet());
+    earlyRemovalsByWorker.keySet().retainAll(now.workers().keySet());
     slotsChanged(now);
     rebalanceChanged(now);
     List<Group> groups = now.facts().snapshot().view().groups();
     groups.forEach(this::membersChanged);
     groups.forEach(this::leaderChanged);
-    before = now;
+    previousOverview = now;
   }
 
   /**
    * Makes the given overview the baseline for the next comparison, without reporting how it differs
    * from the previous one. Another master has already reported those changes.
    */
-  public synchronized void startOver(ClusterOverview now) {
-    before = now;
+  public synchronized void resetBaseline(ClusterOverview now) {
+    previousOverview = now;
   }
 
   /** Reports a new role of this master. */
-  public void entered(String self, Role role) {
+  public void reportNewRole(String self, Role role) {
     switch (role.kind()) {
       case ACTING -> info("master-acts", "The master at {} acts", self);
       case WAITING -> info("master-waits", "No master acts. {}", role.reason());
@@ -125,7 +125,7 @@ public final class ClusterEvents {
    * Reports that node-local keys of the worker with this index were adopted, that is, turned into
    * ordinary keys of the cluster.
    */
-  public void adopted(int index, long keys, long bytes) {
+  public void reportAdoptedKeys(int index, long keys, long bytes) {
     info(
         "keys-adopted",
         "The cluster adopted {} node-local keys ({} bytes) of worker {}",
@@ -134,12 +134,12 @@ public final class ClusterEvents {
         index);
   }
 
-  private void left(int index, WorkerStatus worker, ClusterOverview now) {
+  private void reportIfRemoved(int index, WorkerStatus worker, ClusterOverview now) {
     if (now.workers().containsKey(index)) {
       return;
     }
     if (LostData.of(worker).isNothing()
-        || (before.facts().snapshot().isReplaced(index)
+        || (previousOverview.facts().snapshot().isReplaced(index)
             && worker.slots() == 0
             && worker.keys() == 0)) {
       info("worker-removed", "Worker {} was removed", index);
@@ -149,11 +149,12 @@ public final class ClusterEvents {
   }
 
   private void workerChanged(int index, WorkerStatus worker, ClusterOverview now) {
-    WorkerStatus earlier = before.workers().get(index);
+    WorkerStatus earlier = previousOverview.workers().get(index);
     if (earlier == null) {
-      arrived(index, worker, now);
+      reportNewWorker(index, worker, now);
     } else {
-      lifeChanged(before.facts().members().get(index), now.facts().members().get(index));
+      reportLivenessChange(
+          previousOverview.facts().members().get(index), now.facts().members().get(index));
       if (!worker.url().equals(earlier.url())) {
         info(
             "worker-moved",
@@ -166,13 +167,14 @@ public final class ClusterEvents {
     drainChanged(index, earlier, worker, now);
     DiskReport disk = now.facts().members().get(index).disk();
     if (disk != null && disk.housekeeping() != null) {
-      undoChanged(index, disk.housekeeping().undoGivenUp());
+      reportEarlyRemovals(index, disk.housekeeping().undoGivenUp());
     }
   }
 
-  private void undoChanged(int index, EarlyRemovals totals) {
-    EarlyRemovalEvents reports = givenUp.computeIfAbsent(index, first -> new EarlyRemovalEvents());
-    for (EarlyRemovals due : reports.due(totals, history.now())) {
+  private void reportEarlyRemovals(int index, EarlyRemovals totals) {
+    EarlyRemovalEvents reports =
+        earlyRemovalsByWorker.computeIfAbsent(index, first -> new EarlyRemovalEvents());
+    for (EarlyRemovals due : reports.totalsToReport(totals, history.now())) {
       warn(
           "undo-given-up",
           "Worker {} has erased {} deleted or replaced objects ({} bytes) from {} to {}, to make"
@@ -185,11 +187,13 @@ public final class ClusterEvents {
     }
   }
 
-  private void arrived(int index, WorkerStatus worker, ClusterOverview now) {
+  private void reportNewWorker(int index, WorkerStatus worker, ClusterOverview now) {
     if (now.facts().members().get(index).isPending()) {
       info(
           "worker-known", "Worker {} at {} is known but has not reported yet", index, worker.url());
-    } else if (before.owned() == 0 && !now.hasAssigned() && worker.slots() > 0) {
+    } else if (previousOverview.ownedSlotCount() == 0
+        && !now.hasUnclaimedAssignments()
+        && worker.slots() > 0) {
       info(
           "worker-back",
           "Worker {} at {} is back, with {} slots",
@@ -201,7 +205,7 @@ public final class ClusterEvents {
     }
   }
 
-  private void lifeChanged(MemberFacts earlier, MemberFacts worker) {
+  private void reportLivenessChange(MemberFacts earlier, MemberFacts worker) {
     if (worker.isPending() || (worker.state() == earlier.state() && !earlier.isPending())) {
       return;
     }
@@ -232,36 +236,40 @@ public final class ClusterEvents {
       info("drain-stopped", "Draining of worker {} was cancelled; it has {} slots", index, slots);
     }
     boolean hadSlots = earlier != null && (!drained || earlier.slots() > 0);
-    if (worker.draining() && slots == 0 && hadSlots && now.owned() > 0) {
+    if (worker.draining() && slots == 0 && hadSlots && now.ownedSlotCount() > 0) {
       info("drain-ended", "Worker {} is drained: it owns no slots", index);
     }
   }
 
   private void slotsChanged(ClusterOverview now) {
-    if (before.owned() == 0 && now.owned() > 0) {
-      if (now.hasAssigned()) {
-        info("slots-given", "{} slots were assigned to workers ({})", now.owned(), slots(now));
+    if (previousOverview.ownedSlotCount() == 0 && now.ownedSlotCount() > 0) {
+      if (now.hasUnclaimedAssignments()) {
+        info(
+            "slots-given",
+            "{} slots were assigned to workers ({})",
+            now.ownedSlotCount(),
+            describeSlotsPerWorker(now));
       } else {
         warn(
             "slots-learned",
             "The master had no slot map, and learned the owners of {} slots from the workers",
-            now.owned());
+            now.ownedSlotCount());
       }
     }
-    if (now.isClaimed() && !before.isClaimed()) {
+    if (now.areAllSlotsClaimed() && !previousOverview.areAllSlotsClaimed()) {
       info(
           "slots-claimed",
           "All {} slots are claimed by their owners ({})",
           SlotTable.SLOTS,
-          slots(now));
-    } else if (before.isClaimed() && !now.isClaimed()) {
-      warn("slots-unclaimed", "{}", MoveObstacles.toAnyMove(now.facts()).orElse(null));
+          describeSlotsPerWorker(now));
+    } else if (previousOverview.areAllSlotsClaimed() && !now.areAllSlotsClaimed()) {
+      warn("slots-unclaimed", "{}", MoveObstacles.whyNoSlotCanMove(now.facts()).orElse(null));
     }
   }
 
   private void membersChanged(Group group) {
     int id = group.id();
-    Optional<Group> earlier = before.facts().snapshot().view().group(id);
+    Optional<Group> earlier = previousOverview.facts().snapshot().view().group(id);
     Set<PeerId> were = earlier.map(Group::peers).map(Set::copyOf).orElse(Set.of());
     Set<PeerId> are = Set.copyOf(group.peers());
     Set<PeerId> wereToCome = set(earlier.flatMap(Group::joining));
@@ -281,7 +289,8 @@ public final class ClusterEvents {
 
   private void leaderChanged(Group group) {
     int id = group.id();
-    Optional<Integer> earlier = before.facts().snapshot().view().group(id).flatMap(Group::leader);
+    Optional<Integer> earlier =
+        previousOverview.facts().snapshot().view().group(id).flatMap(Group::leader);
     group
         .leader()
         .filter(leader -> !earlier.equals(Optional.of(leader)))
@@ -298,7 +307,7 @@ public final class ClusterEvents {
   }
 
   /** How many slots each worker has, such as "worker 0: 512, worker 1: 512". */
-  private static String slots(ClusterOverview now) {
+  private static String describeSlotsPerWorker(ClusterOverview now) {
     return now.workers().entrySet().stream()
         .map(it -> "worker " + it.getKey() + ": " + it.getValue().slots())
         .collect(Collectors.joining(", "));
@@ -310,17 +319,17 @@ public final class ClusterEvents {
       return;
     }
     Rebalance rebalance = now.facts().snapshot().rebalance();
-    boolean isNew = !start.equals(before.rebalanceStart());
+    boolean isNew = !start.equals(previousOverview.rebalanceStart());
     if (isNew) {
       info("rebalance-started", "A rebalance of {} slots started", rebalance.planned());
     }
     Instant end = now.rebalanceEnd();
-    if (end != null && (isNew || !end.equals(before.rebalanceEnd()))) {
+    if (end != null && (isNew || !end.equals(previousOverview.rebalanceEnd()))) {
       info(
           "rebalance-ended",
           "The rebalance {}: {} of {} slots moved, {} bytes in {} s",
           rebalance.state() == RebalanceStatus.State.STOPPED ? "was stopped" : "ended",
-          rebalance.done(now.facts().table()),
+          rebalance.doneMoveCount(now.facts().table()),
           rebalance.planned(),
           now.bytesMoved(),
           Duration.between(start, end).toMillis() / 1000.0);

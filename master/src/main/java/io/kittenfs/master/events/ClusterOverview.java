@@ -38,17 +38,17 @@ public record ClusterOverview(
   }
 
   /** How many slots have an owner. */
-  int owned() {
+  int ownedSlotCount() {
     return SlotTable.SLOTS - facts.table().count(SlotTable.NOBODY);
   }
 
   /** Whether all slots were claimed by their owners. */
-  boolean isClaimed() {
+  boolean areAllSlotsClaimed() {
     return facts.snapshot().slots().isComplete();
   }
 
   /** Whether slots were assigned to groups that have not claimed them yet. */
-  boolean hasAssigned() {
+  boolean hasUnclaimedAssignments() {
     SlotAssignments slots = facts.snapshot().slots();
     return slots.unclaimed().anyMatch(slots::isAssigned);
   }

@@ -29,7 +29,7 @@ final class EarlyRemovalEvents {
    *
    * @param totals from the worker's last heartbeat; null if the worker has erased nothing early
    */
-  List<EarlyRemovals> due(EarlyRemovals totals, Instant now) {
+  List<EarlyRemovals> totalsToReport(EarlyRemovals totals, Instant now) {
     List<EarlyRemovals> due = new ArrayList<>();
     boolean hasRestarted = seen != null && (totals == null || !totals.first().equals(seen.first()));
     if (hasRestarted && !seen.equals(reported)) {

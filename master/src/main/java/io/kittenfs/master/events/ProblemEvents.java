@@ -28,7 +28,7 @@ public final class ProblemEvents {
    * How long a problem that is normal for a few seconds must last before it gets an event. This is
    * longer than a normal start, stop or election.
    */
-  private static final Duration LASTING = Duration.ofSeconds(10);
+  private static final Duration MIN_DURATION_TO_REPORT = Duration.ofSeconds(10);
 
   /**
    * The maximum number of events for one ongoing problem. Each new wording causes an event, and the
@@ -79,7 +79,7 @@ public final class ProblemEvents {
     for (Iterator<Identity> all = ongoing.keySet().iterator(); all.hasNext(); ) {
       Identity identity = all.next();
       Ongoing state = ongoing.get(identity);
-      if (!present.containsKey(identity) && !list.cannotTell(state.latest)) {
+      if (!present.containsKey(identity) && !list.couldNotCheck(state.latest)) {
         Optional.ofNullable(state.reported).ifPresent(this::reportEnd);
         all.remove();
       }
@@ -106,7 +106,8 @@ public final class ProblemEvents {
    */
   private static boolean noteWording(Ongoing state, long now) {
     FoundProblem problem = state.latest;
-    return (!problem.type().isNormalForSeconds() || now - state.since >= LASTING.toNanos())
+    return (!problem.type().mayBeTransient()
+            || now - state.since >= MIN_DURATION_TO_REPORT.toNanos())
         && state.wordings.size() < MAX_WORDINGS
         && state.wordings.add(problem.planned() + NUMBER.matcher(problem.text()).replaceAll(""));
   }

@@ -78,12 +78,12 @@ public final class StatsHistory {
 
   /** Adds what a worker reports. */
   public synchronized void add(Heartbeat heartbeat) {
-    Sum now = now();
+    Sum now = currentStep();
     add("", ownTraffic.get());
     if (heartbeat.traffic() != null && heartbeat.index() != null) {
       Report latest = new Report(heartbeat.process(), heartbeat.traffic());
       Report before = reports.put(heartbeat.index(), latest);
-      now.traffic = now.traffic.plus(news(before, latest));
+      now.traffic = now.traffic.plus(trafficBetween(before, latest));
     }
     DiskReport disk = heartbeat.disk();
     if (disk != null && disk.total() > 0) {
@@ -98,7 +98,7 @@ public final class StatsHistory {
   public synchronized void add(String master, Traffic latest) {
     Traffic before = masters.put(master, latest);
     if (before != null && latest.reads() >= before.reads() && latest.writes() >= before.writes()) {
-      Sum now = now();
+      Sum now = currentStep();
       now.traffic = now.traffic.plus(latest.since(before));
     }
   }
@@ -112,7 +112,7 @@ public final class StatsHistory {
    * Forgets the last report of each node. The nodes have reported to another master since, so these
    * reports are no longer a valid baseline for counting new requests.
    */
-  public synchronized void startOver() {
+  public synchronized void forgetLastReports() {
     reports.clear();
     masters.clear();
   }
@@ -121,7 +121,7 @@ public final class StatsHistory {
    * The requests that a worker answered since its previous report. The first report is only a
    * baseline, because the time of its requests is unknown.
    */
-  private static Traffic news(Report before, Report latest) {
+  private static Traffic trafficBetween(Report before, Report latest) {
     if (before == null) {
       return Traffic.NONE;
     }
@@ -130,7 +130,7 @@ public final class StatsHistory {
         : latest.traffic();
   }
 
-  private Sum now() {
+  private Sum currentStep() {
     long millis = clock.millis();
     Instant step = Instant.ofEpochMilli(millis - Math.floorMod(millis, STEP_MILLIS));
     Sum last = Iterables.getLast(sums, null);
@@ -154,13 +154,13 @@ public final class StatsHistory {
                     sum.traffic.reads(),
                     sum.traffic.writes(),
                     sum.traffic.failures(),
-                    millis(sum.traffic, 0.5),
-                    millis(sum.traffic, 0.99),
+                    percentileMillis(sum.traffic, 0.5),
+                    percentileMillis(sum.traffic, 0.99),
                     Math.round(sum.fullestDisk * 1000) / 1000.0))
         .toList();
   }
 
-  private static double millis(Traffic traffic, double share) {
+  private static double percentileMillis(Traffic traffic, double share) {
     return Histogram.Scale.DURATIONS.percentile(traffic.times(), share) * 1000;
   }
 }

@@ -23,31 +23,37 @@ record BrokenLinks(ClusterFacts facts) {
   /** Whether most other members of a group cannot call its leader. */
   boolean isLeaderCutOff(Group group) {
     long members =
-        withoutLeader(group).stream().filter(it -> group.members().contains(it.index())).count();
+        workersCutOffFromLeader(group).stream()
+            .filter(it -> group.members().contains(it.index()))
+            .count();
     return members > 0 && 2 * members >= group.members().size();
   }
 
   /** Why some machine cannot serve all keys, although others may; empty if none is known. */
-  Optional<String> unserved() {
+  Optional<String> whyKeysAreUnreachable() {
     return facts.groups().stream()
-        .filter(group -> facts.table().count(group.id()) > 0 && !withoutLeader(group).isEmpty())
+        .filter(
+            group ->
+                facts.table().count(group.id()) > 0 && !workersCutOffFromLeader(group).isEmpty())
         .findFirst()
         .map(
             group ->
                 "The keys of group %d cannot be read or written through %s, for lack of a"
-                        .formatted(group.id(), names(withoutLeader(group)))
+                        .formatted(group.id(), names(workersCutOffFromLeader(group)))
                     + " connection to its leader.");
   }
 
   /** The problem that other workers cannot call this one; empty if all can. */
-  Optional<FoundProblem> to(MemberFacts worker) {
+  Optional<FoundProblem> problemReaching(MemberFacts worker) {
     return problem(worker, failingCallers(worker), "it", worker.member().address().url().port());
   }
 
   /** The problem that other workers cannot connect to this worker's Raft port; empty if all can. */
-  Optional<FoundProblem> toRaftPort(MemberFacts worker) {
+  Optional<FoundProblem> problemReachingRaftPort(MemberFacts worker) {
     List<MemberFacts> callers =
-        facts.members().values().stream().filter(it -> it.findsRaftClosed(worker.index())).toList();
+        facts.members().values().stream()
+            .filter(it -> it.cannotReachRaftPortOf(worker.index()))
+            .toList();
     return worker
         .member()
         .voting()
@@ -70,7 +76,7 @@ record BrokenLinks(ClusterFacts facts) {
                 + " %d of %s.".formatted(port, url.host())));
   }
 
-  private List<MemberFacts> withoutLeader(Group group) {
+  private List<MemberFacts> workersCutOffFromLeader(Group group) {
     return facts.leader(group.id()).map(this::failingCallers).orElse(List.of());
   }
 

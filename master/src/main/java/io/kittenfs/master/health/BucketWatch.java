@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * not hang on a silent worker, so they get a recent answer if a new one takes long. Thread-safe.
  */
 public final class BucketWatch implements Closeable {
-  private static final Duration RECENT = Duration.ofSeconds(30);
+  private static final Duration MAX_ANSWER_AGE = Duration.ofSeconds(30);
   private static final Duration WAIT_WITH_RECENT = Duration.ofMillis(500);
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -41,7 +41,7 @@ public final class BucketWatch implements Closeable {
   private volatile Optional<Answer> last = Optional.empty();
 
   /** Guarded by this. */
-  private CompletableFuture<?> asking = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> runningQuery = CompletableFuture.completedFuture(null);
 
   /**
    * The figures for metrics.
@@ -71,20 +71,22 @@ public final class BucketWatch implements Closeable {
   /** The current figures, or recent ones if the groups are slow to answer. */
   public Figures figures() {
     boolean unused =
-        scheduler.awaitUninterruptibly(ask(), recent().isPresent() ? WAIT_WITH_RECENT : MAX_WAIT);
+        scheduler.awaitUninterruptibly(
+            startQueryIfIdle(), recent().isPresent() ? WAIT_WITH_RECENT : MAX_WAIT);
     return recent().orElse(Figures.UNKNOWN);
   }
 
   private Optional<Figures> recent() {
-    return last.filter(it -> scheduler.nanoTime() - it.nanoTime() < RECENT.toNanos())
+    return last.filter(it -> scheduler.nanoTime() - it.nanoTime() < MAX_ANSWER_AGE.toNanos())
         .map(Answer::figures);
   }
 
-  private synchronized CompletableFuture<?> ask() {
-    if (asking.isDone()) {
-      asking = queue.submit(() -> last = Optional.of(new Answer(read(), scheduler.nanoTime())));
+  private synchronized CompletableFuture<?> startQueryIfIdle() {
+    if (runningQuery.isDone()) {
+      runningQuery =
+          queue.submit(() -> last = Optional.of(new Answer(read(), scheduler.nanoTime())));
     }
-    return asking;
+    return runningQuery;
   }
 
   private Figures read() {
@@ -185,7 +187,7 @@ public final class BucketWatch implements Closeable {
   }
 
   private static FoundProblem problem(ProblemType type, String bucket, String text, String remedy) {
-    return new FoundProblem(type, FoundProblem.WHOLE, text, remedy).ofBucket(bucket);
+    return new FoundProblem(type, FoundProblem.NO_SUBJECT, text, remedy).ofBucket(bucket);
   }
 
   @Override

@@ -20,7 +20,7 @@ final class ClockProblems {
   static Optional<FoundProblem> of(ClusterFacts facts) {
     return facts.members().values().stream()
         .flatMap(ClockProblems::jump)
-        .reduce(ClockJump::orWorse)
+        .reduce(ClockJump::moreUrgentOf)
         .map(ClockProblems::describe);
   }
 
@@ -37,7 +37,7 @@ final class ClockProblems {
     if (jump.to().isAfter(jump.from())) {
       return new FoundProblem(
           ProblemType.CLOCK_WENT_AHEAD,
-          FoundProblem.WHOLE,
+          FoundProblem.NO_SUBJECT,
           "The clock has jumped ahead by %,d days, or a machine was off for so long. Old versions and deleted objects stay for now."
               .formatted(Duration.between(jump.from(), jump.to()).toDays()),
           remedy);
@@ -50,12 +50,12 @@ final class ClockProblems {
     return jump.settledAt() == null
         ? new FoundProblem(
             ProblemType.CLOCK_WENT_BACK,
-            FoundProblem.WHOLE,
+            FoundProblem.NO_SUBJECT,
             text + " For now, no past time can be read, and old versions and deleted objects stay.",
             remedy)
         : new FoundProblem(
             ProblemType.CLOCK_JUMPED,
-            FoundProblem.WHOLE,
+            FoundProblem.NO_SUBJECT,
             text
                 + " The history has a gap for the objects that were changed while the clock was wrong.",
             "Check the time service. This notice ends after a week, or when you run `kittenfs confirm-time` on each machine, with today's date.");

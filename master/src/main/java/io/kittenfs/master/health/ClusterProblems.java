@@ -32,13 +32,13 @@ import java.util.stream.Stream;
 
 /** Finds the problems of workers and groups, with their remedies. */
 public final class ClusterProblems {
-  private static final Duration MAX_LAG = Duration.ofDays(1);
+  private static final Duration MAX_CAUTIOUS_CLOCK_LAG = Duration.ofDays(1);
   private static final long MEBIBYTE = 1 << 20;
-  private static final String REDIRECT =
+  private static final String MASTER_ADDRESS_REMEDY =
       "If the master has a new address, restart the workers with that in --join or --master."
           + " Otherwise a firewall may keep them from its port; their logs name the cause.";
 
-  private static final String MASTER_FIRST = "Solve the problem of the master's disk first.";
+  private static final String MASTER_DISK_REMEDY = "Solve the problem of the master's disk first.";
 
   /** The types of problems that a master learns of only from the heartbeats of a worker. */
   private static final ImmutableSet<ProblemType> FROM_HEARTBEATS =
@@ -65,24 +65,25 @@ public final class ClusterProblems {
   private final BrokenLinks links;
   private final DiskProblems faults;
   private final ProblemList.Builder found;
-  private final ProblemList before;
+  private final ProblemList previousProblems;
 
   /**
    * Whether workers that appear to be down may in fact be running. This is the case while the
    * master's disk is full or has failed: the master then refuses each heartbeat that brings a
    * change, because it cannot save the change.
    */
-  private final boolean isUnsure;
+  private final boolean workersMayOnlySeemDown;
 
   private ClusterProblems(
       ProblemList.Builder found,
-      ProblemList before,
+      ProblemList previousProblems,
       ClusterFacts facts,
       ConnectionFaults connections,
       boolean hasBadDisk) {
     this.found = found;
-    this.before = before;
-    this.isUnsure = hasBadDisk && !facts.members().keySet().stream().allMatch(facts::isUp);
+    this.previousProblems = previousProblems;
+    this.workersMayOnlySeemDown =
+        hasBadDisk && !facts.members().keySet().stream().allMatch(facts::isUp);
     this.facts = facts;
     this.connections = connections;
     this.links = new BrokenLinks(facts);
@@ -103,7 +104,7 @@ public final class ClusterProblems {
       boolean hasBadDisk) {
     ClusterProblems problems = new ClusterProblems(list, before, facts, connections, hasBadDisk);
     connections
-        .foreigner()
+        .foreignNodeAddress()
         .ifPresent(
             address ->
                 problems.add(
@@ -114,13 +115,13 @@ public final class ClusterProblems {
                         + " stop it, move its data away except the secret, and start it again."
                         + " Otherwise correct the --join or --master of that node."));
     Readiness.problem(facts)
-        .or(problems.links::unserved)
+        .or(problems.links::whyKeysAreUnreachable)
         .or(() -> Readiness.stalledWrites(facts))
         .ifPresent(problems::addUnready);
     problems.faults.all().forEach(list::add);
-    facts.statuses().forEach(problems::check);
+    facts.statuses().forEach(problems::checkWorker);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
-    facts.snapshot().view().groups().forEach(problems::compare);
+    facts.snapshot().view().groups().forEach(problems::checkCopiesAgree);
     ClockProblems.of(facts).ifPresent(list::add);
     problems.checkZones();
     problems.compareVersions();
@@ -132,7 +133,7 @@ public final class ClusterProblems {
   }
 
   private void add(ProblemType type, String text, String remedy) {
-    found.add(new FoundProblem(type, FoundProblem.WHOLE, text, remedy));
+    found.add(new FoundProblem(type, FoundProblem.NO_SUBJECT, text, remedy));
   }
 
   private void add(int worker, ProblemType type, String text, String remedy) {
@@ -143,27 +144,31 @@ public final class ClusterProblems {
    * Adds a problem that a worker's disk may have caused, and names the worker's directory in the
    * text.
    */
-  private void addAt(int worker, ProblemType type, String text, String remedy) {
-    add(worker, type, text + facts.member(worker).map(DiskProblems::directory).orElse(""), remedy);
+  private void addWithDirectory(int worker, ProblemType type, String text, String remedy) {
+    add(
+        worker,
+        type,
+        text + facts.member(worker).map(DiskProblems::directorySentence).orElse(""),
+        remedy);
   }
 
   private void addUnready(String why) {
-    if (isUnsure) {
+    if (workersMayOnlySeemDown) {
       add(
           ProblemType.NOT_READY,
           "The master cannot tell whether all keys can be reached.",
-          MASTER_FIRST);
+          MASTER_DISK_REMEDY);
     } else {
       add(ProblemType.NOT_READY, why, remedyOfUnready());
     }
   }
 
   private void addMissingCopies(String text) {
-    if (isUnsure) {
+    if (workersMayOnlySeemDown) {
       add(
           ProblemType.COPIES_MISSING,
           "The master cannot tell whether all copies are there.",
-          MASTER_FIRST);
+          MASTER_DISK_REMEDY);
       return;
     }
     boolean isAnyDown = facts.members().values().stream().anyMatch(ClusterProblems::isDown);
@@ -171,13 +176,13 @@ public final class ClusterProblems {
         !isAnyDown
             && !MissingReplicas.isAnyIncomplete(facts)
             && facts.snapshot().rebalance().isRunning()
-            && facts.present() >= facts.snapshot().view().copies()
+            && facts.presentWorkerCount() >= facts.snapshot().view().copies()
             && facts.replicatedGroups().stream()
                 .allMatch(group -> group.members().size() >= group.copies());
     found.add(
         new FoundProblem(
             ProblemType.COPIES_MISSING,
-            FoundProblem.WHOLE,
+            FoundProblem.NO_SUBJECT,
             text,
             isAnyDown
                 ? "A lost worker is replaced after the time in --replace-after, or at once if you drain it."
@@ -194,8 +199,9 @@ public final class ClusterProblems {
         || facts.members().keySet().stream().anyMatch(worker -> facts.lostSlots(worker) > 0)) {
       return "Solve the problems of the disks first.";
     }
-    if (facts.members().values().stream().anyMatch(this::isStray)) {
-      return "Workers run, and may serve these keys, but do not report to this master. " + REDIRECT;
+    if (facts.members().values().stream().anyMatch(this::runsWithoutReporting)) {
+      return "Workers run, and may serve these keys, but do not report to this master. "
+          + MASTER_ADDRESS_REMEDY;
     }
     List<Group> broken =
         facts.groups().stream()
@@ -203,9 +209,10 @@ public final class ClusterProblems {
             .toList();
     if (!broken.isEmpty()) {
       return "A group works while most of its workers run. Start "
-          + workers(worker -> broken.stream().anyMatch(it -> it.involves(worker.index())), " or ")
+          + namesOfDownWorkers(
+              worker -> broken.stream().anyMatch(it -> it.involves(worker.index())), " or ")
           + " again."
-          + recovery(broken);
+          + recoveryAdvice(broken);
     }
     if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
       return "Start the workers that are down.";
@@ -235,7 +242,7 @@ public final class ClusterProblems {
    * Returns advice with the recover command for the first of these groups that still has a member
    * that is not down; an empty string if no group has one.
    */
-  private String recovery(List<Group> broken) {
+  private String recoveryAdvice(List<Group> broken) {
     return broken.stream()
         .flatMap(
             group ->
@@ -257,9 +264,9 @@ public final class ClusterProblems {
         .formatted(facts.groupsWith(worker).isEmpty() ? "give up its keys" : "replace it", worker);
   }
 
-  private boolean isStray(MemberFacts worker) {
+  private boolean runsWithoutReporting(MemberFacts worker) {
     return isDown(worker)
-        && ((worker.hasNeverReported() && connections.isStray(worker.index()))
+        && ((worker.hasNeverReported() && connections.runsWithoutHeartbeats(worker.index()))
             || links.isAnswering(worker.index()));
   }
 
@@ -268,7 +275,7 @@ public final class ClusterProblems {
   }
 
   /** The workers that are down and meet a condition, such as "worker 1 or 2". */
-  private String workers(Predicate<MemberFacts> condition, String separator) {
+  private String namesOfDownWorkers(Predicate<MemberFacts> condition, String separator) {
     return "worker "
         + Joiner.on(separator)
             .join(
@@ -279,16 +286,16 @@ public final class ClusterProblems {
                     .toList());
   }
 
-  private void check(WorkerStatus worker) {
+  private void checkWorker(WorkerStatus worker) {
     int index = worker.index();
     MemberFacts known = facts.members().get(index);
     if (known.isPending()) {
       found.addUnknown(ProblemType.WORKER_DOWN, subject(index));
     }
-    if (known.isPending() || isDown(known) || (faults.explains(index) && !facts.isUp(index))) {
+    if (known.isPending() || isDown(known) || (faults.hasFaultFor(index) && !facts.isUp(index))) {
       FROM_HEARTBEATS.forEach(type -> found.addUnknown(type, subject(index)));
     }
-    if (faults.explains(index) && known.state() != MemberState.UP) {
+    if (faults.hasFaultFor(index) && known.state() != MemberState.UP) {
       if (isDown(known)) {
         add(
             index,
@@ -307,29 +314,31 @@ public final class ClusterProblems {
               ? "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
                   .formatted(index)
               : "It gets the copies only after their groups have a majority again, or were recovered.");
-    } else if (isUnsure && isDown(known)) {
+    } else if (workersMayOnlySeemDown && isDown(known)) {
       add(
           index,
           ProblemType.WORKER_DOWN,
           "Worker %d at %s is down, or the master cannot save what it reports."
               .formatted(index, worker.url()),
-          MASTER_FIRST);
-    } else if (isStray(known)) {
+          MASTER_DISK_REMEDY);
+    } else if (runsWithoutReporting(known)) {
       add(
           index,
           ProblemType.WORKER_DOWN,
           "Worker %d at %s runs, but sends no heartbeats to this master."
               .formatted(index, worker.url()),
-          REDIRECT);
+          MASTER_ADDRESS_REMEDY);
     } else if (isDown(known)) {
-      addAt(
+      addWithDirectory(
           index,
           ProblemType.WORKER_DOWN,
           "Worker %d at %s is down%s."
               .formatted(
                   index,
                   worker.url(),
-                  worker.lastSeen() == null ? "" : " since " + seconds(worker.lastSeen())),
+                  worker.lastSeen() == null
+                      ? ""
+                      : " since " + truncateToSeconds(worker.lastSeen())),
           "Start it again. If it runs, check that it has this master's address. If its disk is"
               + " lost, "
               + remedyOfLoss(index));
@@ -342,30 +351,30 @@ public final class ClusterProblems {
             && worker.keys() == 0
             && facts.groupsWith(index).isEmpty();
     if (known.disk() != null && !isDrained) {
-      check(index, known.disk());
+      checkDisk(index, known.disk());
     }
   }
 
-  private static Instant seconds(Instant time) {
+  private static Instant truncateToSeconds(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS);
   }
 
   private void checkRunning(WorkerStatus worker, MemberFacts known) {
     int index = worker.index();
-    connections.of(index).ifPresent(cause -> addUnreachable(worker, cause));
-    if (connections.of(index).isEmpty() || links.isAnswering(index)) {
-      links.to(known).ifPresent(found::add);
+    connections.whyUnreachable(index).ifPresent(cause -> addUnreachable(worker, cause));
+    if (connections.whyUnreachable(index).isEmpty() || links.isAnswering(index)) {
+      links.problemReaching(known).ifPresent(found::add);
     }
-    links.toRaftPort(known).ifPresent(found::add);
+    links.problemReachingRaftPort(known).ifPresent(found::add);
     if (facts.lostSlots(index) > 0) {
-      addAt(
+      addWithDirectory(
           index,
           ProblemType.SLOTS_LOST,
           "Worker %d lacks %d of its slots.".formatted(index, facts.lostSlots(index)),
           "Stop it, and put the folder cluster/%d back. To give up their keys instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
               .formatted(index));
     }
-    if (!known.isPending() && !known.takesSlots() && !faults.explains(index)) {
+    if (!known.isPending() && !known.takesSlots() && !faults.hasFaultFor(index)) {
       add(
           index,
           ProblemType.STORE_CLOSED,
@@ -373,8 +382,8 @@ public final class ClusterProblems {
           "Restart the worker to open it.");
     }
     List<GroupReport> stopped = known.stoppedCopies();
-    if (!stopped.isEmpty() && !faults.explains(index)) {
-      addAt(
+    if (!stopped.isEmpty() && !faults.hasFaultFor(index)) {
+      addWithDirectory(
           index,
           ProblemType.COPIES_STOPPED,
           "Worker %d has stopped its copies of these groups: %s. %s"
@@ -401,7 +410,8 @@ public final class ClusterProblems {
     Optional<ClockSkew> skew = facts.clocks().skew(worker);
     if (skew.isEmpty()) {
       found.addUnknown(ProblemType.CLOCK_APART, subject(worker));
-    } else if (skew.get().isTooLargeToLead(before.has(ProblemType.CLOCK_APART, subject(worker)))) {
+    } else if (skew.get()
+        .isTooLargeToLead(previousProblems.has(ProblemType.CLOCK_APART, subject(worker)))) {
       add(
           worker,
           ProblemType.CLOCK_APART,
@@ -438,9 +448,9 @@ public final class ClusterProblems {
             : "Open its port in the firewall, or set --advertise to an address that they reach.");
   }
 
-  private void check(int index, DiskReport disk) {
+  private void checkDisk(int index, DiskReport disk) {
     if (disk.stalled()) {
-      addAt(
+      addWithDirectory(
           index,
           ProblemType.DISK_SLOW,
           "A write has waited more than five seconds for the disk of worker " + index + ".",
@@ -448,10 +458,10 @@ public final class ClusterProblems {
               .formatted(index));
     }
     faults.failedStore(index).ifPresent(found::add);
-    if (disk.nearlyFull() && faults.explains(index) && disk.free() >= MEBIBYTE) {
+    if (disk.nearlyFull() && faults.hasFaultFor(index) && disk.free() >= MEBIBYTE) {
       found.addUnknown(ProblemType.DISK_NEARLY_FULL, subject(index));
     } else if (disk.nearlyFull()) {
-      addAt(
+      addWithDirectory(
           index,
           ProblemType.DISK_NEARLY_FULL,
           "The disk of worker "
@@ -470,7 +480,8 @@ public final class ClusterProblems {
               + "`. Or delete keys or other files until three times --min-free is free. In a bucket with versions, that frees nothing."
               + Remedies.removeOldVersions("BUCKET"));
     }
-    if (Math.abs(disk.cautiousLagMs()) > MAX_LAG.toMillis() && needsCautiousClock()) {
+    if (Math.abs(disk.cautiousLagMs()) > MAX_CAUTIOUS_CLOCK_LAG.toMillis()
+        && needsCautiousClock()) {
       add(
           index,
           ProblemType.TIME_UNCONFIRMED,
@@ -482,7 +493,7 @@ public final class ClusterProblems {
           "If its clock is wrong, set it. If it is right, as after the machine was off, run `kittenfs confirm-time` there, with today's date.");
     }
     if (disk.corrupt() > 0) {
-      addAt(
+      addWithDirectory(
           index,
           ProblemType.VALUES_DAMAGED,
           disk.corrupt()
@@ -504,7 +515,7 @@ public final class ClusterProblems {
                         && (!token.mayDestroy() || token.account().is(Account.Flag.HOLDS)));
   }
 
-  private void compare(Group group) {
+  private void checkCopiesAgree(Group group) {
     String subject = "group " + group.id();
     Optional<Integer> slots = facts.reportOfLeader(group).map(GroupReport::divergentSlots);
     Optional<FoundProblem> diverged = DivergedCopies.of(facts, group);

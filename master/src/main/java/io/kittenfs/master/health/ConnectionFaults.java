@@ -32,7 +32,7 @@ public final class ConnectionFaults {
    * A worker counts as unreachable after this many consecutive connection failures. A single
    * failure is not enough, because the worker may be busy or restarting.
    */
-  private static final int CERTAIN = 2;
+  private static final int FAILURES_UNTIL_UNREACHABLE = 2;
 
   private final Function<NodeAddress, CompletableFuture<?>> health;
   private final Supplier<List<CertificateEnd>> endingCertificates;
@@ -41,10 +41,10 @@ public final class ConnectionFaults {
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
 
   /** The workers that answer requests, but have sent this master no heartbeat. */
-  private final Set<Integer> strays = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> runningWithoutHeartbeats = ConcurrentHashMap.newKeySet();
 
   private volatile Foreigner foreigner;
-  private long lastLook;
+  private long lastPollNanos;
 
   /** The last node of another cluster that has called. */
   private record Foreigner(String address, long time) {}
@@ -67,7 +67,7 @@ public final class ConnectionFaults {
     this.endingCertificates = endingCertificates;
     this.nanoTime = nanoTime;
     this.pause = pause;
-    this.lastLook = nanoTime.getAsLong();
+    this.lastPollNanos = nanoTime.getAsLong();
   }
 
   /**
@@ -75,23 +75,23 @@ public final class ConnectionFaults {
    * report from an authenticated node, records the sender's address so that it can be reported as a
    * problem.
    */
-  public void misdirected(Exchange exchange, AccessControl control) {
-    if (List.of("/heartbeat", MasterPeers.REPORTS).contains(exchange.rawPath())
+  public void recordMisdirectedRequest(Exchange exchange, AccessControl control) {
+    if (List.of("/heartbeat", MasterPeers.REPORTS_PATH).contains(exchange.rawPath())
         && control.isFromNode(exchange)) {
       foreigner = new Foreigner(exchange.remoteAddress(), nanoTime.getAsLong());
     }
   }
 
   /** The address of a node of another cluster that mistakes this master for one of its masters. */
-  Optional<String> foreigner() {
+  Optional<String> foreignNodeAddress() {
     return Optional.ofNullable(foreigner)
         .filter(last -> nanoTime.getAsLong() - last.time() < Liveness.DOWN_AFTER.toNanos())
         .map(Foreigner::address);
   }
 
   /** Whether a worker runs, but sends its heartbeats elsewhere. */
-  boolean isStray(int worker) {
-    return strays.contains(worker);
+  boolean runsWithoutHeartbeats(int worker) {
+    return runningWithoutHeartbeats.contains(worker);
   }
 
   /** The certificates of this master that end soon. */
@@ -100,9 +100,9 @@ public final class ConnectionFaults {
   }
 
   /** Why this master cannot connect to a worker; empty if it can, or if the worker is not up. */
-  Optional<NodeUnreachableException> of(int worker) {
+  Optional<NodeUnreachableException> whyUnreachable(int worker) {
     return Optional.ofNullable(failures.get(worker))
-        .filter(failure -> failure.times() >= CERTAIN)
+        .filter(failure -> failure.times() >= FAILURES_UNTIL_UNREACHABLE)
         .map(Failure::cause);
   }
 
@@ -112,12 +112,12 @@ public final class ConnectionFaults {
    */
   public void poll(ClusterFacts facts) {
     long now = nanoTime.getAsLong();
-    if (now - lastLook < pause.toNanos()) {
+    if (now - lastPollNanos < pause.toNanos()) {
       return;
     }
-    lastLook = now;
+    lastPollNanos = now;
     failures.keySet().removeIf(worker -> !facts.isUp(worker));
-    strays.removeIf(facts::isUp);
+    runningWithoutHeartbeats.removeIf(facts::isUp);
     for (WorkerStatus worker : facts.statuses()) {
       if (facts.members().get(worker.index()).hasNeverReported()) {
         CompletableFuture<?> unused =
@@ -126,20 +126,20 @@ public final class ConnectionFaults {
                 .handle(
                     (answer, failure) ->
                         failure == null
-                            ? strays.add(worker.index())
-                            : strays.remove(worker.index()));
+                            ? runningWithoutHeartbeats.add(worker.index())
+                            : runningWithoutHeartbeats.remove(worker.index()));
       }
       if (worker.state() == MemberState.UP || worker.state() == MemberState.DRAINING) {
         CompletableFuture<?> unused =
             health
                 .apply(worker.address())
-                .whenComplete((answer, failure) -> answered(worker.index(), failure));
+                .whenComplete((answer, failure) -> recordHealthResult(worker.index(), failure));
       }
     }
   }
 
   /** Only a failure to connect is counted; any other failure shows that the worker answers. */
-  private void answered(int worker, Throwable failure) {
+  private void recordHealthResult(int worker, Throwable failure) {
     if (failure instanceof NodeUnreachableException cause) {
       failures.merge(
           worker, new Failure(cause, 1), (before, first) -> new Failure(cause, before.times() + 1));

@@ -58,7 +58,7 @@ final class DiskProblems {
    * Whether a disk fault is reported for this worker. If so, the fault is taken as the cause of the
    * worker's other symptoms, which are not reported separately.
    */
-  boolean explains(int worker) {
+  boolean hasFaultFor(int worker) {
     return faults.stream().anyMatch(fault -> Objects.equals(fault.worker(), worker));
   }
 
@@ -97,7 +97,7 @@ final class DiskProblems {
   Optional<FoundProblem> failedStore(int index) {
     return facts
         .member(index)
-        .filter(worker -> worker.disk() != null && worker.disk().failed() && !explains(index))
+        .filter(worker -> worker.disk() != null && worker.disk().failed() && !hasFaultFor(index))
         .map(
             worker ->
                 new FoundProblem(
@@ -106,13 +106,13 @@ final class DiskProblems {
                     "The disk of worker "
                         + index
                         + " failed, so the worker refuses writes."
-                        + directory(worker),
+                        + directorySentence(worker),
                     "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
                         + " corruption, replace the disk."));
   }
 
   /** A further sentence that names the directory of a worker; empty if that is unknown. */
-  static String directory(MemberFacts worker) {
+  static String directorySentence(MemberFacts worker) {
     return worker.load().map(load -> " Its directory is " + load.directory() + ".").orElse("");
   }
 

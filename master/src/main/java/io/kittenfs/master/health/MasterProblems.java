@@ -29,7 +29,7 @@ public final class MasterProblems {
       found.add(
           new FoundProblem(
               ProblemType.NO_MASTER,
-              FoundProblem.WHOLE,
+              FoundProblem.NO_SUBJECT,
               "No master acts, so tokens, workers and groups cannot change. "
                   + Objects.requireNonNullElse(election.role().reason(), "One is taking over."),
               now.registryGroup().isPresent()

@@ -36,7 +36,7 @@ public record ProblemList(
           ImmutableList.of(
               new FoundProblem(
                   ProblemType.MASTER_CLOSED,
-                  FoundProblem.WHOLE,
+                  FoundProblem.NO_SUBJECT,
                   "The master's store is closed.",
                   "Restart the master to open it.")),
           Stream.of(ProblemType.values())
@@ -75,7 +75,7 @@ public record ProblemList(
    * Whether the check for a problem from an earlier list could not be made this time. If so, the
    * problem may still exist even though this list does not contain it.
    */
-  public boolean cannotTell(FoundProblem earlier) {
+  public boolean couldNotCheck(FoundProblem earlier) {
     return unknown.containsEntry(earlier.type(), ALL_SUBJECTS)
         || unknown.containsEntry(earlier.type(), earlier.subject());
   }

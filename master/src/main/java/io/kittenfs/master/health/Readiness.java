@@ -28,7 +28,7 @@ public final class Readiness {
   /** Why writes may time out although the cluster is ready; empty if no cause is known. */
   static Optional<String> stalledWrites(ClusterFacts facts) {
     return new Readiness(facts)
-        .about(
+        .describeGroupsWhere(
             group ->
                 facts
                     .leader(group.id())
@@ -56,22 +56,22 @@ public final class Readiness {
               + SlotTable.SLOTS
               + " slots are missing from the disks of their workers, and so are their keys.");
     }
-    return about(
-            group -> !facts.isReached(group),
+    return describeGroupsWhere(
+            group -> !facts.isReachable(group),
             "cannot be reached, nor can their keys: no worker answers for %s.")
         .or(
             () ->
-                about(
+                describeGroupsWhere(
                     new BrokenLinks(facts)::isLeaderCutOff,
                     "cannot be reached: most members cannot connect to the leader of %s."))
         .or(
             () ->
-                about(
+                describeGroupsWhere(
                     facts::lacksSpace,
                     "take no writes: the disk is full where %s is stored. Reads still work."))
         .or(
             () ->
-                about(
+                describeGroupsWhere(
                     facts::hasFailedDisk,
                     "take no writes: the disk failed where %s is led. Reads still work."));
   }
@@ -82,7 +82,7 @@ public final class Readiness {
   }
 
   /** The problem of all groups that own slots and meet the condition; empty when there are none. */
-  private Optional<String> about(Predicate<Group> condition, String problem) {
+  private Optional<String> describeGroupsWhere(Predicate<Group> condition, String problem) {
     List<Integer> groups =
         facts.groups().stream()
             .filter(group -> table.count(group.id()) > 0)

@@ -29,7 +29,7 @@ public record SharedSettings(String flags, Map<String, String> others) {
   private static final String MAX_RETENTION = "--max-retention";
 
   /** Besides the flags, the settings whose values every reader may see. */
-  private static final ImmutableSet<String> SHOWN =
+  private static final ImmutableSet<String> SETTINGS_WITH_VISIBLE_VALUES =
       ImmutableSet.of(WEBHOOKS, STRICT_BUCKETS, MINIO, MAX_RETENTION);
 
   /**
@@ -90,7 +90,7 @@ public record SharedSettings(String flags, Map<String, String> others) {
   }
 
   private String describe(String name, String own, String theirs) {
-    return SHOWN.contains(name) || !others.containsKey(name)
+    return SETTINGS_WITH_VISIBLE_VALUES.contains(name) || !others.containsKey(name)
         ? "%s (%s instead of %s)".formatted(name, theirs, own)
         : name;
   }

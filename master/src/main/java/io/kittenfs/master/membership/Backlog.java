@@ -21,7 +21,7 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
    * How long a complete copy may fall behind before it is reported as incomplete. This is longer
    * than a healthy member takes to receive a write.
    */
-  public static final Duration TOLERATED = Duration.ofSeconds(5);
+  public static final Duration TOLERATED_DELAY = Duration.ofSeconds(5);
 
   /**
    * The backlog after a heartbeat; empty if the copy is complete.
@@ -30,7 +30,7 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
    * @param wasComplete whether the previous heartbeat was recent, and had a complete copy
    * @param leader the last report of the group's leader, if it has one
    */
-  static Optional<Backlog> after(
+  static Optional<Backlog> afterHeartbeat(
       Optional<Backlog> before,
       boolean wasComplete,
       Optional<GroupReport> copy,
@@ -41,7 +41,7 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
       return Optional.empty();
     }
     Instant countsFrom =
-        before.map(Backlog::countsFrom).orElse(wasComplete ? now.plus(TOLERATED) : now);
+        before.map(Backlog::countsFrom).orElse(wasComplete ? now.plus(TOLERATED_DELAY) : now);
     return Optional.of(
         before
             .filter(earlier -> earlier.mostFiles > files)

@@ -60,7 +60,7 @@ public record ClusterFacts(
 
   /** The status, for users, of every worker that is not removed, by rising index. */
   public List<WorkerStatus> statuses() {
-    Map<Integer, Integer> slots = slots();
+    Map<Integer, Integer> slots = slotCountsByLeader();
     return members.values().stream()
         .map(worker -> worker.status(slots.getOrDefault(worker.index(), 0), clocks))
         .toList();
@@ -73,7 +73,7 @@ public record ClusterFacts(
    */
   public WorkerStatus status(int index) {
     return member(index)
-        .map(worker -> worker.status(slots().getOrDefault(index, 0), clocks))
+        .map(worker -> worker.status(slotCountsByLeader().getOrDefault(index, 0), clocks))
         .orElseThrow(
             () ->
                 new KittenException(
@@ -82,7 +82,7 @@ public record ClusterFacts(
   }
 
   /** How many slots each worker answers for, by its index. Workers without slots are left out. */
-  private Map<Integer, Integer> slots() {
+  private Map<Integer, Integer> slotCountsByLeader() {
     Map<Integer, Integer> slots = new HashMap<>();
     table()
         .slotsPerGroup()
@@ -139,7 +139,7 @@ public record ClusterFacts(
     return (int)
         member(worker).filter(MemberFacts::takesSlots).stream()
             .flatMap(known -> known.last().slots().lost().stream())
-            .flatMap(SlotRange::each)
+            .flatMap(SlotRange::singleSlotRanges)
             .mapToInt(SlotRange::from)
             .filter(
                 slot ->
@@ -175,9 +175,9 @@ public record ClusterFacts(
    * which the group may continue with its older data. Empty until every group has a leader that
    * reports its slots, because another group may own these slots by now.
    */
-  public List<SlotRange> outdated(int group, List<SlotRange> claims) {
+  public List<SlotRange> renewedOutdatedClaims(int group, List<SlotRange> claims) {
     return groups().stream().allMatch(this::hasReportingLeader)
-        ? snapshot.slots().outdated(group, claims)
+        ? snapshot.slots().renewedOutdatedClaims(group, claims)
         : List.of();
   }
 
@@ -185,7 +185,7 @@ public record ClusterFacts(
    * How many workers are neither down nor being drained, whether or not they can be members of
    * replicated groups.
    */
-  public int present() {
+  public int presentWorkerCount() {
     return (int)
         members.values().stream()
             .filter(worker -> worker.state() != MemberState.DOWN && !worker.member().draining())
@@ -203,7 +203,7 @@ public record ClusterFacts(
   }
 
   /** The workers that have not reported to this master yet and still have time to do so. */
-  public SortedSet<Integer> pending() {
+  public SortedSet<Integer> pendingWorkers() {
     return members.values().stream()
         .filter(MemberFacts::isPending)
         .map(MemberFacts::index)
@@ -211,18 +211,20 @@ public record ClusterFacts(
   }
 
   /** The groups that can take slots now. */
-  public SortedSet<Integer> available() {
-    return isReplicated() ? replicated(this::hasReportingLeader) : groups(MemberFacts::takesSlots);
+  public SortedSet<Integer> availableGroups() {
+    return isReplicated()
+        ? replicatedGroupIdsWhere(this::hasReportingLeader)
+        : soloGroupIdsWhere(MemberFacts::takesSlots);
   }
 
   /**
    * The groups over which slots are spread: those that own slots or can take some. A replicated
    * group with a majority is included even if it has no leader at the moment.
    */
-  public SortedSet<Integer> active() {
+  public SortedSet<Integer> activeGroups() {
     return isReplicated()
-        ? replicated(group -> hasMajority(group) || table().count(group.id()) > 0)
-        : groups(worker -> worker.takesSlots() || table().count(soloGroup(worker)) > 0);
+        ? replicatedGroupIdsWhere(group -> hasMajority(group) || table().count(group.id()) > 0)
+        : soloGroupIdsWhere(worker -> worker.takesSlots() || table().count(soloGroup(worker)) > 0);
   }
 
   /** Whether a majority of the members of a group is not down. */
@@ -233,11 +235,11 @@ public record ClusterFacts(
 
   /** Whether this group has a leader that is not down and reports the group's slots. */
   public boolean hasReportingLeader(Group group) {
-    return leader(group.id()).filter(worker -> worker.speaksFor(group.id())).isPresent();
+    return leader(group.id()).filter(worker -> worker.reportsSlotsOf(group.id())).isPresent();
   }
 
   /** Whether the keys of this group can be reached: its leader is up and reports its slots. */
-  public boolean isReached(Group group) {
+  public boolean isReachable(Group group) {
     return hasReportingLeader(group)
         && leader(group.id()).filter(it -> it.state() == MemberState.UP).isPresent();
   }
@@ -254,14 +256,14 @@ public record ClusterFacts(
         && leader(group.id()).map(MemberFacts::disk).filter(DiskReport::failed).isPresent();
   }
 
-  private SortedSet<Integer> replicated(Predicate<Group> condition) {
+  private SortedSet<Integer> replicatedGroupIdsWhere(Predicate<Group> condition) {
     return replicatedGroups().stream()
         .filter(condition)
         .map(Group::id)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private SortedSet<Integer> groups(Predicate<MemberFacts> condition) {
+  private SortedSet<Integer> soloGroupIdsWhere(Predicate<MemberFacts> condition) {
     return members.values().stream()
         .filter(worker -> !worker.member().draining())
         .filter(condition)

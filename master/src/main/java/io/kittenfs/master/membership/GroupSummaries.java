@@ -24,7 +24,7 @@ public record GroupSummaries(ClusterFacts facts) {
         group.id(),
         group.kind(),
         group.uuid(),
-        group.members().stream().map(worker -> copy(group, worker)).toList(),
+        group.members().stream().map(worker -> describeCopy(group, worker)).toList(),
         group.leader().orElse(null),
         Optional.ofNullable(group.led()).map(Group.Leader::term).orElse(null),
         group.preferred(),
@@ -33,7 +33,7 @@ public record GroupSummaries(ClusterFacts facts) {
         problem(group).orElse(null));
   }
 
-  private Replica copy(Group group, int worker) {
+  private Replica describeCopy(Group group, int worker) {
     Optional<MemberFacts> member = facts.member(worker);
     Optional<GroupReport> report = member.flatMap(known -> known.reportOf(group.id()));
     return new Replica(

@@ -37,7 +37,7 @@ public final class Liveness {
   private final InstantSource clock;
   private final Map<Integer, Heard> lastHeard = new ConcurrentHashMap<>();
   private final Map<Integer, SavedFigures> saved = new ConcurrentHashMap<>();
-  private volatile Instant since;
+  private volatile Instant listeningSince;
 
   /**
    * The last report of a worker.
@@ -71,7 +71,7 @@ public final class Liveness {
    */
   public Liveness(InstantSource clock, Map<Integer, SavedFigures> lastKnown) {
     this.clock = clock;
-    this.since = clock.instant();
+    this.listeningSince = clock.instant();
     saved.putAll(lastKnown);
   }
 
@@ -83,7 +83,7 @@ public final class Liveness {
    * @param leaders the groups in {@code memberOf} that own slots, with the report of each one's
    *     leader
    */
-  void lastHeard(
+  void recordHeartbeat(
       int index,
       Heartbeat heartbeat,
       Set<Integer> memberOf,
@@ -96,7 +96,7 @@ public final class Liveness {
       // A worker that was down needs time to open its copies.
       ReplicaAbsence earlier =
           was == MemberState.DOWN || before == null ? null : before.absences().get(group);
-      ReplicaAbsence.after(earlier, copyIn(heartbeat, group), now)
+      ReplicaAbsence.afterHeartbeat(earlier, reportOfGroup(heartbeat, group), now)
           .ifPresent(absence -> absences.put(group, absence));
     }
     lastHeard.put(
@@ -123,7 +123,7 @@ public final class Liveness {
     return before == null && was != MemberState.DOWN && !hasJustStarted ? Instant.MIN : now;
   }
 
-  private static Optional<GroupReport> copyIn(Heartbeat heartbeat, int group) {
+  private static Optional<GroupReport> reportOfGroup(Heartbeat heartbeat, int group) {
     return heartbeat.groups().stream().filter(told -> told.group() == group).findAny();
   }
 
@@ -138,8 +138,10 @@ public final class Liveness {
           Optional<Backlog> earlier =
               Optional.ofNullable(before).map(it -> it.backlogs().get(group));
           boolean wasComplete =
-              before != null && earlier.isEmpty() && copyIn(before.heartbeat(), group).isPresent();
-          Backlog.after(earlier, wasComplete, copyIn(heartbeat, group), leader, now)
+              before != null
+                  && earlier.isEmpty()
+                  && reportOfGroup(before.heartbeat(), group).isPresent();
+          Backlog.afterHeartbeat(earlier, wasComplete, reportOfGroup(heartbeat, group), leader, now)
               .ifPresent(backlog -> backlogs.put(group, backlog));
         });
     return backlogs;
@@ -155,7 +157,7 @@ public final class Liveness {
   private MemberState state(Heard last, Instant now) {
     // A clock that was set back must not keep a dead worker up.
     Duration silence =
-        Duration.between(last == null ? since : last.figures().lastSeen(), now).abs();
+        Duration.between(last == null ? listeningSince : last.figures().lastSeen(), now).abs();
     if (silence.compareTo(DOWN_AFTER) >= 0) {
       return MemberState.DOWN;
     }
@@ -187,7 +189,7 @@ public final class Liveness {
     Heard last = lastHeard.get(worker.index());
     SavedFigures figures =
         last == null ? saved.getOrDefault(worker.index(), UNKNOWN) : last.figures();
-    return new MemberFacts(worker, state(last, now), last, figures, since);
+    return new MemberFacts(worker, state(last, now), last, figures, listeningSince);
   }
 
   /** The current time on the clock with which heartbeats are recorded. */
@@ -199,6 +201,6 @@ public final class Liveness {
   void reset() {
     lastHeard.clear();
     saved.clear();
-    since = clock.instant();
+    listeningSince = clock.instant();
   }
 }

@@ -27,7 +27,7 @@ public final class MemberDirectory {
   private final Registry registry;
   private final Liveness liveness;
   private final StalledReplicas stalled = new StalledReplicas();
-  private final Mutex changing;
+  private final Mutex changeLock;
   private final Supplier<UUID> newUuid;
   private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
   private volatile Clocks recentClocks;
@@ -41,7 +41,7 @@ public final class MemberDirectory {
    */
   public MemberDirectory(
       Registry registry, Liveness liveness, Supplier<UUID> newUuid, Scheduler scheduler) {
-    this.changing = new Mutex(scheduler);
+    this.changeLock = new Mutex(scheduler);
     this.registry = registry;
     this.liveness = liveness;
     this.newUuid = newUuid;
@@ -75,9 +75,11 @@ public final class MemberDirectory {
     return new ClusterFacts(now, snapshot, members, Clocks.of(members.values()));
   }
 
-  /** The current facts, never between two steps of a change that is made with {@link #atOnce}. */
+  /**
+   * The current facts, never between two steps of a change that is made with {@link #atomically}.
+   */
   public ClusterFacts consistentFacts() {
-    return atOnce(this::facts);
+    return atomically(this::facts);
   }
 
   /**
@@ -85,40 +87,41 @@ public final class MemberDirectory {
    * steps or none. Other callers wait for that lock, so the steps may wait for the registry's log
    * but for nothing slower.
    */
-  <R> R atOnce(Supplier<R> steps) {
-    return changing.call(steps);
+  <R> R atomically(Supplier<R> steps) {
+    return changeLock.call(steps);
   }
 
   /** Records a heartbeat of a worker, with its reports on slots and groups. */
   void recordHeartbeat(int index, Heartbeat heartbeat) {
     Heartbeat marked =
-        stalled.mark(index, heartbeat, group -> leaderOf(group, heartbeat.voter()), liveness.now());
+        stalled.markStalledCopies(
+            index, heartbeat, group -> leaderReportOf(group, heartbeat.voter()), liveness.now());
     RegistrySnapshot now = registry.snapshot();
     Set<Integer> memberOf = now.groupsOf(heartbeat.voter());
     Map<Integer, Optional<GroupReport>> leaders = new HashMap<>();
     for (int group : memberOf) {
       if (now.view().slots().count(group) > 0) {
-        leaders.put(group, now.view().group(group).flatMap(this::leaderOf));
+        leaders.put(group, now.view().group(group).flatMap(this::leaderReportOf));
       }
     }
-    liveness.lastHeard(index, marked, memberOf, leaders);
+    liveness.recordHeartbeat(index, marked, memberOf, leaders);
   }
 
   /** The report of the leader of a group that has this member. */
-  private Optional<GroupReport> leaderOf(int group, PeerId member) {
+  private Optional<GroupReport> leaderReportOf(int group, PeerId member) {
     return registry
         .snapshot()
         .view()
         .group(group)
         .filter(known -> member != null && known.peers().contains(member))
-        .flatMap(this::leaderOf);
+        .flatMap(this::leaderReportOf);
   }
 
-  private Optional<GroupReport> leaderOf(Group group) {
+  private Optional<GroupReport> leaderReportOf(Group group) {
     return group
         .leader()
         .flatMap(this::member)
-        .flatMap(leader -> leader.copyOf(group.id()))
+        .flatMap(leader -> leader.reportIfUp(group.id()))
         .filter(GroupReport::leads);
   }
 

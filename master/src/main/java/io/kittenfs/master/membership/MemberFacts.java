@@ -38,13 +38,13 @@ public record MemberFacts(
     Liveness.Heard last,
     SavedFigures lastKnown,
     Instant started) {
-  private static final Duration RECENTLY_FULL = Duration.ofSeconds(30);
+  private static final Duration RECENTLY_FULL_WINDOW = Duration.ofSeconds(30);
 
   /**
    * The time that workers need to notice that another worker is back. Until it has passed, their
    * reports of failed calls are ignored.
    */
-  private static final Duration RETURN_NOTICED = Duration.ofSeconds(3);
+  private static final Duration TIME_TO_NOTICE_RETURN = Duration.ofSeconds(3);
 
   /** Whether the worker has not reported to this master yet and still has time to do so. */
   public boolean isPending() {
@@ -61,16 +61,16 @@ public record MemberFacts(
 
   /** The progress of the worker's moves; empty when it has no orders, or is down. */
   public Optional<MoveProgress> moves() {
-    return state == MemberState.DOWN ? Optional.empty() : reported(Heartbeat::moves);
+    return state == MemberState.DOWN ? Optional.empty() : fromLastHeartbeat(Heartbeat::moves);
   }
 
-  private <T> Optional<T> reported(Function<Heartbeat, T> field) {
+  private <T> Optional<T> fromLastHeartbeat(Function<Heartbeat, T> field) {
     return Optional.ofNullable(last).map(Liveness.Heard::heartbeat).map(field);
   }
 
   /** The worker's last report on its copy of this replicated group; empty before the first. */
   public Optional<GroupReport> reportOf(int group) {
-    return reported(Heartbeat::groups).stream()
+    return fromLastHeartbeat(Heartbeat::groups).stream()
         .flatMap(List::stream)
         .filter(report -> report.group() == group)
         .findAny();
@@ -80,7 +80,7 @@ public record MemberFacts(
    * The worker's last report on its copy of this replicated group. Unlike {@link #reportOf}, the
    * result is empty when the worker is not up.
    */
-  public Optional<GroupReport> copyOf(int group) {
+  public Optional<GroupReport> reportIfUp(int group) {
     return state == MemberState.UP ? reportOf(group) : Optional.empty();
   }
 
@@ -91,7 +91,7 @@ public record MemberFacts(
 
   /** Whether the worker is up and its copy of this replicated group takes part in replication. */
   public boolean takesPartIn(int group) {
-    return copyOf(group).filter(GroupReport::takesPart).isPresent();
+    return reportIfUp(group).filter(GroupReport::takesPart).isPresent();
   }
 
   /**
@@ -116,7 +116,7 @@ public record MemberFacts(
   }
 
   /** How long the worker will take to fetch the files of a backlog; empty while that is unknown. */
-  public Optional<Duration> timeFor(Backlog backlog) {
+  public Optional<Duration> timeToCatchUp(Backlog backlog) {
     return backlog.timeLeft(last.figures().lastSeen());
   }
 
@@ -136,7 +136,7 @@ public record MemberFacts(
    * Whether the worker is not down and reports the slots of this group, which is its solo group or
    * a replicated one.
    */
-  public boolean speaksFor(int group) {
+  public boolean reportsSlotsOf(int group) {
     return group == index()
         ? takesSlots()
         : state != MemberState.DOWN && reportOf(group).filter(GroupReport::leads).isPresent();
@@ -155,7 +155,7 @@ public record MemberFacts(
    * Whether slots may be moving from the worker to a group, by its last report. A worker without a
    * report may be sending to any group.
    */
-  public boolean maySend(int group) {
+  public boolean maySendSlotsTo(int group) {
     return last == null
         || last.slots() == null
         || Stream.concat(
@@ -197,17 +197,17 @@ public record MemberFacts(
 
   /** The last reported state of the worker's disk; null when none was reported. */
   public DiskReport disk() {
-    return reported(Heartbeat::disk).orElse(null);
+    return fromLastHeartbeat(Heartbeat::disk).orElse(null);
   }
 
   /** How loaded the worker's disk is; empty before its first report. */
   public Optional<DiskLoad> load() {
-    return reported(Heartbeat::disk).map(DiskReport::load);
+    return fromLastHeartbeat(Heartbeat::disk).map(DiskReport::load);
   }
 
   /** Whether the worker refuses writes for lack of space. */
   public boolean isFull() {
-    return reported(Heartbeat::disk).filter(DiskReport::full).isPresent();
+    return fromLastHeartbeat(Heartbeat::disk).filter(DiskReport::full).isPresent();
   }
 
   /**
@@ -215,7 +215,8 @@ public record MemberFacts(
    * make a disk cross the limit back and forth, and leaders must not change each time.
    */
   public boolean wasRecentlyFull() {
-    return last != null && last.fullAt().isAfter(last.figures().lastSeen().minus(RECENTLY_FULL));
+    return last != null
+        && last.fullAt().isAfter(last.figures().lastSeen().minus(RECENTLY_FULL_WINDOW));
   }
 
   /**
@@ -226,7 +227,8 @@ public record MemberFacts(
     List<MemberFacts> active =
         group.members().stream()
             .flatMap(member -> workers.apply(member).stream())
-            .filter(member -> member.copyOf(group.id()).filter(GroupReport::takesPart).isPresent())
+            .filter(
+                member -> member.reportIfUp(group.id()).filter(GroupReport::takesPart).isPresent())
             .toList();
     long full = active.stream().filter(MemberFacts::isFull).count();
     return full > 0 && 2 * (active.size() - full) <= group.members().size();
@@ -244,37 +246,40 @@ public record MemberFacts(
     return isUpAndLists(Reach::silent, other.index())
         && other.state == MemberState.UP
         && Stream.of(last.returnedAt(), other.last.returnedAt())
-            .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(RETURN_NOTICED)));
+            .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(TIME_TO_NOTICE_RETURN)));
   }
 
   /**
    * Whether this worker is up and reports that it cannot connect to the Raft port of the given
    * worker, although that worker answers other requests.
    */
-  public boolean findsRaftClosed(int worker) {
+  public boolean cannotReachRaftPortOf(int worker) {
     return isUpAndLists(Reach::raftClosed, worker);
   }
 
   private boolean isUpAndLists(Function<Reach, List<Integer>> list, int worker) {
     return state == MemberState.UP
-        && reported(Heartbeat::reach).map(list).filter(it -> it.contains(worker)).isPresent();
+        && fromLastHeartbeat(Heartbeat::reach)
+            .map(list)
+            .filter(it -> it.contains(worker))
+            .isPresent();
   }
 
   /** The worker's certificates that end soon, as of its last heartbeat. */
   public List<CertificateEnd> endingCertificates() {
-    return reported(Heartbeat::endingCertificates).orElse(List.of());
+    return fromLastHeartbeat(Heartbeat::endingCertificates).orElse(List.of());
   }
 
   /** The version of the worker's program; empty while unknown. */
   public Optional<String> version() {
-    return reported(Heartbeat::version);
+    return fromLastHeartbeat(Heartbeat::version);
   }
 
   /**
    * The worker's copies of replicated groups that stopped because of a fault in the copy itself.
    */
   public List<GroupReport> stoppedCopies() {
-    return reported(Heartbeat::groups).stream()
+    return fromLastHeartbeat(Heartbeat::groups).stream()
         .flatMap(List::stream)
         .filter(copy -> copy.failed() && !copy.hasStalled())
         .toList();
@@ -282,7 +287,7 @@ public record MemberFacts(
 
   /** The replicated groups whose copy on this worker stays behind the leader without progress. */
   public List<Integer> stalledCopies() {
-    return reported(Heartbeat::groups).stream()
+    return fromLastHeartbeat(Heartbeat::groups).stream()
         .flatMap(List::stream)
         .filter(GroupReport::hasStalled)
         .map(GroupReport::group)
@@ -294,7 +299,7 @@ public record MemberFacts(
    * empty while unknown.
    */
   Optional<Long> clockOffset() {
-    return reported(Heartbeat::clockOffsetMs);
+    return fromLastHeartbeat(Heartbeat::clockOffsetMs);
   }
 
   /**

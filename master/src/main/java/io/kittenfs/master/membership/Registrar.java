@@ -34,7 +34,7 @@ public final class Registrar {
   private final MasterTimes times;
   private final InstantSource clock;
   private final Supplier<UUID> newUuid;
-  private final Predicate<RegistrySnapshot> isLost;
+  private final Predicate<RegistrySnapshot> hasLostCluster;
   private volatile Instant lastJoin;
 
   /**
@@ -54,7 +54,7 @@ public final class Registrar {
    * @param times how long no new index is assigned while the registry is empty
    * @param newCluster whether an empty registry means that the cluster never had a worker, so that
    *     indices are assigned at once
-   * @param isLost whether the registry has lost its cluster, so that no index is assigned
+   * @param hasLostCluster whether the registry has lost its cluster, so that no index is assigned
    * @param newUuid creates the ids of clusters
    */
   public Registrar(
@@ -64,9 +64,9 @@ public final class Registrar {
       InstantSource clock,
       MasterTimes times,
       boolean newCluster,
-      Predicate<RegistrySnapshot> isLost,
+      Predicate<RegistrySnapshot> hasLostCluster,
       Supplier<UUID> newUuid) {
-    this.isLost = isLost;
+    this.hasLostCluster = hasLostCluster;
     this.registry = registry;
     this.directory = directory;
     this.persister = persister;
@@ -91,15 +91,15 @@ public final class Registrar {
    * @throws RegistrationRefusedException when it may not register; nothing has changed
    */
   public RegisterOutcome register(Heartbeat heartbeat, Optional<ProbeResult> probed) {
-    if (probed.isPresent() && !isOutOfTheWay(probed.get(), heartbeat.uuid())) {
+    if (probed.isPresent() && !isEarlierProcessGone(probed.get(), heartbeat.uuid())) {
       // The other process may be too busy to answer. Its heartbeats, or their absence, will decide.
       return new RegisterOutcome.Wait();
     }
     endGraceIfFoundersAreComplete(heartbeat);
     String silent = probed.map(ProbeResult::process).orElse(null);
-    Optional<RegisterOutcome> known = registry.knows(registration(heartbeat, silent));
+    Optional<RegisterOutcome> known = registry.outcomeIfUnchanged(registration(heartbeat, silent));
     known.ifPresent(outcome -> recordHeartbeat(outcome, heartbeat));
-    return known.orElseGet(() -> directory.atOnce(() -> submit(heartbeat, silent)));
+    return known.orElseGet(() -> directory.atomically(() -> submit(heartbeat, silent)));
   }
 
   /**
@@ -130,7 +130,10 @@ public final class Registrar {
 
   private Register registration(Heartbeat heartbeat, String silent) {
     return new Register(
-        heartbeat, silent, isGraceOver() && !isLost.test(registry.snapshot()), newUuid.get());
+        heartbeat,
+        silent,
+        isGraceOver() && !hasLostCluster.test(registry.snapshot()),
+        newUuid.get());
   }
 
   private void recordHeartbeat(RegisterOutcome outcome, Heartbeat heartbeat) {
@@ -140,7 +143,7 @@ public final class Registrar {
   }
 
   /** Whether an earlier process of a worker no longer runs; false while that is unknown. */
-  private boolean isOutOfTheWay(ProbeResult probed, UUID worker) {
+  private boolean isEarlierProcessGone(ProbeResult probed, UUID worker) {
     return switch (probed.sign()) {
       case LIVES -> throw duplicate(probed.url());
       case GONE -> true;
@@ -164,7 +167,7 @@ public final class Registrar {
    * @throws KittenException CONFLICT when no index is left
    */
   public Optional<Integer> reserve(String url) {
-    if (isLost.test(registry.snapshot())) {
+    if (hasLostCluster.test(registry.snapshot())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This master has lost its registry. Start a worker of its cluster first.");
@@ -180,10 +183,10 @@ public final class Registrar {
 
   /** Forgets all workers. Those that are running register again with their next heartbeat. */
   public void clear() {
-    directory.atOnce(
+    directory.atomically(
         () -> {
           registry.change(new Clear());
-          startOver();
+          forgetHeartbeats();
           beginGrace();
           return null;
         });
@@ -193,8 +196,8 @@ public final class Registrar {
    * Forgets all heartbeats and begins a new session, so that the workers send their full state
    * again. No worker counts as down until it has had time to report.
    */
-  public void startOver() {
-    directory.atOnce(
+  public void forgetHeartbeats() {
+    directory.atomically(
         () -> {
           directory.reset();
           persister.reset();
@@ -209,7 +212,7 @@ public final class Registrar {
   }
 
   /** How long ago the last new worker joined; empty during the grace period. */
-  public Optional<Duration> settledFor() {
+  public Optional<Duration> timeSinceLastJoin() {
     return isGraceOver()
         ? Optional.of(Duration.between(lastJoin, clock.instant()).abs())
         : Optional.empty();

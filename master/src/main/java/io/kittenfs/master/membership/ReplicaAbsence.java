@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record ReplicaAbsence(Instant since, Instant back, Instant renewing) {
   /** How long a copy must take part until its absence is over. */
-  private static final Duration STEADY = Duration.ofMinutes(1);
+  private static final Duration MIN_TIME_BACK = Duration.ofMinutes(1);
 
   /**
    * The absence after a heartbeat.
@@ -27,7 +27,7 @@ record ReplicaAbsence(Instant since, Instant back, Instant renewing) {
    * @param now the time of the heartbeat
    * @return empty when the copy is not absent
    */
-  static Optional<ReplicaAbsence> after(
+  static Optional<ReplicaAbsence> afterHeartbeat(
       ReplicaAbsence before, Optional<GroupReport> copy, Instant now) {
     Instant since = before == null ? now : before.sinceAsOf(now);
     if (copy.filter(GroupReport::takesPart).isEmpty()) {
@@ -36,7 +36,7 @@ record ReplicaAbsence(Instant since, Instant back, Instant renewing) {
     }
     return Optional.ofNullable(before)
         .map(known -> new ReplicaAbsence(since, known.back == null ? now : known.back, null))
-        .filter(known -> known.back.plus(STEADY).isAfter(now));
+        .filter(known -> known.back.plus(MIN_TIME_BACK).isAfter(now));
   }
 
   private Instant sinceAsOf(Instant now) {

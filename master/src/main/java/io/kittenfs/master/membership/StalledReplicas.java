@@ -36,7 +36,7 @@ final class StalledReplicas {
    * @param leaders returns the report of a group's leader; empty if there is none, or if the sender
    *     is no member of that group
    */
-  Heartbeat mark(
+  Heartbeat markStalledCopies(
       int worker, Heartbeat heartbeat, IntFunction<Optional<GroupReport>> leaders, Instant now) {
     // While the worker receives a whole copy from a leader, none of its copies counts as stalled:
     // such a transfer reports no progress, and the worker's other copies wait for it.

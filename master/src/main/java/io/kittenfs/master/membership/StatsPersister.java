@@ -15,14 +15,14 @@ import java.util.Map;
  */
 public final class StatsPersister {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
-  private static final Kept NEVER = new Kept(new SavedFigures(null, null), Instant.MIN);
+  private static final Kept NEVER_SAVED = new Kept(new SavedFigures(null, null), Instant.MIN);
 
   private final InstantSource clock;
   private final Registry registry;
   private final MemberDirectory directory;
 
-  /** The figures on the disk, by index. Guarded by {@link MemberDirectory#atOnce}. */
-  private final Map<Integer, Kept> kept = new HashMap<>();
+  /** The figures on the disk, by index. Guarded by {@link MemberDirectory#atomically}. */
+  private final Map<Integer, Kept> savedByWorker = new HashMap<>();
 
   private record Kept(SavedFigures figures, Instant at) {}
 
@@ -39,7 +39,7 @@ public final class StatsPersister {
     this.clock = clock;
     this.registry = registry;
     this.directory = directory;
-    saved.forEach((index, figures) -> kept.put(index, new Kept(figures, Instant.MIN)));
+    saved.forEach((index, figures) -> savedByWorker.put(index, new Kept(figures, Instant.MIN)));
   }
 
   /**
@@ -49,7 +49,7 @@ public final class StatsPersister {
    * @throws io.kittenfs.error.KittenException when the log fails
    */
   public void save(boolean closing) {
-    directory.atOnce(
+    directory.atomically(
         () -> {
           Map<Integer, SavedFigures> due = takeDue(closing);
           if (!due.isEmpty()) {
@@ -66,13 +66,13 @@ public final class StatsPersister {
         .members()
         .filter(worker -> isDue(worker, now, closing))
         .forEach(worker -> due.put(worker.index(), worker.lastKnown()));
-    due.forEach((index, figures) -> kept.put(index, new Kept(figures, now)));
+    due.forEach((index, figures) -> savedByWorker.put(index, new Kept(figures, now)));
     return due;
   }
 
   private boolean isDue(MemberFacts worker, Instant now, boolean closing) {
     SavedFigures known = worker.lastKnown();
-    Kept before = kept.getOrDefault(worker.index(), NEVER);
+    Kept before = savedByWorker.getOrDefault(worker.index(), NEVER_SAVED);
     if (known.lastSeen() == null) {
       return false;
     }
@@ -85,9 +85,9 @@ public final class StatsPersister {
 
   /**
    * Forgets what the disk holds, after the registry was cleared. Call this within {@link
-   * MemberDirectory#atOnce}.
+   * MemberDirectory#atomically}.
    */
   void reset() {
-    kept.clear();
+    savedByWorker.clear();
   }
 }

@@ -27,7 +27,7 @@ public final class WorkerProbe implements ProcessProbe {
       boolean same = worker.equals(health.uuid()) && process.equals(health.process());
       return same ? Sign.LIVES : Sign.GONE;
     } catch (NodeUnreachableException e) {
-      return e.neverSent() || e.isSomebodyElse() ? Sign.GONE : Sign.NONE;
+      return e.neverSent() || e.isWrongNode() ? Sign.GONE : Sign.NONE;
     } catch (KittenException e) {
       return Sign.NONE;
     }

@@ -13,28 +13,28 @@ final class AdaptiveInterval {
    * The factor by which the pause is longer while the master is idle. A change of the cluster
    * interrupts the pause.
    */
-  private static final int QUIET = 20;
+  private static final int IDLE_PAUSE_FACTOR = 20;
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
   /** For how many steps after a change the pauses stay short: ten seconds, with the usual pause. */
   private static final int POLLS_BEFORE_IDLE = 50;
 
-  private final Duration active;
+  private final Duration shortPause;
   private Object lastSeen;
   private boolean busy;
   private int pollsSinceChange;
 
   /**
-   * @param active the short pause
+   * @param shortPause the short pause
    */
-  AdaptiveInterval(Duration active) {
-    this.active = active;
+  AdaptiveInterval(Duration shortPause) {
+    this.shortPause = shortPause;
   }
 
   /** The short pause. */
-  Duration active() {
-    return active;
+  Duration shortPause() {
+    return shortPause;
   }
 
   /**
@@ -53,7 +53,7 @@ final class AdaptiveInterval {
       pollsSinceChange++;
     }
     return pollsSinceChange < POLLS_BEFORE_IDLE
-        ? active
-        : Comparators.min(active.multipliedBy(QUIET), MAX_PAUSE);
+        ? shortPause
+        : Comparators.min(shortPause.multipliedBy(IDLE_PAUSE_FACTOR), MAX_PAUSE);
   }
 }

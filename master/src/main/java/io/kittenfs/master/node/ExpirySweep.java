@@ -42,7 +42,7 @@ public final class ExpirySweep implements Closeable {
    * logs a warning. A short wait is normal: after a takeover, the workers need a few heartbeats to
    * report their clocks.
    */
-  private static final int WAITS_UNTIL_REPORTED = 10;
+  private static final int CLOCK_WAITS_BEFORE_WARNING = 10;
 
   private final MasterNode node;
   private final ClusterKeys keys;
@@ -60,7 +60,7 @@ public final class ExpirySweep implements Closeable {
    * How many times in a row the sweep was postponed because the workers had not confirmed the
    * master's clock. Only the job uses this field.
    */
-  private long waits;
+  private long consecutiveClockWaits;
 
   public ExpirySweep(
       MasterNode node,
@@ -95,13 +95,13 @@ public final class ExpirySweep implements Closeable {
     List<LifecycleRule> rules = rules();
     lastSweepDays.keySet().retainAll(rules);
     for (LifecycleRule rule : rules) {
-      if (rule.isActive() && DueRemovals.hasAny(rule)) {
+      if (rule.isActive() && DueRemovals.removesAnything(rule)) {
         try {
-          OptionalLong now = node.use(MasterStore::time).forDeleting();
+          OptionalLong now = node.withStore(MasterStore::time).forDeleting();
           if (now.isEmpty()) {
             return awaitClock();
           }
-          waits = 0;
+          consecutiveClockWaits = 0;
           Instant time = Instant.ofEpochMilli(now.getAsLong());
           LocalDate today = LocalDate.ofInstant(time, ZoneOffset.UTC);
           if (!today.equals(lastSweepDays.get(rule)) && sweep(rule, time)) {
@@ -110,7 +110,7 @@ public final class ExpirySweep implements Closeable {
         } catch (KittenException e) {
           LOGGER.warn(
               "The lifecycle rule for {} is applied later: {}",
-              LogText.visible(rule.prefix()),
+              LogText.onlyVisibleAscii(rule.prefix()),
               e.getMessage());
         }
       }
@@ -119,7 +119,7 @@ public final class ExpirySweep implements Closeable {
   }
 
   private Duration awaitClock() {
-    if (++waits == WAITS_UNTIL_REPORTED) {
+    if (++consecutiveClockWaits == CLOCK_WAITS_BEFORE_WARNING) {
       String text =
           "Lifecycle rules wait until most workers confirm the clock of the acting master. Set the"
               + " clocks, for example with NTP, and start the workers that are down";
@@ -143,7 +143,7 @@ public final class ExpirySweep implements Closeable {
     LongAdder deleted = new LongAdder();
     try {
       while (steps.addNext(due) && isInForce(rule)) {
-        if (due.size() >= ClusterKeys.KEYS_PER_STEP) {
+        if (due.size() >= ClusterKeys.KEYS_PER_BATCH) {
           delete(due, deleted);
         }
       }
@@ -167,13 +167,14 @@ public final class ExpirySweep implements Closeable {
     List<KeyOutcome> outcomes = keys.runAll(due.stream().map(DueRemovals.Due::call).toList());
     due.clear();
     deleted.add(outcomes.stream().filter(KeyOutcome.Removed.class::isInstance).count());
-    outcomes.forEach(outcome -> outcome.ignoringUnmet().orThrow());
+    outcomes.forEach(outcome -> outcome.ignoringFailedPrecondition().orThrow());
   }
 
   private void report(LifecycleRule rule, long deleted, String what) {
     String text =
         "The lifecycle rule for %s deleted %d %s"
-            .formatted(LogText.visible(rule.prefix()), deleted, deleted == 1 ? what : what + "s");
+            .formatted(
+                LogText.onlyVisibleAscii(rule.prefix()), deleted, deleted == 1 ? what : what + "s");
     LOGGER.info("{}", text);
     history.add("lifecycle-deleted", EventHistory.Level.INFO, text, Optional.of(rule.prefix()));
   }

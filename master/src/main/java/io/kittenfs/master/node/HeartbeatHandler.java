@@ -92,11 +92,11 @@ final class HeartbeatHandler {
     String session = directory.session();
     boolean sameSession = heartbeat.heard() != null && heartbeat.heard().session().equals(session);
     if (heartbeat.view() == null && !sameSession) {
-      return withoutIndex(null, session);
+      return replyWithoutIndex(null, session);
     }
     requireCheckableStart(heartbeat);
     RegistrySnapshot before = registry.snapshot();
-    Heartbeat whole = whole(heartbeat).withGroups(before::isPresent);
+    Heartbeat whole = withViewFilledIn(heartbeat).withGroups(before::isAboutCurrentGroup);
     RegisterOutcome outcome = registrar.register(whole, probed);
     if (outcome instanceof RegisterOutcome.Probe process) {
       return new HeartbeatOutcome.Probe(process);
@@ -104,7 +104,7 @@ final class HeartbeatHandler {
     if (outcome instanceof RegisterOutcome.Registered registered) {
       return new HeartbeatOutcome.Reply(reply(registered.index(), whole, session, sameSession));
     }
-    return withoutIndex(registry.snapshot().view(), session);
+    return replyWithoutIndex(registry.snapshot().view(), session);
   }
 
   private static void requireSupportedRelease(Heartbeat heartbeat) {
@@ -121,7 +121,7 @@ final class HeartbeatHandler {
     if (waitsToVote && !election.canCheckStartOf(heartbeat.url())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "No other machine of the cluster answers. " + StartHistory.WAITING_COPIES);
+          "No other machine of the cluster answers. " + StartHistory.COPIES_CLOSED_MESSAGE);
     }
   }
 
@@ -129,11 +129,11 @@ final class HeartbeatHandler {
    * Forgets the earlier cluster views from which changes for the workers are computed, because the
    * registry may have been replaced.
    */
-  void startOver() {
+  void forgetSentViews() {
     views = new ViewChanges();
   }
 
-  private HeartbeatOutcome withoutIndex(ClusterView view, String session) {
+  private HeartbeatOutcome replyWithoutIndex(ClusterView view, String session) {
     return new HeartbeatOutcome.Reply(
         new HeartbeatReply(
             null,
@@ -168,14 +168,14 @@ final class HeartbeatHandler {
     List<SlotRange> claims = whole.slots() == null ? List.of() : whole.slots().owned();
     Clocks clocks = directory.recentClocks();
     ViewChanges.News news =
-        views.news(sameSession ? Optional.of(whole.heard()) : Optional.empty(), now.view());
+        views.changesFor(sameSession ? Optional.of(whole.heard()) : Optional.empty(), now.view());
     return new HeartbeatReply(
         index,
         news.view(),
         news.since(),
         session,
         given.group().map(led -> assignments(now, led.id(), claims)).orElse(List.of()),
-        given.group().map(led -> now.slots().revoked(led.id(), claims)).orElse(List.of()),
+        given.group().map(led -> now.slots().revokedClaims(led.id(), claims)).orElse(List.of()),
         given.orders(),
         directory.down(),
         isActing ? groupOrders(now, index, whole, clocks) : List.of(),
@@ -206,10 +206,10 @@ final class HeartbeatHandler {
                 now,
                 index,
                 heartbeat,
-                this::copy,
+                this::reportOfCopy,
                 clocks,
                 group -> members.remainingMembersAreCaughtUp(directory.facts(), group),
-                this::outdated,
+                this::renewedOutdatedClaims,
                 worker -> directory.member(worker).filter(MemberFacts::wasRecentlyFull).isPresent())
             .all();
     Stream<GroupOrder> elections =
@@ -217,12 +217,16 @@ final class HeartbeatHandler {
             .filter(GroupReport::leads)
             .flatMap(report -> now.view().group(report.group()).stream())
             .filter(group -> group.isReplicated() && group.isLedBy(index))
-            .flatMap(group -> stalled.election(group, member -> copy(member, group.id())).stream());
+            .flatMap(
+                group ->
+                    stalled
+                        .electionOrderIfDue(group, member -> reportOfCopy(member, group.id()))
+                        .stream());
     return Stream.concat(usual.stream(), elections).toList();
   }
 
-  private Optional<GroupReport> copy(int worker, int group) {
-    return directory.member(worker).flatMap(known -> known.copyOf(group));
+  private Optional<GroupReport> reportOfCopy(int worker, int group) {
+    return directory.member(worker).flatMap(known -> known.reportIfUp(group));
   }
 
   /**
@@ -231,23 +235,24 @@ final class HeartbeatHandler {
    */
   private List<SlotRange> assignments(RegistrySnapshot now, int group, List<SlotRange> claims) {
     return Stream.concat(
-            now.slots().assignmentsOf(group).stream(), outdated(group, claims).stream())
+            now.slots().assignmentsOf(group).stream(),
+            renewedOutdatedClaims(group, claims).stream())
         .toList();
   }
 
   /**
    * Returns the claims of a group whose epoch is older than the registry's, each with a new epoch;
-   * see {@link ClusterFacts#outdated}. The cluster's facts are collected only in the rare case that
-   * there is such a claim.
+   * see {@link ClusterFacts#renewedOutdatedClaims}. The cluster's facts are collected only in the
+   * rare case that there is such a claim.
    */
-  private List<SlotRange> outdated(int group, List<SlotRange> claims) {
-    return registry.snapshot().slots().outdated(group, claims).isEmpty()
+  private List<SlotRange> renewedOutdatedClaims(int group, List<SlotRange> claims) {
+    return registry.snapshot().slots().renewedOutdatedClaims(group, claims).isEmpty()
         ? List.of()
-        : directory.consistentFacts().outdated(group, claims);
+        : directory.consistentFacts().renewedOutdatedClaims(group, claims);
   }
 
   /** The heartbeat, with an empty view of this cluster if it has none. */
-  private Heartbeat whole(Heartbeat heartbeat) {
+  private Heartbeat withViewFilledIn(Heartbeat heartbeat) {
     if (heartbeat.view() != null) {
       return heartbeat;
     }

@@ -33,7 +33,8 @@ public final class Heartbeats {
     Optional<ProbeResult> probed = Optional.empty();
     while (true) {
       Optional<ProbeResult> found = probed;
-      HeartbeatOutcome answer = node.use(store -> store.heartbeats().answer(heartbeat, found));
+      HeartbeatOutcome answer =
+          node.withStore(store -> store.heartbeats().answer(heartbeat, found));
       if (answer instanceof HeartbeatOutcome.Reply given) {
         return given.reply();
       }

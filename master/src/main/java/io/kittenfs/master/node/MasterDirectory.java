@@ -24,15 +24,15 @@ final class MasterDirectory {
    * A file that exists once the registry has had a cluster, and so distinguishes a lost registry
    * from a new one.
    */
-  private final Path mark;
+  private final Path markerFile;
 
   private final boolean hadCluster;
   private volatile boolean isMarked;
 
   MasterDirectory(MasterSettings settings) {
     this.path = settings.data();
-    this.mark = path.resolve("had-cluster");
-    this.isMarked = Files.exists(mark);
+    this.markerFile = path.resolve("had-cluster");
+    this.isMarked = Files.exists(markerFile);
     this.hadCluster = isMarked && !settings.newCluster();
   }
 
@@ -40,7 +40,7 @@ final class MasterDirectory {
    * Whether the registry has lost its cluster, so that only a worker of that cluster may fill it
    * again.
    */
-  boolean hasLost(RegistrySnapshot now) {
+  boolean hasLostCluster(RegistrySnapshot now) {
     return hadCluster && now.view().cluster() == null;
   }
 
@@ -48,14 +48,15 @@ final class MasterDirectory {
    * Writes the mark file once the registry has a cluster. A failed write is not repeated until the
    * store is opened again.
    */
-  void note(RegistrySnapshot now) {
+  void markIfClusterExists(RegistrySnapshot now) {
     if (!isMarked && now.view().cluster() != null) {
       isMarked = true;
       try {
         SyncedFile.write(
-            mark, "Without its registry, this master waits for the workers of its cluster.\n");
+            markerFile,
+            "Without its registry, this master waits for the workers of its cluster.\n");
       } catch (IOException e) {
-        LOGGER.warn("{} cannot be written: {}", mark, e.toString());
+        LOGGER.warn("{} cannot be written: {}", markerFile, e.toString());
       }
     }
   }
@@ -65,7 +66,7 @@ final class MasterDirectory {
       return Optional.of(
           new FoundProblem(
               ProblemType.MASTER_DISK,
-              FoundProblem.WHOLE,
+              FoundProblem.NO_SUBJECT,
               "The disk of "
                   + path.toAbsolutePath()
                   + " is full or has failed, so tokens, workers and groups cannot change.",
@@ -74,13 +75,13 @@ final class MasterDirectory {
     return Optional.of(
             new FoundProblem(
                 ProblemType.REGISTRY_LOST,
-                FoundProblem.WHOLE,
+                FoundProblem.NO_SUBJECT,
                 "The master has lost its registry in "
                     + path.toAbsolutePath()
                     + ", and takes no new workers.",
                 "Start a worker of its cluster, from which it learns everything. To found a new cluster without the old keys, delete "
-                    + mark.toAbsolutePath()
+                    + markerFile.toAbsolutePath()
                     + ", and restart the master."))
-        .filter(any -> hasLost(registry));
+        .filter(any -> hasLostCluster(registry));
   }
 }

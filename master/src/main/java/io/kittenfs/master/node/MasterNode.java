@@ -28,7 +28,7 @@ public final class MasterNode implements Closeable {
   private final Openable<MasterStore> store;
 
   /** The registry that was opened last. It is still read after the store was closed. */
-  private volatile Registry lastKnown;
+  private volatile Registry lastRegistry;
 
   private volatile Election lastElection;
 
@@ -38,7 +38,7 @@ public final class MasterNode implements Closeable {
         new Openable<>(
             () -> {
               MasterStore opened = MasterStore.open(dependencies);
-              lastKnown = opened.registry();
+              lastRegistry = opened.registry();
               lastElection = opened.election();
               return opened;
             },
@@ -55,8 +55,8 @@ public final class MasterNode implements Closeable {
    *
    * @throws KittenException UNAVAILABLE when the store is closed
    */
-  public <R> R use(Function<MasterStore, R> use) {
-    return find(use)
+  public <R> R withStore(Function<MasterStore, R> use) {
+    return withStoreIfOpen(use)
         .orElseThrow(
             () ->
                 new KittenException(
@@ -65,23 +65,23 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * Calls a function with the store, and sends its result as a JSON response. Like {@link #use},
-   * throws UNAVAILABLE when the store is closed.
+   * Calls a function with the store, and sends its result as a JSON response. Like {@link
+   * #withStore}, throws UNAVAILABLE when the store is closed.
    */
   public void answer(Exchange exchange, Function<MasterStore, ?> document) throws IOException {
-    Json.write(exchange, 200, use(document));
+    Json.write(exchange, 200, withStore(document));
   }
 
   /**
    * Calls a function with the store, which stays open meanwhile; empty when the store is closed.
    */
-  public <R> Optional<R> find(Function<MasterStore, R> use) {
-    return store.ask(use);
+  public <R> Optional<R> withStoreIfOpen(Function<MasterStore, R> use) {
+    return store.applyIfOpen(use);
   }
 
   /** The current view of the cluster, or the last one when the store is closed. */
   public ClusterView view() {
-    Registry known = lastKnown;
+    Registry known = lastRegistry;
     return known == null ? ClusterView.EMPTY : known.snapshot().view();
   }
 
@@ -101,7 +101,7 @@ public final class MasterNode implements Closeable {
 
   /** Since when a worker is down; empty while it is not, or the store is closed. */
   public Optional<Instant> downSince(int worker) {
-    return find(store -> store.downSince(worker)).flatMap(since -> since);
+    return withStoreIfOpen(store -> store.downSince(worker)).flatMap(since -> since);
   }
 
   /**
@@ -134,11 +134,11 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * Returns the current time to use as the timestamp of a change. Like {@link #use}, throws
+   * Returns the current time to use as the timestamp of a change. Like {@link #withStore}, throws
    * UNAVAILABLE when the store is closed.
    */
   public Instant now() {
-    return Instant.ofEpochMilli(use(MasterStore::time).forDating());
+    return Instant.ofEpochMilli(withStore(MasterStore::time).forDating());
   }
 
   /** Whether this master is the acting master and its store is open. */
@@ -151,7 +151,7 @@ public final class MasterNode implements Closeable {
    * its cluster, or if it is not the acting master and its store is closed or has failed.
    */
   public void requireRegistry() {
-    if ((!store.isOpen() || lastKnown.hasFailed()) && !lastElection.isActing()) {
+    if ((!store.isOpen() || lastRegistry.hasFailed()) && !lastElection.isActing()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This master's store is closed or has failed, so it may not know the latest tokens."
@@ -177,7 +177,7 @@ public final class MasterNode implements Closeable {
    * new or cleared, because the first worker may bring the id along.
    */
   public NodeIdentity self() {
-    Registry known = lastKnown;
+    Registry known = lastRegistry;
     RegistrySnapshot now = known == null ? null : known.snapshot();
     return NodeIdentity.ofMaster(
         now == null || now.isEmpty() ? Optional.empty() : Optional.of(now.view().cluster()));
@@ -194,9 +194,9 @@ public final class MasterNode implements Closeable {
    * workers that are not upgraded yet, or UNAVAILABLE if no such worker is known.
    */
   public void requireFormat7() {
-    RegistrySnapshot now = use(store -> store.registry().snapshot());
+    RegistrySnapshot now = withStore(store -> store.registry().snapshot());
     if (commonFormat() < Releases.FORMAT) {
-      List<Member> behind = now.workersBefore(Releases.FORMAT);
+      List<Member> behind = now.workersWithoutFormat(Releases.FORMAT);
       throw behind.isEmpty()
           ? new KittenException(
               ErrorCode.UNAVAILABLE,

@@ -73,7 +73,7 @@ public final class MasterStore implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(MasterStore.class);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-  private final MasterDirectory files;
+  private final MasterDirectory dataDirectory;
   private final Database database;
   private final LocalLog log;
   private final InstantSource clock;
@@ -87,25 +87,25 @@ public final class MasterStore implements Closeable {
   private final ClusterEvents events;
   private final ConnectionFaults connections;
   private final TaskQueue queue;
-  private final Job steps;
+  private final Job stepJob;
   private final AdaptiveInterval interval;
   private final Election election;
-  private final SharedSettings shared;
+  private final SharedSettings sharedSettings;
   private final Duration keepDeleted;
 
   /**
    * Held while cluster events are derived from the current state, and while a takeover begins a new
    * session. Without this lock, the new session could be reported as a clear of the master.
    */
-  private final Mutex observing;
+  private final Mutex eventsLock;
 
   private final OptionalInt askedCopies;
-  private boolean hasLoggedCopies;
+  private boolean hasWarnedOfReplicasFlag;
 
   private MasterStore(Dependencies parts, Database database, LocalLog log) {
     MasterSettings settings = parts.settings();
     MasterTimes times = settings.times();
-    this.files = new MasterDirectory(settings);
+    this.dataDirectory = new MasterDirectory(settings);
     this.database = database;
     this.log = log;
     this.clock = parts.clock();
@@ -113,9 +113,9 @@ public final class MasterStore implements Closeable {
     this.connections = parts.connections();
     this.interval = new AdaptiveInterval(times.pause());
     this.queue = new TaskQueue(parts.scheduler(), "master-steps");
-    this.steps = queue.job(interval.active(), this::step);
-    this.observing = new Mutex(parts.scheduler());
-    this.shared = settings.shared();
+    this.stepJob = queue.job(interval.shortPause(), this::step);
+    this.eventsLock = new Mutex(parts.scheduler());
+    this.sharedSettings = settings.shared();
     this.keepDeleted = settings.keepDeleted();
     RegistryGroup group = new RegistryGroup(parts.seeds(), parts.client().http());
     registry =
@@ -123,7 +123,7 @@ public final class MasterStore implements Closeable {
             database,
             log,
             parts.space(),
-            () -> steps.wakeWithin(interval.active()),
+            () -> stepJob.wakeWithin(interval.shortPause()),
             group,
             parts.scheduler());
     election =
@@ -140,7 +140,7 @@ public final class MasterStore implements Closeable {
             parts.clock(),
             times,
             settings.newCluster(),
-            files::hasLost,
+            dataDirectory::hasLostCluster,
             parts.newUuid());
     Orders orders = new Orders(registry, liveness, parts.scheduler());
     MemberPlan members =
@@ -169,12 +169,12 @@ public final class MasterStore implements Closeable {
                 parts.newUuid(),
                 parts.scheduler()));
     askedCopies = settings.replicas();
-    beginWithCopies(
+    setCopiesOfNewCluster(
         settings.join().seeds().stream().distinct().count() >= 3
             ? OptionalInt.of(askedCopies.orElse(3))
             : askedCopies);
     events = new ClusterEvents(overview(), parts.history());
-    steps.start(interval.active());
+    stepJob.start(interval.shortPause());
     election.start();
   }
 
@@ -194,22 +194,22 @@ public final class MasterStore implements Closeable {
     @Override
     public MasterReport.Details details() {
       return new MasterReport.Details(
-          shared.flags(),
-          shared.others(),
+          sharedSettings.flags(),
+          sharedSettings.others(),
           election.role().answersItself() ? directory.down() : Map.of(),
           parts.figures().ownTraffic(),
           connections.endingCertificates());
     }
 
     @Override
-    public void startOver() {
-      observing.run(
+    public void forgetHeartbeats() {
+      eventsLock.run(
           () -> {
-            heartbeats.startOver();
-            registrar.startOver();
-            events.startOver(overview());
+            heartbeats.forgetSentViews();
+            registrar.forgetHeartbeats();
+            events.resetBaseline(overview());
           });
-      parts.figures().startOver();
+      parts.figures().forgetLastReports();
       if (registry.snapshot().registryGroup().isEmpty()) {
         // Without a registry group (the replicated group that keeps the masters' decisions),
         // workers may have indices that this master does not know yet.
@@ -218,8 +218,8 @@ public final class MasterStore implements Closeable {
     }
 
     @Override
-    public void entered(Role before, Role now) {
-      events.entered(election.self(), now);
+    public void roleChanged(Role before, Role now) {
+      events.reportNewRole(election.self(), now);
       if (!Objects.equals(before.target(), now.target())) {
         parts.targetChanged().run();
       }
@@ -306,7 +306,7 @@ public final class MasterStore implements Closeable {
   }
 
   RegistryFreshness freshness() {
-    return new RegistryFreshness(registry, registrar, directory, files, election);
+    return new RegistryFreshness(registry, registrar, directory, dataDirectory, election);
   }
 
   /** The present time, compared with the clocks of the workers. */
@@ -356,24 +356,24 @@ public final class MasterStore implements Closeable {
     return database.diskBytes();
   }
 
-  private void beginWithCopies(OptionalInt copies) {
+  private void setCopiesOfNewCluster(OptionalInt copies) {
     RegistrySnapshot now = registry.snapshot();
     boolean isNew = now.view().cluster() == null;
     if (isNew && copies.isPresent() && copies.getAsInt() != now.view().copies()) {
       registry.change(new SetReplicas(copies.getAsInt()));
     }
-    warnOfCopies();
+    warnIfReplicasFlagIgnored();
   }
 
   /**
    * Warns once if {@code --replicas} is ignored. Each step calls this too, because a master without
    * state learns the number of copies from its workers.
    */
-  private void warnOfCopies() {
+  private void warnIfReplicasFlagIgnored() {
     ClusterView view = registry.snapshot().view();
     boolean differs = askedCopies.isPresent() && askedCopies.getAsInt() != view.copies();
-    if (differs && view.cluster() != null && !hasLoggedCopies) {
-      hasLoggedCopies = true;
+    if (differs && view.cluster() != null && !hasWarnedOfReplicasFlag) {
+      hasWarnedOfReplicasFlag = true;
       LOGGER.warn(
           "--replicas {} is ignored: it is for new clusters, and this one keeps {} of each value."
               + " Change that with PUT /replicas?n={}",
@@ -400,10 +400,10 @@ public final class MasterStore implements Closeable {
   void addProblems(ProblemList.Builder list, ProblemList before) {
     ClusterFacts now = directory.consistentFacts();
     boolean hasBadDisk = registry.hasBadDisk();
-    files.problem(registry.snapshot(), hasBadDisk).ifPresent(list::add);
+    dataDirectory.problem(registry.snapshot(), hasBadDisk).ifPresent(list::add);
     ClusterProblems.addTo(list, before, now, connections, hasBadDisk);
     CertificateProblems.addTo(list, connections.endingCertificates(), election.peers(), now);
-    MasterProblems.addTo(list, election, now, shared);
+    MasterProblems.addTo(list, election, now, sharedSettings);
   }
 
   /** A short status of the open store, with these problems. */
@@ -424,12 +424,12 @@ public final class MasterStore implements Closeable {
   }
 
   private Duration step() {
-    files.note(registry.snapshot());
-    warnOfCopies();
+    dataDirectory.markIfClusterExists(registry.snapshot());
+    warnIfReplicasFlagIgnored();
     if (election.role().answersItself()) {
       saveFigures();
       rebalance();
-      observe();
+      reportClusterEvents();
       connections.poll(facts());
     }
     return interval.pause(registry.snapshot(), MasterStore::isBusy);
@@ -452,8 +452,8 @@ public final class MasterStore implements Closeable {
     }
   }
 
-  private void observe() {
-    observing.run(() -> events.observe(overview()));
+  private void reportClusterEvents() {
+    eventsLock.run(() -> events.observe(overview()));
   }
 
   /**
@@ -474,7 +474,7 @@ public final class MasterStore implements Closeable {
 
   private void saveLastFigures() {
     try {
-      observe();
+      reportClusterEvents();
       persister.save(true);
     } catch (RuntimeException e) {
       LOGGER.warn("The workers' last figures could not be saved", e);

@@ -24,7 +24,7 @@ public final class PeopleSweep implements Closeable {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private final MasterNode node;
-  private final ViewPropagation nodes;
+  private final ViewPropagation propagation;
   private final Predicate<Credential> isAdmitted;
   private final RandomGenerator random;
   private final Job job;
@@ -35,12 +35,12 @@ public final class PeopleSweep implements Closeable {
    */
   public PeopleSweep(
       MasterNode node,
-      ViewPropagation nodes,
+      ViewPropagation propagation,
       Predicate<Credential> isAdmitted,
       RandomGenerator random,
       Scheduler scheduler) {
     this.node = node;
-    this.nodes = nodes;
+    this.propagation = propagation;
     this.isAdmitted = isAdmitted;
     this.random = random;
     this.job = new TaskQueue(scheduler, "people").job(INTERVAL, this::run);
@@ -58,7 +58,7 @@ public final class PeopleSweep implements Closeable {
             .map(token -> token.renewed(random).with(token.account().withPolicies(List.of())))
             .toArray(Credential[]::new);
     if (ended.length > 0) {
-      nodes.change(node, new ChangeAccounts(AccountChange.of(ended), node.now()));
+      propagation.change(node, new ChangeAccounts(AccountChange.of(ended), node.now()));
       LoggerFactory.getLogger(PeopleSweep.class)
           .warn(
               "The settings for single sign-on have changed. People whose sessions have ended, and whose keys have no rights until they log in again: {}",

@@ -34,7 +34,7 @@ public final class ProblemWatch implements Closeable {
 
   private final MasterNode node;
   private final BucketWatch buckets;
-  private final Supplier<List<FoundProblem>> ofWebhooks;
+  private final Supplier<List<FoundProblem>> webhookProblems;
   private final ImportState importing;
   private final TaskQueue queue;
 
@@ -42,28 +42,28 @@ public final class ProblemWatch implements Closeable {
    * Held while a list is built and reported, so that the lists are turned into events in the order
    * in which they were built.
    */
-  private final Mutex assembling;
+  private final Mutex assemblyLock;
 
   // Guarded by assembling.
   private final ProblemEvents events;
   private ProblemList last = ProblemList.CLOSED;
 
   /**
-   * @param ofWebhooks the problems of webhooks, while this master acts; must not wait
+   * @param webhookProblems the problems of webhooks, while this master acts; must not wait
    */
   public ProblemWatch(
       MasterNode node,
       BucketWatch buckets,
-      Supplier<List<FoundProblem>> ofWebhooks,
+      Supplier<List<FoundProblem>> webhookProblems,
       ImportState importing,
       EventHistory history,
       Scheduler scheduler) {
     this.node = node;
     this.buckets = buckets;
-    this.ofWebhooks = ofWebhooks;
+    this.webhookProblems = webhookProblems;
     this.importing = importing;
     this.events = new ProblemEvents(history, scheduler::nanoTime);
-    this.assembling = new Mutex(scheduler);
+    this.assemblyLock = new Mutex(scheduler);
     this.queue = new TaskQueue(scheduler, "problems");
   }
 
@@ -73,7 +73,7 @@ public final class ProblemWatch implements Closeable {
         INTERVAL,
         () -> {
           if (answersRequests()) {
-            ProblemList unused = now();
+            ProblemList unused = currentProblems();
           }
         });
     queue.every(
@@ -90,14 +90,14 @@ public final class ProblemWatch implements Closeable {
    * requests; a master whose store is closed forwards none.
    */
   private boolean answersRequests() {
-    return node.find(store -> store.election().role().answersItself()).orElse(true);
+    return node.withStoreIfOpen(store -> store.election().role().answersItself()).orElse(true);
   }
 
   /** All problems, with the usage of buckets that was read last. */
-  public ProblemList now() {
-    return assembling.call(
+  public ProblemList currentProblems() {
+    return assemblyLock.call(
         () -> {
-          last = node.find(this::assemble).orElse(ProblemList.CLOSED);
+          last = node.withStoreIfOpen(this::assemble).orElse(ProblemList.CLOSED);
           events.observe(last);
           return last;
         });
@@ -110,7 +110,7 @@ public final class ProblemWatch implements Closeable {
    */
   public ProblemList visibleTo(Predicate<String> mayRead) {
     buckets.refreshQuotas(mayRead);
-    return now().visibleTo(mayRead);
+    return currentProblems().visibleTo(mayRead);
   }
 
   private ProblemList assemble(MasterStore store) {
@@ -118,7 +118,7 @@ public final class ProblemWatch implements Closeable {
     store.addProblems(list, last);
     buckets.addProblems(list);
     if (store.election().isActing()) {
-      ofWebhooks.get().forEach(list::add);
+      webhookProblems.get().forEach(list::add);
     } else {
       list.addUnknown(ProblemType.EVENTS_STUCK);
       list.addUnknown(ProblemType.EVENTS_LOST);

@@ -24,7 +24,7 @@ record RegistryFreshness(
   boolean mayLearnMore() {
     RegistrySnapshot now = registry.snapshot();
     return now.isEmpty()
-        ? registrar.settledFor().isEmpty()
+        ? registrar.timeSinceLastJoin().isEmpty()
         : decidesAlone(now)
             && directory.facts().members().values().stream().anyMatch(MemberFacts::isPending);
   }
@@ -32,7 +32,7 @@ record RegistryFreshness(
   /** Why a master that has lost its registry has not heard enough workers yet; else empty. */
   Optional<String> whyOutdated() {
     RegistrySnapshot now = registry.snapshot();
-    if (files.hasLost(now)) {
+    if (files.hasLostCluster(now)) {
       return Optional.of("This master has lost its registry. Start a worker of its cluster first.");
     }
     List<Integer> silent = now.unreportedWorkers();

@@ -29,7 +29,7 @@ public final class StoreReopener implements Closeable {
 
   // Only the job uses these two fields.
   private PinnedDirectory opened;
-  private boolean isDue;
+  private boolean needsReopening;
 
   public StoreReopener(MasterNode node, Path data, Machine machine) throws IOException {
     this.node = node;
@@ -44,14 +44,16 @@ public final class StoreReopener implements Closeable {
   }
 
   private Duration step() {
-    isDue |= node.find(store -> store.registry().hasFailed() || !opened.isInPlace()).orElse(false);
-    if (isDue && Files.isDirectory(data.resolve("registry"))) {
+    needsReopening |=
+        node.withStoreIfOpen(store -> store.registry().hasFailed() || !opened.isInPlace())
+            .orElse(false);
+    if (needsReopening && Files.isDirectory(data.resolve("registry"))) {
       try {
         fileSystems.tryWrite(data, (int) Registry.MIN_FREE);
         node.close();
         node.open();
         opened = new PinnedDirectory(data);
-        isDue = false;
+        needsReopening = false;
         LOGGER.info("The store in {} is open again", data);
       } catch (IOException e) {
         LOGGER.debug("The store in {} cannot be opened yet", data, e);

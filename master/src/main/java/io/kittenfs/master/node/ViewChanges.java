@@ -27,14 +27,14 @@ public final class ViewChanges {
 
   private final Map<Integer, Long> groups = new HashMap<>();
   private final long[] slots = new long[SlotTable.SLOTS];
-  private long tokens;
+  private long tokensChangedInVersion;
   private ClusterView last = ClusterView.EMPTY;
 
   /**
    * The lowest version from which changes are known. Workers with an earlier one get the whole
    * view.
    */
-  private long oldest;
+  private long oldestKnownVersion;
 
   /**
    * The changes that are sent to a worker.
@@ -52,29 +52,29 @@ public final class ViewChanges {
    *     it has none
    * @param now the current view
    */
-  public synchronized News news(Optional<Heartbeat.AcknowledgedView> heard, ClusterView now) {
+  public synchronized News changesFor(Optional<Heartbeat.AcknowledgedView> heard, ClusterView now) {
     if (now.version() > last.version()) {
-      note(now);
+      recordChanges(now);
     }
     long version = heard.map(Heartbeat.AcknowledgedView::version).orElse(-1L);
     if (version == last.version()) {
       return new News(null, null);
     }
     boolean takesChanges = heard.filter(Heartbeat.AcknowledgedView::takesChanges).isPresent();
-    if (!takesChanges || version < oldest || version > last.version()) {
+    if (!takesChanges || version < oldestKnownVersion || version > last.version()) {
       return new News(last, null);
     }
     ClusterView changes =
-        part(
+        filteredView(
             last,
             index -> members.get(index) > version,
             id -> groups.get(id) > version,
             slot -> slots[slot] > version,
-            tokens > version);
+            tokensChangedInVersion > version);
     return new News(changes, version);
   }
 
-  private void note(ClusterView now) {
+  private void recordChanges(ClusterView now) {
     Set<Member> membersBefore = new HashSet<>(last.members());
     Set<Group> groupsBefore = new HashSet<>(last.groups());
     long version = now.version();
@@ -91,23 +91,23 @@ public final class ViewChanges {
       }
     }
     if (!now.tokens().equals(last.tokens()) || !now.settings().equals(last.settings())) {
-      tokens = version;
+      tokensChangedInVersion = version;
     }
     ClusterView changes =
-        part(
+        filteredView(
             now,
             index -> members.get(index) == version,
             id -> groups.get(id) == version,
             slot -> slots[slot] == version,
-            tokens == version);
+            tokensChangedInVersion == version);
     if (!last.with(changes).equals(now)) {
       // Something was removed, for example by a clear, which a list of changes cannot express.
-      oldest = version;
+      oldestKnownVersion = version;
     }
     last = now;
   }
 
-  private static ClusterView part(
+  private static ClusterView filteredView(
       ClusterView view,
       IntPredicate members,
       IntPredicate groups,

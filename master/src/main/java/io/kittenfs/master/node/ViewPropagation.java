@@ -54,15 +54,15 @@ public final class ViewPropagation {
     record Changed<T>(T answer, ClusterFacts facts) {}
     awaitNewestState(node);
     if (node.commonFormat() < Releases.FORMAT) {
-      RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+      RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
       if (!now.rules().needFormat7() && command.applyTo(now).state().rules().needFormat7()) {
         node.requireFormat7();
       }
     }
-    MasterPeers standbys = node.use(MasterStore::election).peers();
+    MasterPeers standbys = node.withStore(MasterStore::election).peers();
     List<Credential> before = node.tokens();
     Changed<R> changed =
-        node.use(store -> new Changed<>(store.registry().change(command), store.facts()));
+        node.withStore(store -> new Changed<>(store.registry().change(command), store.facts()));
     AccountLog.changed(before, changed.facts().snapshot().view().tokens());
     await(changed.facts(), standbys);
     return changed.answer();
@@ -85,7 +85,8 @@ public final class ViewPropagation {
       }
     }
     while (scheduler.nanoTime() - end < 0
-        && standbys.live().stream().anyMatch(peer -> peer.report().decided() < now.decided())) {
+        && standbys.live().stream()
+            .anyMatch(peer -> peer.report().decided() < now.lastDecisionVersion())) {
       standbys.askNow();
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
@@ -98,10 +99,11 @@ public final class ViewPropagation {
    */
   private void awaitNewestState(MasterNode node) {
     long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
-    while (scheduler.nanoTime() - end < 0 && node.use(store -> store.freshness().mayLearnMore())) {
+    while (scheduler.nanoTime() - end < 0
+        && node.withStore(store -> store.freshness().mayLearnMore())) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
-    node.use(store -> store.freshness().whyOutdated())
+    node.withStore(store -> store.freshness().whyOutdated())
         .ifPresent(
             why -> {
               throw new KittenException(ErrorCode.UNAVAILABLE, why + " Nothing was changed.");

@@ -65,7 +65,7 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
     for (int group : feeds.groups()) {
       EventPage page;
       try {
-        page = feeds.events(group, EventRequest.SURVEY);
+        page = feeds.events(group, EventRequest.OLDEST_OF_EACH_QUEUE);
       } catch (KittenException e) {
         continue;
       }
@@ -83,7 +83,7 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
   }
 
   /** The queue with the oldest event, if too many wait. */
-  Optional<EventQueue> overflow(Survey survey) {
+  Optional<EventQueue> queueToTrim(Survey survey) {
     return survey.heads().stream()
         .filter(any -> survey.waiting() > limit)
         .min(Comparator.comparingLong(Head::sequence))
@@ -91,13 +91,13 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
   }
 
   /**
-   * Drops the oldest events of a queue, if {@link #overflow} still selects that queue. Drops enough
-   * to get down to nine tenths of the limit, so that the receiver has a few large gaps instead of
-   * many small ones.
+   * Drops the oldest events of a queue, if {@link #queueToTrim} still selects that queue. Drops
+   * enough to get down to nine tenths of the limit, so that the receiver has a few large gaps
+   * instead of many small ones.
    */
   void trim(EventQueue queue) {
     Survey survey = survey(0);
-    if (overflow(survey).equals(Optional.of(queue))) {
+    if (queueToTrim(survey).equals(Optional.of(queue))) {
       List<Head> parts = survey.heads().stream().filter(it -> it.queue().equals(queue)).toList();
       long excess = survey.waiting() - limit / 10 * 9;
       parts.forEach(part -> trim(part, LongMath.divide(excess, parts.size(), RoundingMode.UP)));

@@ -27,20 +27,20 @@ import java.util.stream.Stream;
  */
 final class CursorOfFormat6 implements EventSource {
   /** How often the cursor is saved while it passes only changes that produce no event. */
-  private static final Duration IDLE_SAVES = Duration.ofMinutes(1);
+  private static final Duration IDLE_SAVE_INTERVAL = Duration.ofMinutes(1);
 
   /** The most events that are read ahead. */
-  private static final int MAX_AHEAD = 10_000;
+  private static final int MAX_EVENTS_READ_AHEAD = 10_000;
 
   private final EventQueue queue;
   private final EventNotes notes;
   private final GroupFeeds feeds;
   private final Supplier<List<EventRule>> rules;
-  private final BooleanSupplier isReplaced;
+  private final BooleanSupplier storesQueueEvents;
   private final Scheduler scheduler;
 
   /** The events up to {@link #cursor} that are not done yet. */
-  private List<S3Event> left = List.of();
+  private List<S3Event> pendingEvents = List.of();
 
   /** The position in the feed; null until the saved cursor has been loaded. */
   private String cursor;
@@ -54,20 +54,20 @@ final class CursorOfFormat6 implements EventSource {
 
   /**
    * @param rules supplies the current event rules of this queue
-   * @param isReplaced whether all stores queue events by now
+   * @param storesQueueEvents whether all stores queue events by now
    */
   CursorOfFormat6(
       EventQueue queue,
       EventNotes notes,
       GroupFeeds feeds,
       Supplier<List<EventRule>> rules,
-      BooleanSupplier isReplaced,
+      BooleanSupplier storesQueueEvents,
       Scheduler scheduler) {
     this.queue = queue;
     this.notes = notes;
     this.feeds = feeds;
     this.rules = rules;
-    this.isReplaced = isReplaced;
+    this.storesQueueEvents = storesQueueEvents;
     this.scheduler = scheduler;
     this.saveAt = scheduler.nanoTime();
   }
@@ -82,19 +82,20 @@ final class CursorOfFormat6 implements EventSource {
     while (hasMore && !hasEnded && !isComplete && needsPage()) {
       hasMore = readPage();
     }
-    if (isComplete && left.isEmpty() && !hasEnded) {
+    if (isComplete && pendingEvents.isEmpty() && !hasEnded) {
       end();
     }
-    return hasEnded ? List.of() : left;
+    return hasEnded ? List.of() : pendingEvents;
   }
 
   private boolean needsPage() {
-    return left.isEmpty() || (isReplaced.getAsBoolean() && left.size() < MAX_AHEAD);
+    return pendingEvents.isEmpty()
+        || (storesQueueEvents.getAsBoolean() && pendingEvents.size() < MAX_EVENTS_READ_AHEAD);
   }
 
   @Override
-  public void done(int count) {
-    left = left.subList(count, left.size());
+  public void markDone(int count) {
+    pendingEvents = pendingEvents.subList(count, pendingEvents.size());
     isUnsaved = true;
   }
 
@@ -104,12 +105,12 @@ final class CursorOfFormat6 implements EventSource {
   private boolean readPage() {
     if (cursor == null) {
       cursor = notes.cursor(queue).orElse("");
-    } else if (left.isEmpty() && (isUnsaved || scheduler.nanoTime() - saveAt >= 0)) {
+    } else if (pendingEvents.isEmpty() && (isUnsaved || scheduler.nanoTime() - saveAt >= 0)) {
       notes.saveCursor(queue, cursor);
       isUnsaved = false;
-      saveAt = scheduler.nanoTime() + IDLE_SAVES.toNanos();
+      saveAt = scheduler.nanoTime() + IDLE_SAVE_INTERVAL.toNanos();
     }
-    boolean isLast = isReplaced.getAsBoolean();
+    boolean isLast = storesQueueEvents.getAsBoolean();
     FeedReader.Page page;
     try {
       page = FeedReader.ofObjects(feeds, queue.bucket() + "/", cursor).next(Set.of());
@@ -117,24 +118,24 @@ final class CursorOfFormat6 implements EventSource {
       if (e.code() != ErrorCode.GONE && e.code() != ErrorCode.INVALID_REQUEST) {
         throw e;
       }
-      return giveUp();
+      return recordLossAndFinish();
     }
     List<EventFilter> filters = Lists.transform(rules.get(), EventRule::filter);
     if (filters.isEmpty() && !page.changes().isEmpty()) {
-      return giveUp();
+      return recordLossAndFinish();
     }
     cursor = page.cursor();
     Stream<S3Event> wanted =
         S3Event.of(page).filter(it -> filters.stream().anyMatch(it::mayBeWantedBy));
-    left = Stream.concat(left.stream(), wanted).toList();
-    if (left.isEmpty() && !page.more() && page.delayed() != null) {
+    pendingEvents = Stream.concat(pendingEvents.stream(), wanted).toList();
+    if (pendingEvents.isEmpty() && !page.more() && page.delayed() != null) {
       throw new KittenException(ErrorCode.UNAVAILABLE, page.delayed());
     }
     isComplete = isLast && !page.more() && page.delayed() == null;
     return page.more();
   }
 
-  private boolean giveUp() {
+  private boolean recordLossAndFinish() {
     notes.addLoss(queue, LostEvents.UNKNOWN);
     isComplete = true;
     return false;
@@ -145,7 +146,7 @@ final class CursorOfFormat6 implements EventSource {
     long count = 0;
     for (List<S3Event> page = read(); !page.isEmpty(); page = read()) {
       count += page.size();
-      done(page.size());
+      markDone(page.size());
     }
     return count;
   }

@@ -42,22 +42,22 @@ final class EventNotes {
    * The suffix of the keys that record lost events. It cannot clash with the name of a webhook,
    * because such names contain no dot.
    */
-  private static final String LOST = ".lost";
+  private static final String LOST_SUFFIX = ".lost";
 
   private static final Pattern NAME =
       Pattern.compile(
           Pattern.quote(InternalKeys.EVENT_NOTES)
               + "([^/]+)/("
-              + EventRule.TARGET_NAME
+              + EventRule.TARGET_NAME_PATTERN
               + ")(\\.lost)?");
 
   private final ClusterKeys keys;
   private final Map<EventQueue, LostEvents> losses = new ConcurrentSkipListMap<>();
-  private final Mutex changing;
+  private final Mutex changeLock;
 
   EventNotes(ClusterKeys keys, Scheduler scheduler) {
     this.keys = keys;
-    this.changing = new Mutex(scheduler);
+    this.changeLock = new Mutex(scheduler);
   }
 
   private static Key keyOf(EventQueue queue, String suffix) {
@@ -66,7 +66,7 @@ final class EventNotes {
 
   /** Reads all losses anew, and returns the queues that have a cursor. */
   List<EventQueue> load() {
-    return changing.call(
+    return changeLock.call(
         () -> {
           List<EventQueue> withCursor = new ArrayList<>();
           Map<EventQueue, LostEvents> found = new HashMap<>();
@@ -99,24 +99,24 @@ final class EventNotes {
   }
 
   void addLoss(EventQueue queue, LostEvents more) {
-    changing.run(
+    changeLock.run(
         () -> {
           LostEvents all = storedLoss(queue).map(more::and).orElse(more);
-          put(keyOf(queue, LOST), WireJson.write(all));
+          put(keyOf(queue, LOST_SUFFIX), WireJson.write(all));
           losses.put(queue, all);
         });
   }
 
   void removeLoss(EventQueue queue) {
-    changing.run(
+    changeLock.run(
         () -> {
-          keys.delete(keyOf(queue, LOST), ChangeOptions.NONE, true);
+          keys.delete(keyOf(queue, LOST_SUFFIX), ChangeOptions.NONE, true);
           losses.remove(queue);
         });
   }
 
   private Optional<LostEvents> storedLoss(EventQueue queue) {
-    return get(keyOf(queue, LOST)).map(EventNotes::parse);
+    return get(keyOf(queue, LOST_SUFFIX)).map(EventNotes::parse);
   }
 
   /**

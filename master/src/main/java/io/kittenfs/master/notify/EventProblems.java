@@ -41,7 +41,7 @@ final class EventProblems {
         "%s, which did not take kv:%s from %s: %s"
             .formatted(
                 waiting(queue),
-                LogText.visible(change.key()),
+                LogText.onlyVisibleAscii(change.key()),
                 change.happenedAt().truncatedTo(ChronoUnit.SECONDS),
                 CharMatcher.javaIsoControl().replaceFrom(why, '?')),
         "Once that is mended, the receiver gets what it has missed. If nobody wants these events, run "
@@ -49,7 +49,7 @@ final class EventProblems {
             + ".");
   }
 
-  static FoundProblem unread(EventQueue queue, String why) {
+  static FoundProblem unreadable(EventQueue queue, String why) {
     return problem(
         ProblemType.EVENTS_STUCK,
         queue,
@@ -58,7 +58,7 @@ final class EventProblems {
         "They follow when all objects can be read again.");
   }
 
-  static FoundProblem unset(EventQueue queue) {
+  static FoundProblem webhookNotConfigured(EventQueue queue) {
     return problem(
         ProblemType.EVENTS_STUCK,
         queue,

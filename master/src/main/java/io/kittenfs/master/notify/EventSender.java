@@ -36,7 +36,7 @@ final class EventSender implements Closeable {
    * After this many consecutive failures, the delivery is reported as a problem. A single failure
    * is reported too if the request took longer than the longest backoff.
    */
-  private static final int STUCK_AFTER = 3;
+  private static final int FAILURES_UNTIL_STUCK = 3;
 
   private final String target;
   private final Supplier<Webhook> connect;
@@ -116,7 +116,7 @@ final class EventSender implements Closeable {
    * Queues a task that runs between two pages: no event is being sent then, and the delivered ones
    * have been removed from their queue.
    */
-  void betweenPages(Runnable task) {
+  void runBetweenPages(Runnable task) {
     queue.execute(task);
   }
 
@@ -167,7 +167,7 @@ final class EventSender implements Closeable {
         taken++;
       }
       if (taken > 0 && !job.isClosed()) {
-        lane.source.done(taken);
+        lane.source.markDone(taken);
         events = lane.source.read();
       }
       if (events.isEmpty()) {
@@ -177,7 +177,7 @@ final class EventSender implements Closeable {
         }
       }
     } catch (KittenException e) {
-      failed(lane, EventProblems.unread(queueOf(lane), e.getMessage()), Duration.ZERO);
+      failed(lane, EventProblems.unreadable(queueOf(lane), e.getMessage()), Duration.ZERO);
     }
   }
 
@@ -191,7 +191,7 @@ final class EventSender implements Closeable {
     Optional<Webhook.Rejection> rejection = receiver.orElseThrow().post(event.forWebhook());
     if (rejection.filter(it -> !it.isFinal()).isPresent()) {
       if (scheduler.nanoTime() - start > BACKOFF.longest().toNanos()) {
-        lane.failures = STUCK_AFTER;
+        lane.failures = FAILURES_UNTIL_STUCK;
       }
       failed(
           lane,
@@ -203,7 +203,7 @@ final class EventSender implements Closeable {
         it ->
             skipped.accept(
                 "The webhook %s did not take kv:%s: %s"
-                    .formatted(target, LogText.visible(event.change().key()), it.why())));
+                    .formatted(target, LogText.onlyVisibleAscii(event.change().key()), it.why())));
     succeeded(lane);
     return true;
   }
@@ -221,7 +221,7 @@ final class EventSender implements Closeable {
   private void failed(Lane lane, FoundProblem problem, Duration retryAfter) {
     long now = scheduler.nanoTime();
     lane.pause = BACKOFF.after(lane.pause);
-    if (++lane.failures >= STUCK_AFTER || retryAfter.compareTo(BACKOFF.longest()) > 0) {
+    if (++lane.failures >= FAILURES_UNTIL_STUCK || retryAfter.compareTo(BACKOFF.longest()) > 0) {
       lane.problem = Optional.of(problem);
     }
     lane.notBefore = now + lane.pause.toNanos();

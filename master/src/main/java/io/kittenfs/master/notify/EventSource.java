@@ -16,5 +16,5 @@ interface EventSource {
    * Marks the first {@code count} events of the last {@link #read} as done, so that the next read
    * removes them.
    */
-  void done(int count);
+  void markDone(int count);
 }

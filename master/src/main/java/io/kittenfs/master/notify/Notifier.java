@@ -61,7 +61,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
    * The source id of a bucket's feed cursor from version 1.2.0. The other sources of a bucket are
    * queues in groups, and use the id of their group.
    */
-  private static final int CURSOR = -1;
+  private static final int CURSOR_SOURCE_ID = -1;
 
   private final MasterNode node;
   private final GroupFeeds feeds;
@@ -72,15 +72,15 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private final Map<EventQueue, CursorOfFormat6> cursors = new ConcurrentSkipListMap<>();
   private final HintPolls polls;
   private final TaskQueue queue;
-  private final Mutex surveying;
+  private final Mutex surveyLock;
 
   /** For each group, the index of its log when it last reported changed keys. */
-  private final Map<Integer, Long> indexes = new ConcurrentHashMap<>();
+  private final Map<Integer, Long> logIndexByGroup = new ConcurrentHashMap<>();
 
   private final AtomicBoolean isTrimming = new AtomicBoolean();
   private volatile boolean hasLoaded;
   private volatile boolean isSurveyDue = true;
-  private volatile Backlog.Survey last = Backlog.Survey.NONE;
+  private volatile Backlog.Survey lastSurvey = Backlog.Survey.NONE;
 
   /**
    * @param webhooks for each webhook, by name, a supplier that opens the connection to it
@@ -100,7 +100,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     this.notes = new EventNotes(keys, scheduler);
     this.backlog = new Backlog(feeds, notes, maxWaiting);
     this.polls = new HintPolls(feeds, scheduler);
-    this.surveying = new Mutex(scheduler);
+    this.surveyLock = new Mutex(scheduler);
     Consumer<String> skipped =
         text -> {
           LOGGER.warn("{}", text);
@@ -138,12 +138,12 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private Duration supervise() {
     if (!node.isActing()) {
       hasLoaded = false;
-      last = Backlog.Survey.NONE;
+      lastSurvey = Backlog.Survey.NONE;
       cursors.clear();
       senders.values().forEach(sender -> sender.cancel(any -> true));
     } else if (isWaiting()) {
       try {
-        surveying.run(this::step);
+        surveyLock.run(this::step);
       } catch (KittenException e) {
         LOGGER.debug("The events that wait could not be surveyed", e);
         isSurveyDue = true;
@@ -168,17 +168,17 @@ public final class Notifier implements Closeable, HintPolls.Listener {
             || !hasLoaded
             || !cursors.isEmpty()
             || isSurveyDue
-            || !last.isEmpty());
+            || !lastSurvey.isEmpty());
   }
 
   private void step() {
-    if (isSurveyDue || !last.isComplete()) {
+    if (isSurveyDue || !lastSurvey.isComplete()) {
       isSurveyDue = false;
       cursors.values().removeIf(CursorOfFormat6::hasEnded);
       if (storesQueueEvents()) {
         survey();
       }
-      cursors.forEach((pair, cursor) -> wake(pair, CURSOR, cursor));
+      cursors.forEach((pair, cursor) -> wake(pair, CURSOR_SOURCE_ID, cursor));
     }
     // Last, because it needs all groups, and those that answer must not wait for the others.
     load();
@@ -196,7 +196,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
 
   private CursorOfFormat6 newCursor(EventQueue pair) {
     return new CursorOfFormat6(
-        pair, notes, feeds, () -> rulesOf(rules(), pair), () -> last.isComplete(), scheduler);
+        pair, notes, feeds, () -> rulesOf(rules(), pair), () -> lastSurvey.isComplete(), scheduler);
   }
 
   private static List<EventRule> rulesOf(ClusterSettings settings, EventQueue pair) {
@@ -206,12 +206,15 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   }
 
   private void survey() {
-    last = backlog.survey(rules().storeVersion(true));
-    if (last.isComplete()) {
+    lastSurvey = backlog.survey(rules().storeVersion(true));
+    if (lastSurvey.isComplete()) {
       load();
     }
-    last.heads().forEach(head -> wake(head.queue(), head.group()));
-    backlog.overflow(last).filter(any -> !isTrimming.getAndSet(true)).ifPresent(this::trim);
+    lastSurvey.heads().forEach(head -> wake(head.queue(), head.group()));
+    backlog
+        .queueToTrim(lastSurvey)
+        .filter(any -> !isTrimming.getAndSet(true))
+        .ifPresent(this::trim);
   }
 
   /**
@@ -231,7 +234,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
           }
         };
     Optional.ofNullable(senders.get(pair.target()))
-        .ifPresentOrElse(sender -> sender.betweenPages(task), task);
+        .ifPresentOrElse(sender -> sender.runBetweenPages(task), task);
   }
 
   /**
@@ -254,7 +257,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   /** Wakes the senders at once for changes of keys. The next survey finds all other events. */
   @Override
   public void changed(int group, ChangeHints hints) {
-    if (!Objects.equals(indexes.put(group, hints.index()), hints.index()) || hints.gap()) {
+    if (!Objects.equals(logIndexByGroup.put(group, hints.index()), hints.index()) || hints.gap()) {
       isSurveyDue = true;
     }
     if (node.isActing() && storesQueueEvents() && hasLoaded) {
@@ -285,7 +288,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
    */
   @CanIgnoreReturnValue
   public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
-    RegistrySnapshot now = node.use(store -> store.registry().snapshot());
+    RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
     ClusterSettings before = now.view().settings();
     ClusterSettings after = command.applyTo(now).state().view().settings();
     for (EventQueue pair : queuesOf(before)) {
@@ -306,12 +309,12 @@ public final class Notifier implements Closeable, HintPolls.Listener {
       return change.get();
     } finally {
       // A rule may be removed again before the next step sees it.
-      surveying.run(() -> last = last.outdated());
+      surveyLock.run(() -> lastSurvey = lastSurvey.outdated());
     }
   }
 
   private void requireNoOldEvents(EventQueue pair) {
-    surveying.run(this::load);
+    surveyLock.run(this::load);
     if (cursors.containsKey(pair)
         && notes.cursor(pair).isPresent()
         && !newCursor(pair).read().isEmpty()) {
@@ -333,7 +336,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     node.requireFormat7();
     Predicate<EventQueue> isMeant =
         pair -> pair.bucket().equals(bucket) && target.map(pair.target()::equals).orElse(true);
-    return surveying.call(
+    return surveyLock.call(
         () -> {
           load();
           long end = scheduler.nanoTime() + DROP_TIME.toNanos();
@@ -374,7 +377,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     } finally {
       senders.forEach(
           (name, sender) -> sender.cancel(other -> isMeant.test(new EventQueue(name, other))));
-      last = last.without(isMeant).outdated();
+      lastSurvey = lastSurvey.without(isMeant).outdated();
     }
   }
 
@@ -392,10 +395,10 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     senders.values().forEach(sender -> all.addAll(sender.problems()));
     senders.values().forEach(sender -> all.addAll(sender.endingCertificates(node.now())));
     Set<EventQueue> known = queuesOf(rules());
-    last.heads().forEach(head -> known.add(head.queue()));
+    lastSurvey.heads().forEach(head -> known.add(head.queue()));
     known.stream()
         .filter(pair -> !senders.containsKey(pair.target()))
-        .forEach(pair -> all.add(EventProblems.unset(pair)));
+        .forEach(pair -> all.add(EventProblems.webhookNotConfigured(pair)));
     return all;
   }
 

@@ -40,7 +40,7 @@ final class QueueInGroup implements EventSource {
   }
 
   @Override
-  public void done(int count) {
+  public void markDone(int count) {
     done = page.stream().limit(count).map(EventPage.Entry::name).toList();
   }
 }

@@ -28,16 +28,16 @@ final class Balance {
   private static final double MIN_GAIN = 1 + 1e-9;
 
   /** Stands for the id of a group that does not exist yet. */
-  private static final int ADDED = Integer.MAX_VALUE;
+  private static final int NEW_GROUP_ID = Integer.MAX_VALUE;
 
   private final Layout layout;
   private final List<Integer> candidates;
   private final Map<Integer, Disk> disks = new TreeMap<>();
   private final List<Share> shares = new ArrayList<>();
-  private final int[] first = new int[SlotTable.SLOTS];
+  private final int[] originalOwners = new int[SlotTable.SLOTS];
   private final Share[] owners = new Share[SlotTable.SLOTS];
   private final double[] bytes = new double[SlotTable.SLOTS];
-  private final double growth;
+  private final double growthPerSlot;
 
   private static final class Disk {
     final Layout.Disk given;
@@ -85,7 +85,7 @@ final class Balance {
       this.slots =
           new TreeSet<>(
               Comparator.comparingDouble((Integer slot) -> bytes[slot])
-                  .thenComparing(slot -> first[slot] != group)
+                  .thenComparing(slot -> originalOwners[slot] != group)
                   .thenComparing(Comparator.naturalOrder()));
     }
   }
@@ -103,8 +103,8 @@ final class Balance {
     double stored = 0;
     int count = 0;
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
-      first[slot] = table.group(slot);
-      if (first[slot] != SlotTable.NOBODY) {
+      originalOwners[slot] = table.group(slot);
+      if (originalOwners[slot] != SlotTable.NOBODY) {
         bytes[slot] = layout.slotBytes().applyAsDouble(slot);
         stored += bytes[slot];
         count++;
@@ -114,7 +114,7 @@ final class Balance {
     // it, the growth would hide the present sizes, and a disk that one large slot has filled would
     // look like any other.
     double expected = Math.max((layout.bestCapacity() - stored) / 2, Math.max(1e-3, stored / 1000));
-    this.growth = expected / Math.max(1, count);
+    this.growthPerSlot = expected / Math.max(1, count);
     double leastCapacity = (stored + expected) / MAX_FILL;
     layout.disks().forEach((index, disk) -> disks.put(index, new Disk(disk, leastCapacity)));
     Map<Integer, Share> byGroup = new TreeMap<>();
@@ -122,9 +122,9 @@ final class Balance {
     shares.addAll(byGroup.values());
     List<Integer> homeless = new ArrayList<>();
     for (int slot = SlotTable.SLOTS - 1; slot >= 0; slot--) {
-      if (byGroup.containsKey(first[slot])) {
-        give(slot, byGroup.get(first[slot]));
-      } else if (first[slot] != SlotTable.NOBODY) {
+      if (byGroup.containsKey(originalOwners[slot])) {
+        give(slot, byGroup.get(originalOwners[slot]));
+      } else if (originalOwners[slot] != SlotTable.NOBODY) {
         homeless.add(slot);
       }
     }
@@ -136,26 +136,26 @@ final class Balance {
     addEmptiestGroup();
     Comparator<Share> byCost =
         Comparator.comparing((Share to) -> !fits(slot, List.of(), to))
-            .thenComparingDouble(to -> change(to.members, List.of(), weight(slot)));
+            .thenComparingDouble(to -> costChange(to.members, List.of(), weight(slot)));
     give(slot, shares.stream().min(byCost).orElseThrow());
   }
 
   private double weight(int slot) {
-    return bytes[slot] + growth;
+    return bytes[slot] + growthPerSlot;
   }
 
   private void give(int slot, Share to) {
     if (owners[slot] != null) {
       owners[slot].slots.remove(slot);
-      count(slot, owners[slot], -1);
+      updateDiskLoads(slot, owners[slot], -1);
     }
     owners[slot] = to;
     to.slots.add(slot);
-    count(slot, to, 1);
+    updateDiskLoads(slot, to, 1);
   }
 
-  private void count(int slot, Share share, int sign) {
-    List<Integer> before = layout.groups().getOrDefault(first[slot], List.of());
+  private void updateDiskLoads(int slot, Share share, int sign) {
+    List<Integer> before = layout.groups().getOrDefault(originalOwners[slot], List.of());
     for (int worker : share.workers) {
       Disk disk = disks.get(worker);
       disk.load += sign * weight(slot);
@@ -194,8 +194,8 @@ final class Balance {
     double bestGain = 0;
     double bestCost = 0;
     for (Share to : shares) {
-      double gain = -change(from.members, to.members, -weight(slot));
-      double cost = change(to.members, from.members, weight(slot));
+      double gain = -costChange(from.members, to.members, -weight(slot));
+      double cost = costChange(to.members, from.members, weight(slot));
       // Subtracts gain from gain and cost from cost, so that a large gain does not round away the
       // difference of small costs.
       boolean isBetter = best == null || (gain - bestGain) + (bestCost - cost) > 0;
@@ -208,7 +208,7 @@ final class Balance {
     return Optional.ofNullable(best);
   }
 
-  private static double change(List<Disk> disks, List<Disk> except, double more) {
+  private static double costChange(List<Disk> disks, List<Disk> except, double more) {
     double sum = 0;
     for (Disk disk : disks) {
       sum += except.contains(disk) ? 0 : disk.cost(more) - disk.cost(0);
@@ -217,12 +217,12 @@ final class Balance {
   }
 
   private boolean fits(int slot, List<Disk> from, Share to) {
-    return to.group == first[slot]
+    return to.group == originalOwners[slot]
         || GroupRules.hasRoom(from, to.members, disk -> !disk.takes(bytes[slot]));
   }
 
   /** The highest fill ratio among the disks from which slots may be moved away. */
-  double fullest() {
+  double highestFill() {
     return disks.values().stream()
         .filter(disk -> disk.given.sheds())
         .mapToDouble(Disk::fill)
@@ -235,7 +235,7 @@ final class Balance {
     if (candidates.isEmpty()) {
       return;
     }
-    shares.removeIf(share -> share.group == ADDED && share.slots.isEmpty());
+    shares.removeIf(share -> share.group == NEW_GROUP_ID && share.slots.isEmpty());
     List<Integer> chosen =
         GroupRules.complete(
             List.of(),
@@ -243,16 +243,16 @@ final class Balance {
             candidates,
             worker -> disks.get(worker).given.zone(),
             Comparator.comparingDouble(
-                worker -> disks.get(worker).fill() + growth / disks.get(worker).capacity));
+                worker -> disks.get(worker).fill() + growthPerSlot / disks.get(worker).capacity));
     if (shares.stream().noneMatch(share -> share.workers.containsAll(chosen))) {
-      shares.add(new Share(ADDED, chosen));
+      shares.add(new Share(NEW_GROUP_ID, chosen));
     }
   }
 
   /** The disks of the added groups that have slots, those with the most first. */
   List<List<Integer>> addedGroups() {
     return shares.stream()
-        .filter(share -> share.group == ADDED && !share.slots.isEmpty())
+        .filter(share -> share.group == NEW_GROUP_ID && !share.slots.isEmpty())
         .sorted(Comparator.comparingInt(share -> -share.slots.size()))
         .map(share -> share.workers)
         .toList();
@@ -262,8 +262,8 @@ final class Balance {
   List<Move> moves() {
     List<Move> moves = new ArrayList<>();
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
-      if (owners[slot] != null && owners[slot].group != first[slot]) {
-        moves.add(new Move(slot, first[slot], owners[slot].group));
+      if (owners[slot] != null && owners[slot].group != originalOwners[slot]) {
+        moves.add(new Move(slot, originalOwners[slot], owners[slot].group));
       }
     }
     return moves;

@@ -15,7 +15,7 @@ import io.kittenfs.model.cluster.SlotTable;
 @JsonPropertyOrder({"slot", "from", "to"})
 public record Move(int slot, int from, int to) {
   /** Whether the slot still belongs to its source in this table. */
-  public boolean isLeft(SlotTable table) {
+  public boolean isPending(SlotTable table) {
     return table.group(slot) == from;
   }
 }

@@ -56,7 +56,7 @@ public final class Planner {
     BitSet moved = new BitSet();
     for (Move move : moves) {
       verify(!moved.get(move.slot()), "%s: a plan must move a slot only once", move);
-      verify(move.isLeft(table) && move.from() != move.to(), "%s must leave the owner", move);
+      verify(move.isPending(table) && move.from() != move.to(), "%s must leave the owner", move);
       verify(layout.groups().containsKey(move.to()), "%s must go to a group of the layout", move);
       moved.set(move.slot());
     }
@@ -76,15 +76,15 @@ public final class Planner {
     double lowest = 0;
     if (layout.tolerance() > 0) {
       Balance trial = start.get();
-      lowest = trial.fullest();
+      lowest = trial.highestFill();
       while (trial.improve()) {
-        lowest = Math.min(lowest, trial.fullest());
+        lowest = Math.min(lowest, trial.highestFill());
       }
     }
     Balance balance = start.get();
     double goal = lowest * (1 + layout.tolerance());
     int steps = 0;
-    while (steps < limit && balance.fullest() > goal && balance.improve()) {
+    while (steps < limit && balance.highestFill() > goal && balance.improve()) {
       steps++;
     }
     return balance;
@@ -111,13 +111,13 @@ public final class Planner {
     }
     Balance ideal =
         improved(() -> new Balance(table, layout, candidates), layout, Integer.MAX_VALUE);
-    double fill = ideal.fullest() * (1 + GROUP_TOLERANCE);
+    double fill = ideal.highestFill() * (1 + GROUP_TOLERANCE);
     double moves = ideal.moves().size() * (1 + MOVE_TOLERANCE);
     List<List<Integer>> useful = ideal.addedGroups().stream().limit(limit).toList();
     for (int count = 0; count < useful.size(); count += 1 + count / 4) {
       Layout more = layout.withGroups(useful.subList(0, count));
       Balance result = improved(() -> new Balance(table, more, List.of()), more, Integer.MAX_VALUE);
-      if (result.fullest() <= fill && result.moves().size() <= moves) {
+      if (result.highestFill() <= fill && result.moves().size() <= moves) {
         return useful.subList(0, count);
       }
     }

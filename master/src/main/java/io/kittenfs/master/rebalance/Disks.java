@@ -33,10 +33,10 @@ final class Disks {
    * Disks whose sizes differ by less than this factor are treated as equal, because sizes vary
    * between makers.
    */
-  private static final double SAME_SIZE = 1.03;
+  private static final double SAME_SIZE_FACTOR = 1.03;
 
   /** A disk is tight when its slots could grow by less than this share of their size. */
-  private static final double TIGHT = 0.25;
+  private static final double MIN_GROWTH_HEADROOM = 0.25;
 
   private final ClusterFacts facts;
 
@@ -53,7 +53,8 @@ final class Disks {
             .filter(worker -> worker.disk() != null && !worker.member().draining())
             .sorted(Comparator.comparingDouble(Disks::size))
             .toList()) {
-      smallestOfClass = size(worker) > smallestOfClass * SAME_SIZE ? size(worker) : smallestOfClass;
+      smallestOfClass =
+          size(worker) > smallestOfClass * SAME_SIZE_FACTOR ? size(worker) : smallestOfClass;
       sizes.put(worker.index(), smallestOfClass);
     }
   }
@@ -76,7 +77,7 @@ final class Disks {
   }
 
   /** Whether every worker that may get slots has reported its free space. */
-  boolean haveLoads() {
+  boolean isAllFreeSpaceKnown() {
     return sizes.keySet().stream().allMatch(worker -> load(worker).isPresent());
   }
 
@@ -97,7 +98,7 @@ final class Disks {
    * How many bytes the other disks lack, at least, for the data of this worker and of those that
    * are being drained. Zero or negative if the data may fit.
    */
-  long missingWithout(int worker) {
+  long bytesLackingToDrain(int worker) {
     if (!facts.members().values().stream().allMatch(it -> it.load().isPresent())) {
       return 0;
     }
@@ -118,7 +119,7 @@ final class Disks {
             .mapToDouble(this::used)
             .sum();
     double room = rooms.values().stream().mapToDouble(Double::doubleValue).sum();
-    return rooms.isEmpty() ? 0 : (long) (leaving - room + countedTwice(worker));
+    return rooms.isEmpty() ? 0 : (long) (leaving - room + roomCountedTwice(worker));
   }
 
   /**
@@ -126,7 +127,7 @@ final class Disks {
    * limit share a file system: the amount by which the room that the staying workers report exceeds
    * the room on their file systems.
    */
-  private double countedTwice(int leaver) {
+  private double roomCountedTwice(int leaver) {
     Map<List<String>, Double> excess = new HashMap<>();
     for (MemberFacts worker : facts.members().values()) {
       DiskLoad.FileSystem beneath = worker.load().orElseThrow().beneath();
@@ -164,7 +165,8 @@ final class Disks {
   private boolean isTight(int worker, double more) {
     return load(worker).isPresent()
         && room(worker) - more
-            < (used(worker) + more) * TIGHT + facts.members().get(worker).disk().minFree();
+            < (used(worker) + more) * MIN_GROWTH_HEADROOM
+                + facts.members().get(worker).disk().minFree();
   }
 
   /**
@@ -209,7 +211,7 @@ final class Disks {
    * only to a group in which most members have room, and no such group can be formed if this worker
    * is the only one with room.
    */
-  boolean unblocks(int worker, Group group) {
+  boolean isOnlyWorkerWithRoomFor(int worker, Group group) {
     boolean hasZones = facts.snapshot().zones(group.members()).size() == group.copies();
     return hasKnownSize(worker)
         && room(worker) > bytesOf(group)
@@ -224,7 +226,7 @@ final class Disks {
    * disks of equal size. After a rebalance by free space, such a copy could refill a disk that was
    * just relieved. In that case only a worker that has no other copies and enough room qualifies.
    */
-  boolean mayBalance(int worker, Group group) {
+  boolean mayTakeCopyForBalance(int worker, Group group) {
     return !facts.snapshot().rebalance().byRoom()
         || (facts.groupsWith(worker).isEmpty() && !isTight(worker, bytesOf(group)));
   }
@@ -247,7 +249,7 @@ final class Disks {
    * Whether a worker may take the place of a member: its disk is large enough for the further copy,
    * and it shares no zone with those that stay, if the cluster has enough zones.
    */
-  boolean maySucceed(int worker, Group group, List<Integer> staying) {
+  boolean mayReplaceMember(int worker, Group group, List<Integer> staying) {
     double joining =
         facts.replicatedGroups().stream()
             .filter(other -> other.id() != group.id() && other.involves(worker))
@@ -272,7 +274,7 @@ final class Disks {
    */
   private double mostBytesOf(Group group) {
     boolean isShrinking =
-        facts.snapshot().rebalance().left(facts.table()).stream()
+        facts.snapshot().rebalance().remainingMoves(facts.table()).stream()
             .anyMatch(move -> move.from() == group.id());
     return group.members().stream()
         .filter(worker -> isShrinking && load(worker).isPresent())
@@ -290,7 +292,7 @@ final class Disks {
             .anyMatch(worker -> worker.member().draining())
         && facts.voters().stream()
             .filter(worker -> !group.members().contains(worker))
-            .noneMatch(worker -> maySucceed(worker, group, staying));
+            .noneMatch(worker -> mayReplaceMember(worker, group, staying));
   }
 
   /**
@@ -325,7 +327,7 @@ final class Disks {
    * Returns the layout in which each disk's share of the slots is proportional to its total size.
    * The disks of all members of the groups must be known.
    */
-  Layout bySize(SortedSet<Integer> groups) {
+  Layout layoutBySize(SortedSet<Integer> groups) {
     return areEqual()
         ? Layout.even(groups)
         : new Layout(
@@ -341,7 +343,7 @@ final class Disks {
    *
    * @param isRelief whether only tight disks give slots away
    */
-  Layout byRoom(SortedSet<Integer> groups, boolean isRelief) {
+  Layout layoutByFreeSpace(SortedSet<Integer> groups, boolean isRelief) {
     return new Layout(
         disks(
             worker -> facts.isReplicated() || groups.contains(Group.solo(worker).id()),

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  * @param clocks the clocks of all workers
  * @param remainingMembersAreCaughtUp whether the staying members of a group have all its data;
  *     until then a leaving member stays, and a former one keeps its copy
- * @param outdated returns the outdated claims, as {@link ClusterFacts#outdated} does, given the id
- *     of a group and its claims
+ * @param outdated returns the outdated claims, as {@link ClusterFacts#renewedOutdatedClaims} does,
+ *     given the id of a group and its claims
  * @param isFull whether a worker refuses writes for lack of space, or did a moment ago
  */
 public record GroupOrders(
@@ -49,14 +49,14 @@ public record GroupOrders(
    * left out.
    */
   public List<GroupOrder> all() {
-    SortedMap<Integer, SlotReport> reports = now.countingReports(worker, heartbeat);
+    SortedMap<Integer, SlotReport> reports = now.trustedSlotReports(worker, heartbeat);
     List<GroupOrder> orders = new ArrayList<>();
     for (GroupRow row : now.groups()) {
       Group group = row.group();
       if (isSender(group.joining())) {
         orders.add(GroupOrder.ofMembers(group));
       } else if (isMember(group)) {
-        toMember(row, reports.get(group.id())).ifPresent(orders::add);
+        orderForMember(row, reports.get(group.id())).ifPresent(orders::add);
       } else if (hasCopy(group)
           && (group.isDissolved() || remainingMembersAreCaughtUp.test(group))) {
         orders.add(GroupOrder.leave(group, agreedTerm(group)));
@@ -65,11 +65,11 @@ public record GroupOrders(
     return orders;
   }
 
-  private Optional<GroupOrder> toMember(GroupRow row, SlotReport report) {
+  private Optional<GroupOrder> orderForMember(GroupRow row, SlotReport report) {
     Group group = row.group();
     List<SlotRange> revoked =
-        report == null ? List.of() : now.slots().revoked(group.id(), report.owned());
-    if (report != null && revoked.isEmpty() && isSpare(group)) {
+        report == null ? List.of() : now.slots().revokedClaims(group.id(), report.owned());
+    if (report != null && revoked.isEmpty() && shouldDissolve(group)) {
       return Optional.of(GroupOrder.dissolve(group.withChange(null)));
     }
     List<SlotRange> assignments = report == null ? List.of() : assignments(group, report);
@@ -79,8 +79,8 @@ public record GroupOrders(
             : LeaderPlacement.successor(
                     group, worker, member -> copies.apply(member, group.id()), clocks, isFull)
                 .orElse(null);
-    boolean create = row.isToBegin(worker, heartbeat.voter());
-    boolean changes = report != null && isToChange(group);
+    boolean create = row.shouldCreateCopy(worker, heartbeat.voter());
+    boolean changes = report != null && shouldChangeMembers(group);
     boolean isNothing =
         !create && assignments.isEmpty() && revoked.isEmpty() && lead == null && !changes;
     return isNothing
@@ -95,14 +95,15 @@ public record GroupOrders(
    * Whether the group should be dissolved: it is for another number of copies than the cluster
    * keeps, and neither owns slots nor will get any.
    */
-  private boolean isSpare(Group group) {
+  private boolean shouldDissolve(Group group) {
     SlotTable table = now.slots().table();
     return !group.isDissolved()
         && group.copies() != now.view().copies()
         && now.slots().isComplete()
         && table.count(group.id()) == 0
         && !(now.rebalance().isRunning()
-            && now.rebalance().left(table).stream().anyMatch(move -> move.to() == group.id()));
+            && now.rebalance().remainingMoves(table).stream()
+                .anyMatch(move -> move.to() == group.id()));
   }
 
   /**
@@ -143,8 +144,8 @@ public record GroupOrders(
    * have opened its copy, and a member leaves only when the remaining ones have caught up. A leader
    * that should leave hands over the leadership first.
    */
-  private boolean isToChange(Group group) {
-    boolean isReady = group.joining().filter(joiner -> !isThere(joiner, group)).isEmpty();
+  private boolean shouldChangeMembers(Group group) {
+    boolean isReady = group.joining().filter(joiner -> !hasOpenedCopy(joiner, group)).isEmpty();
     boolean mayGo =
         group.leaving().isEmpty()
             || (group.leaving().get().worker() != worker
@@ -156,7 +157,7 @@ public record GroupOrders(
    * Whether the copy of a joining member is open. The change waits for that, because Ratis may
    * never retry a new member that was still opening.
    */
-  private boolean isThere(PeerId joiner, Group group) {
+  private boolean hasOpenedCopy(PeerId joiner, Group group) {
     return copies.apply(joiner.worker(), group.id()).filter(GroupReport::takesPart).isPresent();
   }
 

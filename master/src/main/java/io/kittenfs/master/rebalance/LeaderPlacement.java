@@ -36,7 +36,7 @@ final class LeaderPlacement {
     Optional<GroupReport> own = reports.apply(leader);
     List<Integer> fit =
         Stream.concat(Stream.of(group.preferred(), leader), group.members().stream().sorted())
-            .filter(member -> !isToGo(group, member))
+            .filter(member -> !isLeaving(group, member))
             .filter(
                 member ->
                     member == leader
@@ -53,7 +53,7 @@ final class LeaderPlacement {
         .filter(member -> member != leader);
   }
 
-  private static boolean isToGo(Group group, int member) {
+  private static boolean isLeaving(Group group, int member) {
     return group.leaving().filter(peer -> peer.worker() == member).isPresent();
   }
 
@@ -63,7 +63,7 @@ final class LeaderPlacement {
    *
    * @param group the id of a group of which the worker is a member
    */
-  static Optional<String> objection(ClusterFacts facts, int group, int worker) {
+  static Optional<String> whyCannotLead(ClusterFacts facts, int group, int worker) {
     if (facts.isDown(worker)) {
       return Optional.of(
           "Worker " + worker + " is down, so it cannot lead group " + group + ". Start it first.");
@@ -92,7 +92,8 @@ final class LeaderPlacement {
    */
   static boolean isUpToDate(Optional<GroupReport> report, Optional<GroupReport> leader) {
     long term = leader.map(GroupReport::term).orElse(0L);
-    long applied = leader.map(GroupReport::applied).orElse(0L) - GroupReport.MAX_LAG;
+    long applied =
+        leader.map(GroupReport::applied).orElse(0L) - GroupReport.MAX_NEW_LEADER_LAG_ENTRIES;
     return report
         .filter(GroupReport::takesPart)
         .filter(copy -> copy.term() >= term && copy.applied() >= applied)

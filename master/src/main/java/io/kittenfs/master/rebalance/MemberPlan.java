@@ -126,7 +126,7 @@ public final class MemberPlan {
       List<Step> steps = new ArrayList<>();
       boolean hasJoin = false;
       for (Group group : facts.snapshot().view().groups()) {
-        Group.Change after = after(group);
+        Group.Change after = plannedChangeOf(group);
         boolean isNew = !Objects.equals(group.change(), after);
         boolean isJoin = isNew && after != null && after.add() != null;
         if (isNew && !(isJoin && hasJoin)) {
@@ -143,9 +143,9 @@ public final class MemberPlan {
       return steps;
     }
 
-    private Group.Change after(Group group) {
+    private Group.Change plannedChangeOf(Group group) {
       Group.Change before = group.change();
-      return facts.hasReportingLeader(group) && !isBeingMade(group) ? next(group) : before;
+      return facts.hasReportingLeader(group) && !isJoinUnderWay(group) ? next(group) : before;
     }
 
     /**
@@ -153,7 +153,7 @@ public final class MemberPlan {
      * must then stay in place, so that this member keeps its copy. That is assumed if the member
      * has created its copy, or has not reported since this master started.
      */
-    private boolean isBeingMade(Group group) {
+    private boolean isJoinUnderWay(Group group) {
       if (group.joining().isEmpty()
           || group.leaving().isPresent()
           || group.peers().size() > group.copies()) {
@@ -163,25 +163,25 @@ public final class MemberPlan {
       boolean isChanging =
           facts.reportOfLeader(group).filter(report -> report.agreed() == null).isPresent();
       boolean mayHaveBegun =
-          facts.pending().contains(joiner.worker())
+          facts.pendingWorkers().contains(joiner.worker())
               || facts.reportOf(joiner.worker(), group.id()).isPresent();
-      return mayHaveBegun && (isChanging || mayStillCome(group, joiner));
+      return mayHaveBegun && (isChanging || canStillJoin(group, joiner));
     }
 
     private Group.Change next(Group group) {
       int size = group.peers().size();
       if (size > group.copies()) {
-        return Group.Change.removing(last(group));
+        return Group.Change.removing(memberToRemove(group));
       }
       if (size < group.copies()) {
         return successor(group, null).map(Group.Change::adding).orElse(null);
       }
       return group.peers().stream()
-          .flatMap(peer -> reason(group, peer).map(why -> Map.entry(why, peer)).stream())
+          .flatMap(peer -> reasonToLeave(group, peer).map(why -> Map.entry(why, peer)).stream())
           .sorted(Map.Entry.comparingByKey())
           .flatMap(due -> change(group, due.getKey(), due.getValue()).stream())
           .findFirst()
-          .or(() -> unblocking(group))
+          .or(() -> joinOfWorkerWithRoom(group))
           .or(() -> relief(group))
           .orElse(null);
     }
@@ -190,10 +190,10 @@ public final class MemberPlan {
      * If a group is full and only one other worker has room, returns the change that adds this
      * worker. In a later step, the full member with the smallest disk leaves.
      */
-    private Optional<Group.Change> unblocking(Group group) {
+    private Optional<Group.Change> joinOfWorkerWithRoom(Group group) {
       return automatic && disks.isAnyTight()
           ? successor(group, null)
-              .filter(other -> disks.unblocks(other.worker(), group))
+              .filter(other -> disks.isOnlyWorkerWithRoomFor(other.worker(), group))
               .map(Group.Change::adding)
           : Optional.empty();
     }
@@ -228,9 +228,9 @@ public final class MemberPlan {
       return gained > 0
           || (gained == 0
               && disks.areEqual()
-              && disks.mayBalance(other.worker(), group)
+              && disks.mayTakeCopyForBalance(other.worker(), group)
               && member.worker() != group.preferred()
-              && copiesBesides(group, other) < copiesBesides(group, member));
+              && copiesInOtherGroups(group, other) < copiesInOtherGroups(group, member));
     }
 
     /** In how many zones a group has copies after a change; either member may be null. */
@@ -247,14 +247,14 @@ public final class MemberPlan {
     private Optional<Group.Change> change(Group group, Reason why, PeerId leaver) {
       return successor(group, leaver)
           .map(other -> new Group.Change(other, why.isForGood() ? leaver : null))
-          .or(() -> startingAfresh(group, why, leaver));
+          .or(() -> removalForRejoin(group, why, leaver));
     }
 
     /**
      * If no other worker can replace a member whose copy has failed, the member leaves, and joins
      * again later with an empty copy.
      */
-    private Optional<Group.Change> startingAfresh(Group group, Reason why, PeerId leaver) {
+    private Optional<Group.Change> removalForRejoin(Group group, Reason why, PeerId leaver) {
       return facts
           .member(leaver.worker())
           .filter(worker -> why == Reason.AWAY && worker.lacksCopyOf(group.id()))
@@ -267,11 +267,12 @@ public final class MemberPlan {
      * one that shares its zone with another member, else the full member with the smallest disk,
      * else one with many copies that is not the preferred leader.
      */
-    private PeerId last(Group group) {
+    private PeerId memberToRemove(Group group) {
       return group.peers().stream()
           .min(
               Comparator.<PeerId, Integer>comparing(
-                      peer -> reason(group, peer).map(Reason::ordinal).orElse(Integer.MAX_VALUE))
+                      peer ->
+                          reasonToLeave(group, peer).map(Reason::ordinal).orElse(Integer.MAX_VALUE))
                   .thenComparing(peer -> -zonesAfter(group, null, peer))
                   .thenComparing(
                       peer ->
@@ -284,7 +285,7 @@ public final class MemberPlan {
           .orElseThrow();
     }
 
-    private Optional<Reason> reason(Group group, PeerId peer) {
+    private Optional<Reason> reasonToLeave(Group group, PeerId peer) {
       Optional<MemberFacts> worker = facts.member(peer.worker());
       if (worker.isEmpty()) {
         return Optional.of(Reason.REMOVED);
@@ -336,11 +337,11 @@ public final class MemberPlan {
     private Optional<PeerId> successor(Group group, PeerId leaver) {
       return group
           .joining()
-          .filter(joiner -> mayStillCome(group, joiner))
-          .or(() -> best(group, leaver));
+          .filter(joiner -> canStillJoin(group, joiner))
+          .or(() -> bestNewMember(group, leaver));
     }
 
-    private Optional<PeerId> best(Group group, PeerId leaver) {
+    private Optional<PeerId> bestNewMember(Group group, PeerId leaver) {
       // If the group is complete, the member that leaves is chosen later, so no zone is ruled out
       // yet.
       List<Integer> staying =
@@ -354,7 +355,7 @@ public final class MemberPlan {
           .flatMap(worker -> facts.member(worker).stream())
           .filter(worker -> worker.state() == MemberState.UP)
           .filter(worker -> !hasCopy(worker, group) && !isAwayForLong(worker, group))
-          .filter(worker -> disks.maySucceed(worker.index(), group, apart))
+          .filter(worker -> disks.mayReplaceMember(worker.index(), group, apart))
           .flatMap(worker -> worker.vote().stream())
           .filter(vote -> !vote.equals(leaver))
           .min(
@@ -362,7 +363,7 @@ public final class MemberPlan {
                       vote -> -Math.min(group.copies(), zonesAfter(group, vote, leaver)))
                   .thenComparing(vote -> disks.room(vote.worker()) < disks.bytesOf(group))
                   .thenComparing(vote -> disks.areEqual() ? 0 : -disks.room(vote.worker()))
-                  .thenComparing(vote -> copiesBesides(group, vote))
+                  .thenComparing(vote -> copiesInOtherGroups(group, vote))
                   .thenComparing(PeerId::worker));
     }
 
@@ -374,15 +375,15 @@ public final class MemberPlan {
       return worker.reportOf(group.id()).isPresent();
     }
 
-    private int copiesBesides(Group chooser, PeerId vote) {
-      return copies.get().count(vote) - (takes(chooser, vote) ? 1 : 0);
+    private int copiesInOtherGroups(Group chooser, PeerId vote) {
+      return copies.get().count(vote) - (hasOrAddsMember(chooser, vote) ? 1 : 0);
     }
 
-    private static boolean takes(Group group, PeerId vote) {
+    private static boolean hasOrAddsMember(Group group, PeerId vote) {
       return group.peers().contains(vote) || group.joining().equals(Optional.of(vote));
     }
 
-    private boolean mayStillCome(Group group, PeerId joiner) {
+    private boolean canStillJoin(Group group, PeerId joiner) {
       return facts
           .member(joiner.worker())
           .filter(worker -> worker.vote().filter(joiner::equals).isPresent())
@@ -392,14 +393,14 @@ public final class MemberPlan {
 
     boolean remainingMembersAreCaughtUp(Group group) {
       List<PeerId> staying = group.staying();
-      List<PeerId> whole = staying.stream().filter(peer -> hasAll(group, peer)).toList();
+      List<PeerId> whole = staying.stream().filter(peer -> isCaughtUp(group, peer)).toList();
       return whole.size() > staying.size() / 2
           && staying.stream()
               .filter(peer -> !whole.contains(peer))
-              .allMatch(peer -> reason(group, peer).filter(Reason::isLoss).isPresent());
+              .allMatch(peer -> reasonToLeave(group, peer).filter(Reason::isLoss).isPresent());
     }
 
-    private boolean hasAll(Group group, PeerId peer) {
+    private boolean isCaughtUp(Group group, PeerId peer) {
       return facts
           .member(peer.worker())
           .filter(worker -> worker.vote().equals(Optional.of(peer)))

@@ -75,7 +75,7 @@ public final class MissingReplicas {
         worker.index(),
         files,
         backlogs.stream()
-            .flatMap(backlog -> worker.timeFor(backlog).stream())
+            .flatMap(backlog -> worker.timeToCatchUp(backlog).stream())
             .max(Duration::compareTo)
             .map(time -> "should have them in about " + roughly(time))
             .orElse("has not fetched enough for an estimate of the time"));
@@ -125,7 +125,7 @@ public final class MissingReplicas {
     if (copies == 1 || facts.snapshot().mayBootstrapMap()) {
       return Optional.empty();
     }
-    int more = copies - facts.present();
+    int more = copies - facts.presentWorkerCount();
     return Optional.of(
         (copies - 1)
             + " copies of each value are missing: the cluster should keep "

@@ -23,11 +23,11 @@ public final class MoveObstacles {
   private MoveObstacles() {}
 
   /** Why no slot can move yet; empty when slots can move. */
-  public static Optional<String> toAnyMove(ClusterFacts facts) {
+  public static Optional<String> whyNoSlotCanMove(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();
-    SortedSet<Integer> pending = facts.pending();
+    SortedSet<Integer> pending = facts.pendingWorkers();
     if (now.mayBootstrapMap() && now.view().copies() > 1) {
-      return Optional.of(toFirstMapWithCopies(facts));
+      return Optional.of(whyNoFirstMapWithCopies(facts));
     }
     if (now.mayBootstrapMap()) {
       return Optional.of(
@@ -56,7 +56,7 @@ public final class MoveObstacles {
         : Optional.of("Workers " + pending + " have not reported yet.");
   }
 
-  private static String toFirstMapWithCopies(ClusterFacts facts) {
+  private static String whyNoFirstMapWithCopies(ClusterFacts facts) {
     List<Integer> silent =
         facts.replicatedGroups().stream()
             .filter(group -> !facts.hasReportingLeader(group))
@@ -76,9 +76,9 @@ public final class MoveObstacles {
         + " workers, and "
         + facts.voters().size()
         + " can take part so far. "
-        + (facts.present() < copies
+        + (facts.presentWorkerCount() < copies
             ? "If no other worker joins within "
-                + NextStep.NO_MORE_COPIES.toSeconds()
+                + NextStep.WAIT_FOR_MORE_WORKERS.toSeconds()
                 + " seconds, it starts with one copy."
             : facts.voters().size() < copies
                 ? "The logs of the others show why they cannot."
@@ -86,7 +86,7 @@ public final class MoveObstacles {
   }
 
   /** Why the cluster cannot keep this number of copies of each value; empty when it can. */
-  static Optional<String> toCopies(ClusterFacts facts, int copies) {
+  static Optional<String> whyCannotKeepCopies(ClusterFacts facts, int copies) {
     RegistrySnapshot now = facts.snapshot();
     if (copies == now.view().copies()) {
       return Optional.empty();
@@ -95,20 +95,20 @@ public final class MoveObstacles {
       return Optional.of(
           "The cluster has no slots yet. They are assigned when workers are up; repeat this then.");
     }
-    return facts.present() >= copies
+    return facts.presentWorkerCount() >= copies
         ? Optional.empty()
         : Optional.of(
             copies
                 + " copies of each value need as many workers that are up and not being drained; there"
-                + (facts.present() == 1 ? " is 1" : " are " + facts.present())
+                + (facts.presentWorkerCount() == 1 ? " is 1" : " are " + facts.presentWorkerCount())
                 + ". Start "
-                + (copies - facts.present())
+                + (copies - facts.presentWorkerCount())
                 + " more, then repeat this.");
   }
 
   /** Why the cluster has not started to keep several copies; empty when it has, or should not. */
-  static Optional<String> toGroups(ClusterFacts facts) {
-    return NextStep.areVotersToCome(facts)
+  static Optional<String> whyNoReplicatedGroups(ClusterFacts facts) {
+    return NextStep.isWaitingForVoters(facts)
         ? Optional.of(
             "Only "
                 + facts.voters().size()
@@ -124,7 +124,7 @@ public final class MoveObstacles {
    *
    * @param moves the remaining moves of the plan
    */
-  static Optional<String> toDisks(ClusterFacts facts, Collection<Move> moves) {
+  static Optional<String> whyDisksBlockMoves(ClusterFacts facts, Collection<Move> moves) {
     Disks disks = new Disks(facts);
     boolean isStuck =
         moves.isEmpty() && facts.replicatedGroups().stream().anyMatch(disks::lacksSuccessor);
@@ -147,7 +147,7 @@ public final class MoveObstacles {
   }
 
   /** Why workers have no slots although they are up; empty when all have slots, or can get some. */
-  static Optional<String> toShares(ClusterFacts facts) {
+  static Optional<String> whyWorkersHaveNoSlots(ClusterFacts facts) {
     Disks disks = new Disks(facts);
     if (!disks.areEqual()) {
       // A disk of unequal size may rightly get no copies, if the disks of other machines limit the
@@ -161,7 +161,8 @@ public final class MoveObstacles {
             .filter(worker -> !facts.isDown(worker) && facts.groupsWith(worker).isEmpty())
             .filter(
                 worker ->
-                    facts.replicatedGroups().stream().anyMatch(it -> disks.mayBalance(worker, it)))
+                    facts.replicatedGroups().stream()
+                        .anyMatch(it -> disks.mayTakeCopyForBalance(worker, it)))
             .toList();
     return outside.isEmpty()
         ? Optional.empty()
@@ -190,7 +191,7 @@ public final class MoveObstacles {
   }
 
   /** Why some of these moves are blocked; empty when none is. */
-  static Optional<String> toMoves(ClusterFacts facts, Collection<Move> moves) {
+  static Optional<String> whyMovesAreBlocked(ClusterFacts facts, Collection<Move> moves) {
     ClusterView view = facts.snapshot().view();
     SortedSet<Integer> workers =
         moves.stream()
@@ -201,7 +202,7 @@ public final class MoveObstacles {
     String absent =
         facts.members().values().stream()
             .filter(worker -> workers.contains(worker.index()))
-            .flatMap(worker -> absence(worker, facts).stream())
+            .flatMap(worker -> whyUnavailable(worker, facts).stream())
             .collect(Collectors.joining(" "));
     return absent.isEmpty() ? Optional.empty() : Optional.of(absent);
   }
@@ -212,28 +213,32 @@ public final class MoveObstacles {
    *
    * @throws io.kittenfs.error.KittenException NOT_FOUND when there is no such worker
    */
-  static Optional<String> toDrainOf(ClusterFacts facts, int index) {
+  static Optional<String> whyCannotDrain(ClusterFacts facts, int index) {
     int slots = facts.status(index).slots();
     if (!facts.groupsWith(index).isEmpty()) {
-      return toOtherCopies(facts, index).or(() -> toRoom(facts, index));
+      return whyCopiesCannotMove(facts, index).or(() -> whyDataDoesNotFit(facts, index));
     }
     MemberFacts worker = facts.members().get(index);
     if (slots == 0 || worker.isPending()) {
       return Optional.empty();
     }
-    Optional<String> absence = absence(worker, facts);
+    Optional<String> absence = whyUnavailable(worker, facts);
     if (absence.isPresent()) {
       return absence;
     }
     RegistrySnapshot now = facts.snapshot();
     boolean lost = !now.slots().unclaimed().allMatch(now.slots()::isAssigned);
-    return lost && facts.pending().isEmpty() ? toAnyMove(facts) : toRoom(facts, index);
+    return lost && facts.pendingWorkers().isEmpty()
+        ? whyNoSlotCanMove(facts)
+        : whyDataDoesNotFit(facts, index);
   }
 
   /** Why the data of a worker cannot fit on the other disks; empty if it may. */
-  private static Optional<String> toRoom(ClusterFacts facts, int index) {
+  private static Optional<String> whyDataDoesNotFit(ClusterFacts facts, int index) {
     long missing =
-        facts.members().get(index).member().draining() ? 0 : new Disks(facts).missingWithout(index);
+        facts.members().get(index).member().draining()
+            ? 0
+            : new Disks(facts).bytesLackingToDrain(index);
     return missing <= 0
         ? Optional.empty()
         : Optional.of(
@@ -244,7 +249,7 @@ public final class MoveObstacles {
   /**
    * Why other workers cannot take over a worker's copies of replicated groups; empty when they can.
    */
-  private static Optional<String> toOtherCopies(ClusterFacts facts, int index) {
+  private static Optional<String> whyCopiesCannotMove(ClusterFacts facts, int index) {
     int copies = facts.snapshot().view().copies();
     List<Integer> voters = facts.voters();
     long others =
@@ -267,7 +272,7 @@ public final class MoveObstacles {
   }
 
   /** Why no slot can move from or to a worker; empty when slots can. */
-  private static Optional<String> absence(MemberFacts member, ClusterFacts facts) {
+  private static Optional<String> whyUnavailable(MemberFacts member, ClusterFacts facts) {
     if (member.takesSlots()) {
       return Optional.empty();
     }

@@ -27,17 +27,17 @@ sealed interface NextStep {
    * first time, if some workers cannot take slots yet. A worker registers before it has opened its
    * store, and this leaves it time to do so.
    */
-  Duration EVERY_STORE_OPENS = Duration.ofSeconds(10);
+  Duration WAIT_FOR_STORES_TO_OPEN = Duration.ofSeconds(10);
 
   /**
    * How long a new cluster waits for enough workers to keep all copies before it starts with one
    * copy instead. This is longer than a worker takes to start on a busy machine, because the step
    * is not undone.
    */
-  Duration NO_MORE_COPIES = Duration.ofSeconds(30);
+  Duration WAIT_FOR_MORE_WORKERS = Duration.ofSeconds(30);
 
   /** The longest time that a new worker needs to open its copy, after which it can lead. */
-  Duration COPY_OPENS = Duration.ofSeconds(15);
+  Duration WAIT_FOR_COPY_TO_OPEN = Duration.ofSeconds(15);
 
   /** Nothing to do now. */
   record Wait() implements NextStep {}
@@ -70,9 +70,9 @@ sealed interface NextStep {
           ? bootstrapGroups(facts)
           : now.view().copies() == 1
               ? bootstrap(facts, settledFor, times)
-              : found(facts, settledFor, rules);
+              : createGroupsStep(facts, settledFor, rules);
     }
-    if (MoveObstacles.toAnyMove(facts).isPresent()) {
+    if (MoveObstacles.whyNoSlotCanMove(facts).isPresent()) {
       return new Wait();
     }
     Rebalance rebalance = now.rebalance();
@@ -83,14 +83,14 @@ sealed interface NextStep {
       }
       if (!leaders.isEmpty()
           || !doNewGroupsExist(facts)
-          || isNewLeaderToChange(facts, !isSettled(settledFor, COPY_OPENS))
-          || areVotersToCome(facts)) {
+          || willNewGroupChangeLeader(facts, !isSettled(settledFor, WAIT_FOR_COPY_TO_OPEN))
+          || isWaitingForVoters(facts)) {
         return new Wait();
       }
     }
     boolean due =
         rebalance.isRunning()
-            ? isPlanSpent(facts, automatic)
+            ? needsNewPlan(facts, automatic)
             : rebalance.state() == RebalanceStatus.State.IDLE
                 && (automatic || hasSlotsToDrain(facts));
     return due ? new Plan() : new Wait();
@@ -105,37 +105,39 @@ sealed interface NextStep {
    * Creates replicated groups as soon as enough workers can vote, or starts with one copy when that
    * takes too long.
    */
-  private static NextStep found(
+  private static NextStep createGroupsStep(
       ClusterFacts facts, Optional<Duration> settledFor, RebalanceRules rules) {
     MasterTimes times = rules.times();
     List<Integer> workers = facts.voters();
     boolean all = workers.size() == facts.members().size();
     if (workers.size() >= facts.snapshot().view().copies()) {
-      boolean announced = !facts.snapshot().reservations().isEmpty() || areMachinesToCome(facts);
+      boolean announced = !facts.snapshot().reservations().isEmpty() || expectsMoreMachines(facts);
       Duration quiet = times.areAllFounders(workers.size()) ? Duration.ZERO : times.noNewMember();
-      return isSettled(settledFor, announced ? NO_MORE_COPIES : all ? quiet : EVERY_STORE_OPENS)
+      return isSettled(
+              settledFor, announced ? WAIT_FOR_MORE_WORKERS : all ? quiet : WAIT_FOR_STORES_TO_OPEN)
           ? new Found(firstLeaders(facts, rules), workers)
           : new Wait();
     }
     // Workers that are up but cannot vote yet get more time: they may be busy.
-    boolean tooFew = facts.present() < facts.snapshot().view().copies();
-    return tooFew && isSettled(settledFor, NO_MORE_COPIES)
+    boolean tooFew = facts.presentWorkerCount() < facts.snapshot().view().copies();
+    return tooFew && isSettled(settledFor, WAIT_FOR_MORE_WORKERS)
         ? bootstrap(facts, settledFor, times)
         : new Wait();
   }
 
   /** Creates a group with these members, unless further workers may be about to join. */
-  static Optional<Found> found(
+  static Optional<Found> createGroupsStep(
       ClusterFacts facts,
       List<Integer> members,
       Optional<Duration> settledFor,
       RebalanceRules rules) {
-    return leastLeading(facts, members)
+    return workerLeadingFewestGroups(facts, members)
         .filter(leader -> isSettled(settledFor, rules.times().noNewMember()))
         .map(leader -> new Found(List.of(leader), members));
   }
 
-  private static Optional<Integer> leastLeading(ClusterFacts facts, List<Integer> workers) {
+  private static Optional<Integer> workerLeadingFewestGroups(
+      ClusterFacts facts, List<Integer> workers) {
     List<Group> groups = facts.replicatedGroups();
     return workers.stream()
         .min(
@@ -149,7 +151,7 @@ sealed interface NextStep {
    * can vote are on fewer hosts than the masters are, and on fewer hosts than the cluster keeps
    * copies.
    */
-  private static boolean areMachinesToCome(ClusterFacts facts) {
+  private static boolean expectsMoreMachines(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();
     long ofMasters = hosts(now.masters().stream().flatMap(masters -> masters.urls().stream()));
     return hosts(facts.voters().stream().map(worker -> now.worker(worker).orElseThrow().url()))
@@ -195,7 +197,7 @@ sealed interface NextStep {
             && new Disks(facts).areEqual()
             && doNewGroupsExist(facts)
             && facts.snapshot().everyWorkerReported()
-        ? leastLeading(facts, up).stream().toList()
+        ? workerLeadingFewestGroups(facts, up).stream().toList()
         : List.of();
   }
 
@@ -203,12 +205,12 @@ sealed interface NextStep {
    * Whether replicated groups cannot be created yet because too few of the present workers can
    * vote.
    */
-  static boolean areVotersToCome(ClusterFacts facts) {
+  static boolean isWaitingForVoters(ClusterFacts facts) {
     int copies = facts.snapshot().view().copies();
     return copies > 1
         && !facts.isReplicated()
         && facts.voters().size() < copies
-        && facts.present() >= copies
+        && facts.presentWorkerCount() >= copies
         && facts.snapshot().rebalance().isRunning()
         && facts.snapshot().rebalance().groups().isEmpty();
   }
@@ -229,7 +231,7 @@ sealed interface NextStep {
    *
    * @param isRecent whether a member that is up and does not lead may still be opening its copy
    */
-  static boolean isNewLeaderToChange(ClusterFacts facts, boolean isRecent) {
+  static boolean willNewGroupChangeLeader(ClusterFacts facts, boolean isRecent) {
     return facts.replicatedGroups().stream()
         .filter(group -> facts.table().count(group.id()) == 0 && facts.isUp(group.preferred()))
         .anyMatch(
@@ -238,13 +240,13 @@ sealed interface NextStep {
                     .leader(group.id())
                     .map(MemberFacts::index)
                     .filter(leader -> !leader.equals(group.preferred()))
-                    .filter(leader -> isRecent || isToHandOver(facts, group, leader))
+                    .filter(leader -> isRecent || shouldHandOver(facts, group, leader))
                     .isPresent());
   }
 
-  private static boolean isToHandOver(ClusterFacts facts, Group group, int leader) {
+  private static boolean shouldHandOver(ClusterFacts facts, Group group, int leader) {
     IntFunction<Optional<GroupReport>> copies =
-        member -> facts.member(member).flatMap(known -> known.copyOf(group.id()));
+        member -> facts.member(member).flatMap(known -> known.reportIfUp(group.id()));
     return LeaderPlacement.successor(
             group,
             leader,
@@ -256,17 +258,17 @@ sealed interface NextStep {
 
   /** Assigns slots to the replicated groups when each has reported a leader. */
   private static NextStep bootstrapGroups(ClusterFacts facts) {
-    SortedSet<Integer> groups = facts.available();
+    SortedSet<Integer> groups = facts.availableGroups();
     return groups.size() == facts.replicatedGroups().size() ? new Bootstrap(groups) : new Wait();
   }
 
   private static NextStep bootstrap(
       ClusterFacts facts, Optional<Duration> settledFor, MasterTimes times) {
-    SortedSet<Integer> groups = facts.available();
+    SortedSet<Integer> groups = facts.availableGroups();
     boolean all = groups.size() == facts.members().size();
     Duration quiet = times.areAllFounders(groups.size()) ? Duration.ZERO : times.noNewWorker();
-    Duration needed = all ? quiet : EVERY_STORE_OPENS;
-    return isSettled(settledFor, needed) && !groups.isEmpty() && facts.pending().isEmpty()
+    Duration needed = all ? quiet : WAIT_FOR_STORES_TO_OPEN;
+    return isSettled(settledFor, needed) && !groups.isEmpty() && facts.pendingWorkers().isEmpty()
         ? new Bootstrap(groups)
         : new Wait();
   }
@@ -281,19 +283,19 @@ sealed interface NextStep {
         .anyMatch(worker -> facts.table().count(Group.solo(worker.index()).id()) > 0);
   }
 
-  private static boolean isPlanSpent(ClusterFacts facts, boolean automatic) {
+  private static boolean needsNewPlan(ClusterFacts facts, boolean automatic) {
     Rebalance rebalance = facts.snapshot().rebalance();
-    List<Move> left = rebalance.left(facts.table());
+    List<Move> left = rebalance.remainingMoves(facts.table());
     return left.isEmpty()
         || rebalance.groups().isEmpty()
         || (automatic && !rebalance.groups().containsAll(SlotPlan.groups(facts)))
         || left.stream().anyMatch(move -> isGone(facts, move.to()))
-        || isOutgrown(new Disks(facts), rebalance, left)
+        || planLacksRoom(new Disks(facts), rebalance, left)
         || (hasSlotsToDrain(facts) && left.stream().anyMatch(move -> isDown(facts, move.to())));
   }
 
   /** Whether the disks no longer have the room that a plan has assumed. */
-  private static boolean isOutgrown(Disks disks, Rebalance rebalance, List<Move> left) {
+  private static boolean planLacksRoom(Disks disks, Rebalance rebalance, List<Move> left) {
     return rebalance.byRoom() ? disks.lackRoomFor(left) : disks.wouldBeTight(left);
   }
 
@@ -315,8 +317,8 @@ sealed interface NextStep {
   }
 
   /** Whether a slot is moving to a group that should have none, and must move again afterwards. */
-  static boolean isToMoveAgain(ClusterFacts facts) {
-    SortedSet<Integer> active = facts.active();
+  static boolean mustMoveSlotAgain(ClusterFacts facts) {
+    SortedSet<Integer> active = facts.activeGroups();
     return facts.progress().values().stream()
         .flatMap(progress -> progress.moving().stream())
         .anyMatch(moving -> !active.contains(moving.to()));

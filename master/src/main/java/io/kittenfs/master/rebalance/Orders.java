@@ -28,17 +28,17 @@ import java.util.stream.Stream;
 public final class Orders {
   private final Registry registry;
   private final Liveness liveness;
-  private final Mutex giving;
+  private final Mutex ordersLock;
 
   /**
    * The groups to which the last orders of each worker send slots, by the index of the worker.
-   * Guarded by {@link #giving}.
+   * Guarded by {@link #ordersLock}.
    */
-  private final Map<Integer, Set<Integer>> given = new HashMap<>();
+  private final Map<Integer, Set<Integer>> destinationsByWorker = new HashMap<>();
 
   /** Gives orders for the moves that a registry plans. */
   public Orders(Registry registry, Liveness liveness, Scheduler scheduler) {
-    this.giving = new Mutex(scheduler);
+    this.ordersLock = new Mutex(scheduler);
     this.registry = registry;
     this.liveness = liveness;
   }
@@ -55,34 +55,35 @@ public final class Orders {
 
   /** Gives the sender of a heartbeat its orders, which replace the earlier ones. */
   public Given give(int worker, Heartbeat heartbeat) {
-    return giving.call(() -> replaceOrders(worker, heartbeat));
+    return ordersLock.call(() -> replaceOrders(worker, heartbeat));
   }
 
   private Given replaceOrders(int worker, Heartbeat heartbeat) {
     RegistrySnapshot now = registry.snapshot();
     Optional<Group> group = RegistrySnapshot.groupOf(worker, heartbeat);
     Stream<Integer> replicated =
-        now.countingReports(worker, heartbeat).keySet().stream().filter(id -> !isSolo(id));
+        now.trustedSlotReports(worker, heartbeat).keySet().stream().filter(id -> !isSolo(id));
     List<MoveOrder> orders =
         Stream.concat(group.map(Group::id).stream(), replicated)
             .flatMap(from -> now.movesLeftOf(from).stream())
             .flatMap(move -> order(now, move).stream())
             .limit(HeartbeatReply.MAX_ORDERS)
             .toList();
-    given.put(worker, orders.stream().map(MoveOrder::to).collect(Collectors.toSet()));
+    destinationsByWorker.put(
+        worker, orders.stream().map(MoveOrder::to).collect(Collectors.toSet()));
     return new Given(now, group, orders);
   }
 
   /** Calls a function while no worker gets orders. */
   <R> R whileNoneAreGiven(Supplier<R> what) {
-    return giving.call(what);
+    return ordersLock.call(what);
   }
 
   /** The order for a move; empty while the destination cannot take the slot. */
   private Optional<MoveOrder> order(RegistrySnapshot now, Move move) {
     Integer from = isSolo(move.from()) ? null : move.from();
     return now.leader(move.to())
-        .filter(leader -> liveness.of(leader).speaksFor(move.to()))
+        .filter(leader -> liveness.of(leader).reportsSlotsOf(move.to()))
         .map(leader -> new MoveOrder(move.slot(), move.to(), leader.url(), from));
   }
 
@@ -92,15 +93,17 @@ public final class Orders {
 
   /** The workers from which slots may be moving to this group, by rising index. */
   List<Integer> senders(RegistrySnapshot now, int group) {
-    return giving.call(
+    return ordersLock.call(
         () ->
             Stream.concat(
                     now.workers().stream()
                         .filter(worker -> !now.leads(worker.index(), group))
                         .filter(
                             worker ->
-                                liveness.of(worker).maySend(group)
-                                    || given.getOrDefault(worker.index(), Set.of()).contains(group))
+                                liveness.of(worker).maySendSlotsTo(group)
+                                    || destinationsByWorker
+                                        .getOrDefault(worker.index(), Set.of())
+                                        .contains(group))
                         .map(Member::index),
                     silentMembers(now))
                 .distinct()
@@ -115,7 +118,7 @@ public final class Orders {
         .filter(
             group ->
                 now.leader(group.id())
-                    .filter(leader -> liveness.of(leader).speaksFor(group.id()))
+                    .filter(leader -> liveness.of(leader).reportsSlotsOf(group.id()))
                     .isEmpty())
         .flatMap(group -> group.members().stream());
   }

@@ -15,11 +15,11 @@ import java.util.Objects;
  */
 public final class RebalanceMeter {
   private static final Duration WINDOW = Duration.ofSeconds(30);
-  private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(1);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
-  private final Map<Integer, MoveProgress> last = new HashMap<>();
+  private final Map<Integer, MoveProgress> lastProgressByWorker = new HashMap<>();
   private final Deque<Sample> samples = new ArrayDeque<>();
-  private Instant rebalance;
+  private Instant rebalanceStartedAt;
   private long keys;
   private long bytes;
 
@@ -44,14 +44,14 @@ public final class RebalanceMeter {
    */
   synchronized void sample(
       Instant startedAt, Instant now, int slots, Map<Integer, MoveProgress> workers) {
-    if (!Objects.equals(startedAt, rebalance)) {
-      rebalance = startedAt;
+    if (!Objects.equals(startedAt, rebalanceStartedAt)) {
+      rebalanceStartedAt = startedAt;
       keys = 0;
       bytes = 0;
       samples.clear();
     }
     workers.forEach(this::count);
-    if (samples.isEmpty() || !now.isBefore(samples.getLast().at().plus(BETWEEN_SAMPLES))) {
+    if (samples.isEmpty() || !now.isBefore(samples.getLast().at().plus(SAMPLE_INTERVAL))) {
       samples.add(new Sample(now, slots, bytes));
     }
     while (samples.getFirst().at().isBefore(now.minus(WINDOW))) {
@@ -60,7 +60,7 @@ public final class RebalanceMeter {
   }
 
   private void count(int worker, MoveProgress now) {
-    MoveProgress before = last.put(worker, now);
+    MoveProgress before = lastProgressByWorker.put(worker, now);
     if (before == null) {
       return;
     }

@@ -28,16 +28,16 @@ record RebalanceProgress(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();
     Rebalance rebalance = now.rebalance();
     SlotTable table = now.view().slots();
-    List<Move> left = rebalance.isRunning() ? rebalance.left(table) : List.of();
+    List<Move> left = rebalance.isRunning() ? rebalance.remainingMoves(table) : List.of();
     SortedMap<Integer, List<Move>> bySource = byLeader(now.view(), left);
-    int done = rebalance.done(table);
+    int done = rebalance.doneMoveCount(table);
     return new RebalanceStatus(
         rebalance.state(),
-        MoveObstacles.toAnyMove(facts)
-            .or(() -> MoveObstacles.toGroups(facts))
-            .or(() -> MoveObstacles.toMoves(facts, left))
-            .or(() -> MoveObstacles.toDisks(facts, left))
-            .or(() -> MoveObstacles.toShares(facts))
+        MoveObstacles.whyNoSlotCanMove(facts)
+            .or(() -> MoveObstacles.whyNoReplicatedGroups(facts))
+            .or(() -> MoveObstacles.whyMovesAreBlocked(facts, left))
+            .or(() -> MoveObstacles.whyDisksBlockMoves(facts, left))
+            .or(() -> MoveObstacles.whyWorkersHaveNoSlots(facts))
             .orElse(null),
         MissingReplicas.of(facts).orElse(null),
         rebalance.startedAt(),
@@ -106,7 +106,7 @@ record RebalanceProgress(ClusterFacts facts) {
     Integer add = group.joining().map(PeerId::worker).orElse(null);
     Integer remove = group.leaving().map(PeerId::worker).orElse(null);
     if (add == null) {
-      return new MemberChange(group.id(), null, remove, null, missing(group), null);
+      return new MemberChange(group.id(), null, remove, null, missingBlobsOf(group), null);
     }
     Optional<GroupReport> copy = facts.reportOf(add, group.id());
     Optional<Long> most = facts.reportOfLeader(group).map(GroupReport::applied);
@@ -119,7 +119,7 @@ record RebalanceProgress(ClusterFacts facts) {
         copy.map(GroupReport::problem).orElse(null));
   }
 
-  private long missing(Group group) {
+  private long missingBlobsOf(Group group) {
     return group.staying().stream()
         .flatMap(peer -> facts.reportOf(peer.worker(), group.id()).stream())
         .mapToLong(GroupReport::missingBlobs)

@@ -56,14 +56,14 @@ public final class Rebalancer {
   private final WorkerRemoval removal;
   private final Settings settings;
   private final MemberPlan members;
-  private final Mutex deciding;
+  private final Mutex decisionLock;
   private final RebalanceMeter meter = new RebalanceMeter();
 
   /**
    * The facts for which planning last found nothing to change. Planning is skipped while the facts
-   * stay the same. Null until there was such a plan. Guarded by {@link #deciding}.
+   * stay the same. Null until there was such a plan. Guarded by {@link #decisionLock}.
    */
-  private Considered balanced;
+  private Considered factsOfLastUnchangedPlan;
 
   /**
    * The facts on which a plan is based.
@@ -107,12 +107,12 @@ public final class Rebalancer {
     this.removal = new WorkerRemoval(registry, directory, orders);
     this.members = members;
     this.settings = settings;
-    this.deciding = new Mutex(settings.scheduler());
+    this.decisionLock = new Mutex(settings.scheduler());
   }
 
   /** Takes the steps that are due. Called several times a second. */
   public void step() {
-    deciding.run(this::takeSteps);
+    decisionLock.run(this::takeSteps);
   }
 
   private void takeSteps() {
@@ -123,25 +123,25 @@ public final class Rebalancer {
     meter.sample(
         rebalance.startedAt(),
         settings.clock().instant(),
-        rebalance.done(facts.table()),
+        rebalance.doneMoveCount(facts.table()),
         facts.progress());
-    NextStep next = NextStep.of(facts, registrar.settledFor(), settings.rules());
+    NextStep next = NextStep.of(facts, registrar.timeSinceLastJoin(), settings.rules());
     if (next instanceof NextStep.Bootstrap bootstrap) {
       if (registry.change(new BootstrapMap(bootstrap.groups()))) {
         notifyLeaders(facts, bootstrap.groups());
       }
     } else if (next instanceof NextStep.Found found) {
-      found(facts, found);
+      createGroups(facts, found);
     } else if (next instanceof NextStep.Plan) {
       plan(facts);
     }
-    members.steps(facts).forEach(step -> take(facts, step));
+    members.steps(facts).forEach(step -> applyMemberChange(facts, step));
     if (settings.rules().automatic()) {
       removal.removeReplaced(facts);
     }
   }
 
-  private void take(ClusterFacts facts, MemberPlan.Step step) {
+  private void applyMemberChange(ClusterFacts facts, MemberPlan.Step step) {
     Group.Change after = step.after();
     if (registry.change(new ChangeMembers(step.group(), step.before(), after)) && after != null) {
       notifyWorker(facts.leader(step.group()));
@@ -156,23 +156,24 @@ public final class Rebalancer {
     // is also made again every few seconds.
     long period = new Disks(facts).isAnyTight() ? now.getEpochSecond() / REPLAN_SECONDS : 0;
     Considered considered = new Considered(facts.snapshot(), facts.progress(), period);
-    if (considered.equals(balanced)) {
+    if (considered.equals(factsOfLastUnchangedPlan)) {
       return;
     }
     Rebalance rebalance = facts.snapshot().rebalance();
     SlotPlan plan = SlotPlan.of(facts, settings.rules(), false);
     List<Move> moves = plan.moves();
     if (!plan.newGroups().isEmpty()) {
-      NextStep.found(facts, plan.newGroups().get(0), registrar.settledFor(), settings.rules())
-          .ifPresent(step -> found(facts, step));
+      NextStep.createGroupsStep(
+              facts, plan.newGroups().get(0), registrar.timeSinceLastJoin(), settings.rules())
+          .ifPresent(step -> createGroups(facts, step));
       return;
     }
     if (plan.waits()
-        || (moves.isEmpty() && rebalance.isRunning() && NextStep.isToMoveAgain(facts))) {
+        || (moves.isEmpty() && rebalance.isRunning() && NextStep.mustMoveSlotAgain(facts))) {
       return;
     }
     if (moves.isEmpty()) {
-      balanced = considered;
+      factsOfLastUnchangedPlan = considered;
       if (rebalance.isRunning()) {
         change(rebalance, rebalance.ended(RebalanceStatus.State.IDLE, now));
       }
@@ -183,13 +184,13 @@ public final class Rebalancer {
             .planned(SlotPlan.groups(facts), moves, facts.table(), now)
             .withByRoom(plan.byRoom());
     if (planned.equals(rebalance)) {
-      balanced = considered;
+      factsOfLastUnchangedPlan = considered;
     } else if (change(rebalance, planned)) {
       notifyLeaders(facts, moves.stream().map(Move::from).collect(Collectors.toSet()));
     }
   }
 
-  private void found(ClusterFacts facts, NextStep.Found found) {
+  private void createGroups(ClusterFacts facts, NextStep.Found found) {
     List<UUID> names = Stream.generate(settings.newUuid()).limit(found.leaders().size()).toList();
     int before = facts.snapshot().view().groups().size();
     if (registry.change(new CreateGroups(before, found.leaders(), found.workers(), names))) {
@@ -229,12 +230,12 @@ public final class Rebalancer {
    * @throws KittenException CONFLICT when slots cannot move yet, or may still exist on a worker
    */
   public void start(boolean acceptLoss) {
-    deciding.run(
+    decisionLock.run(
         () -> {
           if (acceptLoss) {
             acceptLoss();
           } else {
-            refuseIf(MoveObstacles.toAnyMove(directory.facts()));
+            refuseIf(MoveObstacles.whyNoSlotCanMove(directory.facts()));
           }
           change(
               rebalance ->
@@ -255,7 +256,7 @@ public final class Rebalancer {
               + " may still have the missing slots. Wait until they have reported or are down, or"
               + " open their stores with POST /worker/INDEX, then repeat this.");
     }
-    int unused = registry.change(new AcceptLoss(loss.lost(), facts.available()));
+    int unused = registry.change(new AcceptLoss(loss.lost(), facts.availableGroups()));
   }
 
   private static void refuseIf(Optional<String> obstacle) {
@@ -272,10 +273,10 @@ public final class Rebalancer {
    * @throws KittenException CONFLICT when too few workers are up, or when the cluster has no slots
    *     yet
    */
-  public void replicate(int copies) {
-    deciding.run(
+  public void setCopies(int copies) {
+    decisionLock.run(
         () -> {
-          refuseIf(MoveObstacles.toCopies(directory.facts(), copies));
+          refuseIf(MoveObstacles.whyCannotKeepCopies(directory.facts(), copies));
           registry.change(new ChangeReplicas(copies, settings.clock().instant()));
           step();
           directory.facts().members().values().forEach(worker -> notifyWorker(Optional.of(worker)));
@@ -284,7 +285,7 @@ public final class Rebalancer {
 
   /** Stops the rebalance. Moves that have started are completed or given up by the workers. */
   public void stop() {
-    deciding.run(
+    decisionLock.run(
         () ->
             change(
                 rebalance ->
@@ -298,14 +299,14 @@ public final class Rebalancer {
    *     can take its slots, or when the drain could never finish
    */
   public void drain(int index, boolean draining) {
-    deciding.run(
+    decisionLock.run(
         () -> {
           ClusterFacts facts = directory.facts();
           if (draining) {
-            refuseIf(MoveObstacles.toDrainOf(facts, index));
+            refuseIf(MoveObstacles.whyCannotDrain(facts, index));
           }
           registry.change(
-              new Drain(index, draining, facts.available(), settings.clock().instant()));
+              new Drain(index, draining, facts.availableGroups(), settings.clock().instant()));
           step();
         });
   }
@@ -316,10 +317,10 @@ public final class Rebalancer {
    * @throws KittenException NOT_FOUND when there is no such group, INVALID_REQUEST when the worker
    *     is no member of it, CONFLICT when it is down, or its clock is too far from the median
    */
-  public void prefer(int group, int worker) {
+  public void preferLeader(int group, int worker) {
     ClusterFacts facts = directory.facts();
     if (facts.groupsWith(worker).stream().anyMatch(known -> known.id() == group)) {
-      refuseIf(LeaderPlacement.objection(facts, group, worker));
+      refuseIf(LeaderPlacement.whyCannotLead(facts, group, worker));
     }
     registry.change(new PreferLeader(group, worker));
     notifyWorker(facts.leader(group));
@@ -337,7 +338,7 @@ public final class Rebalancer {
    */
   public GroupRecovery recover(
       int group, int worker, Optional<ReplicaContents> copy, boolean acceptLoss) {
-    return deciding.call(() -> recoverNow(group, worker, copy, acceptLoss));
+    return decisionLock.call(() -> recoverNow(group, worker, copy, acceptLoss));
   }
 
   private GroupRecovery recoverNow(
@@ -352,7 +353,7 @@ public final class Rebalancer {
     registry.change(
         new RecoverGroup(before, survivor.vote().orElseThrow(), settings.newUuid().get()));
     notifyWorker(Optional.of(survivor));
-    return recovery.done();
+    return recovery.markedRecovered();
   }
 
   /**
@@ -364,9 +365,9 @@ public final class Rebalancer {
    *     may be sent some
    */
   public LostData remove(int index, boolean discard) {
-    return deciding.call(
+    return decisionLock.call(
         () -> {
-          LostData given = removal.remove(index, discard, directory.facts().available());
+          LostData given = removal.remove(index, discard, directory.facts().availableGroups());
           step();
           return given;
         });
@@ -379,7 +380,7 @@ public final class Rebalancer {
    */
   public List<Move> dryRun() {
     ClusterFacts facts = directory.facts();
-    refuseIf(MoveObstacles.toAnyMove(facts));
+    refuseIf(MoveObstacles.whyNoSlotCanMove(facts));
     return SlotPlan.of(facts, settings.rules(), true).moves();
   }
 

@@ -48,14 +48,15 @@ public record RecoveryCheck(ClusterFacts facts) {
                     new KittenException(
                         ErrorCode.NOT_FOUND,
                         "No replicated group has id " + id + ". GET /groups lists all."));
-    boolean isFormer = contents.filter(copy -> isFormer(group, worker, copy)).isPresent();
+    boolean isFormer =
+        contents.filter(copy -> isCopyOfFormerMember(group, worker, copy)).isPresent();
     if (facts.member(worker).filter(known -> known.hasDivergedFrom(group)).isPresent()) {
       return new GroupRecovery(
           id,
           worker,
           group.members().stream().filter(member -> member != worker).toList(),
           facts.table().count(id),
-          copy(group, worker, contents.map(ReplicaContents::stored)),
+          describeCopy(group, worker, contents.map(ReplicaContents::stored)),
           false);
     }
     if (group.peerOf(worker).isEmpty() && !isFormer) {
@@ -82,9 +83,9 @@ public record RecoveryCheck(ClusterFacts facts) {
     return new GroupRecovery(
         id,
         worker,
-        lost(group),
+        membersWithoutCopy(group),
         facts.table().count(id),
-        isFormer ? null : copy(group, worker, contents.map(ReplicaContents::stored)),
+        isFormer ? null : describeCopy(group, worker, contents.map(ReplicaContents::stored)),
         false);
   }
 
@@ -92,7 +93,7 @@ public record RecoveryCheck(ClusterFacts facts) {
    * Whether a copy belongs to a former member: it dates from before the group's last recovery, or
    * its worker has a new peer ID because its directory was restored to an earlier state.
    */
-  private boolean isFormer(Group group, int worker, ReplicaContents copy) {
+  private boolean isCopyOfFormerMember(Group group, int worker, ReplicaContents copy) {
     return facts.member(worker).flatMap(MemberFacts::vote).isPresent()
         && (Objects.equals(copy.retired(), true) || !copy.name().equals(group.uuid()));
   }
@@ -117,7 +118,7 @@ public record RecoveryCheck(ClusterFacts facts) {
     }
   }
 
-  private Replica copy(Group group, int worker, Optional<ReplicaContents.Stored> contents) {
+  private Replica describeCopy(Group group, int worker, Optional<ReplicaContents.Stored> contents) {
     Optional<GroupReport> report = report(group, worker);
     if (report.isEmpty() || contents.isEmpty()) {
       throw new KittenException(
@@ -134,12 +135,12 @@ public record RecoveryCheck(ClusterFacts facts) {
         stored.bytes(),
         stored.lastChange(),
         report.get().applied(),
-        behind(group, report.get()),
+        entriesBehind(group, report.get()),
         report.get().missingBlobs(),
-        doubtful(group.id(), stored));
+        doubtfulSlots(group.id(), stored));
   }
 
-  private List<Integer> lost(Group group) {
+  private List<Integer> membersWithoutCopy(Group group) {
     return group.peers().stream()
         .filter(peer -> !hasCopy(group, peer))
         .map(PeerId::worker)
@@ -162,7 +163,7 @@ public record RecoveryCheck(ClusterFacts facts) {
         .isPresent();
   }
 
-  private Long behind(Group group, GroupReport copy) {
+  private Long entriesBehind(Group group, GroupReport copy) {
     List<GroupReport> heard =
         group.members().stream()
             .flatMap(member -> facts.reportOf(member, group.id()).stream())
@@ -181,13 +182,13 @@ public record RecoveryCheck(ClusterFacts facts) {
             member ->
                 member.hasDivergedFrom(group)
                     || (member.vote().equals(voter) && member.takesPartIn(group.id())))
-        .flatMap((MemberFacts member) -> member.copyOf(group.id()));
+        .flatMap((MemberFacts member) -> member.reportIfUp(group.id()));
   }
 
-  DoubtfulSlots doubtful(int group, ReplicaContents.Stored copy) {
+  DoubtfulSlots doubtfulSlots(int group, ReplicaContents.Stored copy) {
     SlotTable table = facts.table();
     List<Integer> owned =
-        copy.owned().stream().flatMap(SlotRange::each).map(SlotRange::from).toList();
+        copy.owned().stream().flatMap(SlotRange::singleSlotRanges).map(SlotRange::from).toList();
     return new DoubtfulSlots(
         table.slotsOf(group).filter(slot -> !owned.contains(slot)).boxed().toList(),
         owned.stream().filter(slot -> table.group(slot) != group).toList(),

@@ -51,7 +51,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
    * keeps its slots, because its disk is unknown.
    */
   static SortedSet<Integer> groups(ClusterFacts facts) {
-    SortedSet<Integer> groups = facts.active();
+    SortedSet<Integer> groups = facts.activeGroups();
     groups.removeIf(group -> facts.member(group).filter(MemberFacts::hasNeverReported).isPresent());
     return groups;
   }
@@ -75,12 +75,14 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       this.disks = new Disks(facts);
       this.groups = groups(facts);
       this.table = facts.table();
-      facts.active().stream().filter(group -> !groups.contains(group)).forEach(this::leaveOut);
+      facts.activeGroups().stream()
+          .filter(group -> !groups.contains(group))
+          .forEach(this::leaveOut);
       if (NextStep.hasSlotsToDrain(facts)) {
         // A drain must not wait for workers that may never come back.
         leaveOutWorkersThatAreDown();
       }
-      facts.progress().forEach(this::takeOver);
+      facts.progress().forEach(this::includeMovesUnderway);
     }
 
     private void leaveOutWorkersThatAreDown() {
@@ -96,7 +98,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       table = then.build();
     }
 
-    private void takeOver(int worker, MoveProgress progress) {
+    private void includeMovesUnderway(int worker, MoveProgress progress) {
       SlotTable.Builder then = table.change();
       for (MovingSlot moving : progress.moving()) {
         int slot = moving.slot();
@@ -115,13 +117,15 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     SlotPlan plan(boolean isRequested) {
       boolean isDue = isRequested || isSpreadDue();
       if (disks.areEqual() && !disks.isAnyTight()) {
-        SlotPlan even = isDue ? bySize(List.of()) : nothing(false);
+        SlotPlan even = isDue ? bySize(List.of()) : planWithoutNewMoves(false);
         if (!disks.wouldBeTight(even.moves())) {
           return even;
         }
       }
       if (!findGroupsWithKnownDisks()) {
-        return disks.areEqual() && isDue ? bySize(List.of()) : nothing(!disks.areEqual());
+        return disks.areEqual() && isDue
+            ? bySize(List.of())
+            : planWithoutNewMoves(!disks.areEqual());
       }
       return groups.isEmpty()
           ? new SlotPlan(underway, firstGroup(), false, true)
@@ -131,14 +135,14 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     /** Spreads the slots over disks that are unequal or tight; empty if that is not needed. */
     private Optional<SlotPlan> spread(boolean isDue) {
       List<List<Integer>> further =
-          disks.areEqual() ? List.of() : furtherGroups(disks.bySize(groups));
+          disks.areEqual() ? List.of() : furtherGroups(disks.layoutBySize(groups));
       boolean hasNewDisk =
           further.stream().flatMap(List::stream).anyMatch(it -> facts.groupsWith(it).isEmpty());
-      if (!isDue && !hasSlotsOutside() && !hasNewDisk) {
+      if (!isDue && !hasSlotsInUnplannedGroups() && !hasNewDisk) {
         return Optional.empty();
       }
       SlotPlan bySize = bySize(further);
-      if (!further.isEmpty() || !disks.haveLoads()) {
+      if (!further.isEmpty() || !disks.isAllFreeSpaceKnown()) {
         return Optional.of(bySize);
       }
       return disks.wouldBeTight(bySize.moves())
@@ -147,17 +151,20 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     }
 
     private SlotPlan relief() {
-      return disks.isAnyTight() && disks.haveLoads() ? byRoom(true) : nothing(false);
+      return disks.isAnyTight() && disks.isAllFreeSpaceKnown()
+          ? byRoom(true)
+          : planWithoutNewMoves(false);
     }
 
     private boolean isSpreadDue() {
       Rebalance last = facts.snapshot().rebalance();
       return !last.groups().equals(groups(facts))
-          || hasSlotsOutside()
-          || (!last.byRoom() && (last.isRunning() || !last.left(facts.table()).isEmpty()));
+          || hasSlotsInUnplannedGroups()
+          || (!last.byRoom()
+              && (last.isRunning() || !last.remainingMoves(facts.table()).isEmpty()));
     }
 
-    private boolean hasSlotsOutside() {
+    private boolean hasSlotsInUnplannedGroups() {
       return table.slotsPerGroup().keySet().stream()
           .anyMatch(group -> group != SlotTable.NOBODY && !groups.contains(group));
     }
@@ -183,17 +190,18 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       return true;
     }
 
-    private SlotPlan nothing(boolean waits) {
+    private SlotPlan planWithoutNewMoves(boolean waits) {
       return new SlotPlan(underway, List.of(), facts.snapshot().rebalance().byRoom(), waits);
     }
 
     private SlotPlan bySize(List<List<Integer>> further) {
-      return new SlotPlan(moves(disks.bySize(groups), Integer.MAX_VALUE), further, false, false);
+      return new SlotPlan(
+          moves(disks.layoutBySize(groups), Integer.MAX_VALUE), further, false, false);
     }
 
     private SlotPlan byRoom(boolean isRelief) {
       leaveOutWorkersThatAreDown();
-      Layout layout = disks.byRoom(groups, isRelief);
+      Layout layout = disks.layoutByFreeSpace(groups, isRelief);
       return new SlotPlan(
           moves(layout, isRelief ? RELIEF_MOVES : Integer.MAX_VALUE),
           furtherGroups(layout),
@@ -235,14 +243,14 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
               candidates(),
               facts.snapshot()::zone,
               Comparator.comparingDouble(worker -> -disks.room(worker)));
-      return members.size() == copies && isSpread(members) ? List.of(members) : List.of();
+      return members.size() == copies && spansEnoughZones(members) ? List.of(members) : List.of();
     }
 
     private List<List<Integer>> furtherGroups(Layout layout) {
       List<Integer> candidates = candidates();
       int limit = rules.mostGroupsFor(candidates.size()) - facts.replicatedGroups().size();
       return Planner.additionalGroups(table, layout, candidates, limit).stream()
-          .filter(this::isSpread)
+          .filter(this::spansEnoughZones)
           .toList();
     }
 
@@ -250,7 +258,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
      * Whether these members are in as many zones as the cluster allows. Zones whose workers are
      * down are counted too, so that no group is created without them.
      */
-    private boolean isSpread(List<Integer> members) {
+    private boolean spansEnoughZones(List<Integer> members) {
       List<Integer> all = facts.members().keySet().stream().filter(disks::hasKnownSize).toList();
       return facts.snapshot().zones(members).size()
           >= Math.min(members.size(), facts.snapshot().zones(all).size());

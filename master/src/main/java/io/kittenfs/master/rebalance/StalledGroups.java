@@ -59,7 +59,8 @@ public final class StalledGroups {
    * @param group a group with a known leader
    * @param reports returns the last report of a worker on its copy; empty when the worker is not up
    */
-  public Optional<GroupOrder> election(Group group, IntFunction<Optional<GroupReport>> reports) {
+  public Optional<GroupOrder> electionOrderIfDue(
+      Group group, IntFunction<Optional<GroupReport>> reports) {
     if (isSettled(group, reports)) {
       stalls.remove(group.id());
       return Optional.empty();

@@ -20,7 +20,7 @@ record UnclaimedSlots(List<Integer> lost, SortedSet<Integer> holders) {
   static UnclaimedSlots of(ClusterFacts facts) {
     SlotAssignments slots = facts.snapshot().slots();
     List<Integer> lost = slots.unclaimed().filter(slot -> isLost(facts, slot)).boxed().toList();
-    TreeSet<Integer> holders = new TreeSet<>(facts.pending());
+    TreeSet<Integer> holders = new TreeSet<>(facts.pendingWorkers());
     if (!lost.isEmpty() || !slots.unclaimed().allMatch(slots::isAssigned)) {
       // A slot may have moved to a group that cannot report it at the moment.
       facts.groups().stream()

@@ -71,7 +71,7 @@ final class WorkerRemoval {
           && holdsNothing(facts, worker)
           && facts.isReplicated()
           && facts.isDown(index)) {
-        LostData unused = remove(index, true, facts.available());
+        LostData unused = remove(index, true, facts.availableGroups());
       }
     }
   }

@@ -48,7 +48,7 @@ public record ClusterRow(
    * The next version. It stays at the highest long instead of overflowing, because a view from
    * outside may have any version.
    */
-  static long after(long version) {
+  static long nextVersion(long version) {
     return LongMath.saturatedAdd(version, 1);
   }
 
@@ -67,8 +67,8 @@ public record ClusterRow(
   }
 
   /** The row after a change of the members, the groups or the slots. */
-  ClusterRow changed() {
-    return withVersion(after(version));
+  ClusterRow withNextVersion() {
+    return withVersion(nextVersion(version));
   }
 
   /** The row after a replicated group with this id was added. */
@@ -91,7 +91,7 @@ public record ClusterRow(
    * Returns this row with its format raised to {@code other}; unchanged if {@code other} is null
    * (unknown) or not higher.
    */
-  ClusterRow reaching(Integer other) {
+  ClusterRow withFormatAtLeast(Integer other) {
     return other == null || other <= reachedFormat() ? this : withFormat(other);
   }
 
@@ -102,6 +102,6 @@ public record ClusterRow(
 
   /** The row after workers, groups and slots were forgotten. */
   ClusterRow cleared() {
-    return with().settled(false).version(after(version)).build();
+    return with().settled(false).version(nextVersion(version)).build();
   }
 }

@@ -19,20 +19,20 @@ final class Decisions {
    * A decision raises the view's version to the next multiple of this. So a master that has missed
    * the decision never has the newer view, however often heartbeats raise its version.
    */
-  private static final long STEP = 1L << 24;
+  private static final long VERSION_STEP = 1L << 24;
 
   /**
    * The amount by which the version rises for a decision that is not saved in the registry group
    * with a conditional write, such as a forced takeover. It is far larger than the usual step, so
    * that this decision outranks any that a former master has made.
    */
-  private static final long LEAP = STEP << 16;
+  private static final long FORCED_VERSION_STEP = VERSION_STEP << 16;
 
   /**
    * Above this size of the encoded registry, no token or setting of a bucket is added, so that
    * there is room for other decisions.
    */
-  private static final int MAX_BYTES_FOR_USERS = 400_000;
+  private static final int MAX_BYTES_TO_ADD_USER_DATA = 400_000;
 
   private final SharedRegistry shared;
 
@@ -54,7 +54,7 @@ final class Decisions {
       shared.requireLatest(before);
       return applied;
     }
-    return save(before, before.decided(), applied.state()).answer(applied.answer());
+    return save(before, before.lastDecisionVersion(), applied.state()).answer(applied.answer());
   }
 
   /**
@@ -66,22 +66,24 @@ final class Decisions {
     boolean keepsGroup = changed.registryGroup().isPresent() && changed.view().copies() > 1;
     Masters masters = changed.masters().orElseThrow();
     RegistrySnapshot after =
-        raised(changed.with(keepsGroup ? masters : masters.withGroup(null)), STEP);
+        raised(changed.with(keepsGroup ? masters : masters.withGroup(null)), VERSION_STEP);
     if (before.registryGroup().isPresent()) {
       byte[] content = RegistryCodec.encode(after);
       if (content.length
-          > (addsForUsers(before, after) ? MAX_BYTES_FOR_USERS : SavedRegistry.MAX_BYTES)) {
+          > (addsTokensOrSettings(before, after)
+              ? MAX_BYTES_TO_ADD_USER_DATA
+              : SavedRegistry.MAX_BYTES)) {
         throw new KittenException(
             ErrorCode.CONFLICT,
             "The registry is full, so nothing was changed. Reuse tokens instead of creating one for"
                 + " each use; deleted ones take space for three months. Or remove settings of buckets.");
       }
-      shared.replace(before, expected, new SavedRegistry(after.decided(), content));
+      shared.replace(before, expected, new SavedRegistry(after.lastDecisionVersion(), content));
     }
     return after;
   }
 
-  private static boolean addsForUsers(RegistrySnapshot before, RegistrySnapshot after) {
+  private static boolean addsTokensOrSettings(RegistrySnapshot before, RegistrySnapshot after) {
     return after.view().tokens().size() > before.view().tokens().size()
         || (after.rules().version() != before.rules().version()
             && WireJson.write(after.rules().buckets()).length
@@ -92,13 +94,13 @@ final class Decisions {
    * Returns the registry with the given masters and a version that outranks all ordinary decisions.
    * Nothing is saved in the registry group, so this works while that group is unavailable.
    */
-  static RegistrySnapshot impose(RegistrySnapshot before, Masters masters) {
-    return raised(before.with(masters), LEAP);
+  static RegistrySnapshot forceMasters(RegistrySnapshot before, Masters masters) {
+    return raised(before.with(masters), FORCED_VERSION_STEP);
   }
 
   /** Whether the encoded registry is small enough to be saved in a replicated group. */
   static boolean fitsInGroup(RegistrySnapshot now) {
-    return RegistryCodec.encode(now).length <= MAX_BYTES_FOR_USERS;
+    return RegistryCodec.encode(now).length <= MAX_BYTES_TO_ADD_USER_DATA;
   }
 
   private static RegistrySnapshot raised(RegistrySnapshot now, long by) {
@@ -106,11 +108,11 @@ final class Decisions {
   }
 
   private static long raised(long version, long by) {
-    return LongMath.saturatedAdd(version - version % STEP, by);
+    return LongMath.saturatedAdd(version - version % VERSION_STEP, by);
   }
 
   /** The version of the view after a decision. */
   static long versionAfter(long version) {
-    return raised(version, STEP);
+    return raised(version, VERSION_STEP);
   }
 }

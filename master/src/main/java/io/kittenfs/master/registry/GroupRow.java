@@ -43,15 +43,15 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * wins. With equal numbers the newer view wins, except that the members come from the later log
    * entry and the leader from the highest term.
    */
-  GroupRow corrected(Group other, boolean newer) {
+  GroupRow mergedWith(Group other, boolean newer) {
     if (!other.uuid().equals(group.uuid())) {
       int more = other.recoveries() - group.recoveries();
       return more > 0 || (more == 0 && newer) ? fromView(other) : this;
     }
     Group right =
         newer
-            ? withLeaderOf(group, other).agreed(group.configured())
-            : withLeaderOf(other, group).agreed(other.configured());
+            ? withLeaderOf(group, other).withAgreedConfiguration(group.configured())
+            : withLeaderOf(other, group).withAgreedConfiguration(other.configured());
     return right.equals(group) ? this : withMembers(right);
   }
 
@@ -71,7 +71,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * {@code vote}, and has never reported a copy. {@code vote} is null if the worker reports no
    * voting id.
    */
-  public boolean isToBegin(int worker, PeerId vote) {
+  public boolean shouldCreateCopy(int worker, PeerId vote) {
     return !reportedBy.contains(worker) && isVoteOf(worker, vote);
   }
 
@@ -96,7 +96,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   /** The row after a report of this worker; the same object when nothing changed. */
-  GroupRow reported(int worker, PeerId vote, GroupReport report) {
+  GroupRow afterReport(int worker, PeerId vote, GroupReport report) {
     if (!report.isOf(group)) {
       return this;
     }
@@ -117,7 +117,7 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
   }
 
   private GroupRow agreed(Configuration configuration) {
-    return withMembers(group.agreed(configuration));
+    return withMembers(group.withAgreedConfiguration(configuration));
   }
 
   /**

@@ -79,7 +79,7 @@ public record MemberRecord(
    *
    * @param before what was known of the index; null when it is new
    */
-  static MemberRecord taken(int index, Heartbeat by, MemberRecord before) {
+  static MemberRecord fromHeartbeat(int index, Heartbeat by, MemberRecord before) {
     return new MemberRecord(
         index,
         by.url(),

@@ -31,7 +31,7 @@ final class PreferredLeaders {
             .min(
                 Comparator.<Integer, Boolean>comparing(
                         member -> isDraining(now.members().get(member)))
-                    .thenComparing(member -> ledBesides(changed, member, all))
+                    .thenComparing(member -> otherGroupsLedBy(changed, member, all))
                     .thenComparing(member -> !member.equals(before.preferred()))
                     .thenComparing(Comparator.naturalOrder()))
             .orElseThrow();
@@ -42,7 +42,7 @@ final class PreferredLeaders {
     return member != null && member.draining();
   }
 
-  private static long ledBesides(Group changed, int member, List<Group> all) {
+  private static long otherGroupsLedBy(Group changed, int member, List<Group> all) {
     return all.stream()
         .filter(
             group ->

@@ -55,13 +55,13 @@ public record Rebalance(
   }
 
   /** The moves that are not done, in the order of the plan. */
-  public List<Move> left(SlotTable table) {
-    return moves.stream().filter(move -> move.isLeft(table)).toList();
+  public List<Move> remainingMoves(SlotTable table) {
+    return moves.stream().filter(move -> move.isPending(table)).toList();
   }
 
   /** How many moves are done, including those of earlier plans. */
-  public int done(SlotTable table) {
-    return movesBefore + moves.size() - left(table).size();
+  public int doneMoveCount(SlotTable table) {
+    return movesBefore + moves.size() - remainingMoves(table).size();
   }
 
   /** How many moves were planned, including the done ones of earlier plans. */
@@ -75,7 +75,8 @@ public record Rebalance(
   public Rebalance planned(
       SortedSet<Integer> overGroups, List<Move> plan, SlotTable table, Instant now) {
     return isRunning()
-        ? new Rebalance(State.RUNNING, overGroups, plan, done(table), startedAt, null, false)
+        ? new Rebalance(
+            State.RUNNING, overGroups, plan, doneMoveCount(table), startedAt, null, false)
         : new Rebalance(State.RUNNING, overGroups, plan, 0, now, null, false);
   }
 
@@ -84,7 +85,7 @@ public record Rebalance(
    * running.
    */
   public Rebalance requested(SlotTable table, Instant now) {
-    return planned(new TreeSet<>(), left(table), table, now);
+    return planned(new TreeSet<>(), remainingMoves(table), table, now);
   }
 
   /** Returns this rebalance after its end. */

@@ -38,7 +38,7 @@ public record Register(
       if (!known.process().equals(silentProcess)) {
         return now.answer(new RegisterOutcome.Probe(known.url(), known.process()));
       }
-      if (heartbeat.incarnation() == known.incarnation() || hasMissed(known)) {
+      if (heartbeat.incarnation() == known.incarnation() || lacksLastKnownStart(known)) {
         throw superseded(known);
       }
     }
@@ -54,14 +54,17 @@ public record Register(
     int index = indexFor(told);
     RegistrySnapshot after =
         raiseFormat(
-            takeClaims(takeReports(take(joins ? markReplaced(told) : told, index), index), index));
+            recordSlotClaims(
+                recordGroupReports(recordWorker(joins ? markReplaced(told) : told, index), index),
+                index));
     // Members are compared too, because a worker's record has more than the view shows, such as its
     // process.
     if (!after.members().equals(now.members())
         || !after.view().equals(now.view())
         || heartbeat.view().version() > cluster.version()
         || !cluster.settled()) {
-      long version = ClusterRow.after(Math.max(cluster.version(), heartbeat.view().version()));
+      long version =
+          ClusterRow.nextVersion(Math.max(cluster.version(), heartbeat.view().version()));
       after = after.with(after.cluster().settledAs(clusterName(cluster)).withVersion(version));
     }
     return (joins ? after.with(after.rebalance().reactivated()) : after)
@@ -74,8 +77,8 @@ public record Register(
   private static RegistrySnapshot raiseFormat(RegistrySnapshot now) {
     RegistrySnapshot after = now;
     for (int format : List.of(Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
-      if (format > now.cluster().reachedFormat() && now.workersBefore(format).isEmpty()) {
-        after = now.with(now.cluster().reaching(format));
+      if (format > now.cluster().reachedFormat() && now.workersWithoutFormat(format).isEmpty()) {
+        after = now.with(now.cluster().withFormatAtLeast(format));
       }
     }
     return after;
@@ -131,7 +134,7 @@ public record Register(
    * Whether the start history in the worker's directory lacks the last start that the registry
    * knows. The directory is then an older copy, even if it has a higher count of starts.
    */
-  private boolean hasMissed(MemberRecord known) {
+  private boolean lacksLastKnownStart(MemberRecord known) {
     return heartbeat.starts() != null
         && !heartbeat.starts().include(known.incarnation(), known.process());
   }
@@ -186,21 +189,21 @@ public record Register(
    * Records the worker under its index. A worker that claims another index than its present one
    * loses the present one: the index on its disk wins.
    */
-  private RegistrySnapshot take(RegistrySnapshot now, int index) {
+  private RegistrySnapshot recordWorker(RegistrySnapshot now, int index) {
     MemberRecord known = now.memberOf(heartbeat.uuid());
-    MemberRecord taken = MemberRecord.taken(index, heartbeat, now.members().get(index));
+    MemberRecord taken = MemberRecord.fromHeartbeat(index, heartbeat, now.members().get(index));
     return known == null || known.index() == index
         ? now.with(taken)
         : now.with(known.tombstone()).with(taken);
   }
 
   /** Records the worker's reports on its copies of replicated groups. */
-  private RegistrySnapshot takeReports(RegistrySnapshot now, int index) {
+  private RegistrySnapshot recordGroupReports(RegistrySnapshot now, int index) {
     RegistrySnapshot after = now;
     for (GroupReport report : heartbeat.groups()) {
       GroupRow before = after.groupRow(report.group()).orElse(null);
       if (before != null) {
-        GroupRow row = before.reported(index, heartbeat.voter(), report);
+        GroupRow row = before.afterReport(index, heartbeat.voter(), report);
         after = after.with(PreferredLeaders.spread(row, before.group(), after));
       }
     }
@@ -211,10 +214,10 @@ public record Register(
    * Merges the worker's slot table into the registry, and records the slots that it claims for the
    * groups that it leads.
    */
-  private RegistrySnapshot takeClaims(RegistrySnapshot now, int index) {
+  private RegistrySnapshot recordSlotClaims(RegistrySnapshot now, int index) {
     SlotAssignments slots = now.slots().mergedWith(heartbeat.view().slots());
-    for (var report : now.countingReports(index, heartbeat).entrySet()) {
-      slots = slots.reported(report.getKey(), report.getValue());
+    for (var report : now.trustedSlotReports(index, heartbeat).entrySet()) {
+      slots = slots.afterReport(report.getKey(), report.getValue());
     }
     return now.with(slots);
   }

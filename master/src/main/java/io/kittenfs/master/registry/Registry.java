@@ -33,12 +33,12 @@ public final class Registry {
   private final Database database;
   private final CommandLog log;
   private final SpaceGuard space;
-  private final RegistryRows format;
+  private final RegistryRows rowCodec;
   private final Runnable changed;
   private final Decisions decisions;
-  private final Mutex changing;
+  private final Mutex changeLock;
 
-  /** The result of the last decision of this process. Guarded by {@link #changing}. */
+  /** The result of the last decision of this process. Guarded by {@link #changeLock}. */
   private RegistrySnapshot lastDecided;
 
   private Map<byte[], byte[]> rows;
@@ -64,13 +64,13 @@ public final class Registry {
       SharedRegistry shared,
       Scheduler scheduler) {
     this.decisions = new Decisions(shared);
-    this.changing = new Mutex(scheduler);
+    this.changeLock = new Mutex(scheduler);
     this.database = database;
     this.log = log;
     this.space = space;
-    this.format = new RegistryRows();
+    this.rowCodec = new RegistryRows();
     this.changed = changed;
-    read();
+    refreshSnapshot();
   }
 
   /** Opens the database of a registry, as {@link Database#open} does. */
@@ -82,11 +82,11 @@ public final class Registry {
    * Rebuilds the snapshot if a row has changed. The database returns the same map object as long as
    * no row changes, so comparing references is enough.
    */
-  private void read() {
+  private void refreshSnapshot() {
     Map<byte[], byte[]> now = database.residentRows();
     if (now != rows) {
       rows = now;
-      snapshot = format.read(now);
+      snapshot = rowCodec.read(now);
     }
   }
 
@@ -101,7 +101,7 @@ public final class Registry {
    *
    * @throws KittenException when the registration is refused
    */
-  public Optional<RegisterOutcome> knows(Register registration) {
+  public Optional<RegisterOutcome> outcomeIfUnchanged(Register registration) {
     RegistrySnapshot now = snapshot;
     RegistryCommand.Applied<RegisterOutcome> applied = registration.applyTo(now);
     return applied.state() == now ? Optional.of(applied.answer()) : Optional.empty();
@@ -116,7 +116,7 @@ public final class Registry {
     if (command.needsSpace()) {
       space.check(0);
     }
-    return changing.call(
+    return changeLock.call(
         () -> {
           if (snapshot.masters().isEmpty() || !command.isDecision(snapshot)) {
             return apply(command);
@@ -129,7 +129,7 @@ public final class Registry {
 
   private <R> R apply(RegistryCommand<R> command) {
     R answer = submit(command);
-    read();
+    refreshSnapshot();
     changed.run();
     return answer;
   }
@@ -181,7 +181,7 @@ public final class Registry {
    * thread changes the registry meanwhile.
    */
   public <R> R exclusively(Function<RegistrySnapshot, R> steps) {
-    return changing.call(() -> steps.apply(snapshot));
+    return changeLock.call(() -> steps.apply(snapshot));
   }
 
   /**
@@ -189,7 +189,7 @@ public final class Registry {
    * {@link #exclusively} without a result.
    */
   public void runExclusively(Consumer<RegistrySnapshot> steps) {
-    changing.run(() -> steps.accept(snapshot));
+    changeLock.run(() -> steps.accept(snapshot));
   }
 
   /**
@@ -197,11 +197,11 @@ public final class Registry {
    * have changed since the previous one. Does nothing if nothing has changed.
    */
   public void saveWith(Masters masters) {
-    changing.run(
+    changeLock.run(
         () -> {
           RegistrySnapshot next = snapshot.with(masters);
           if (next != (snapshot.registryGroup().isPresent() ? lastDecided : snapshot)) {
-            install(decisions.save(snapshot, snapshot.decided(), next));
+            install(decisions.save(snapshot, snapshot.lastDecisionVersion(), next));
           }
         });
   }
@@ -211,7 +211,7 @@ public final class Registry {
    * condition that the registry saved there has the version {@code expected}.
    */
   public void takeOver(String master, long expected) {
-    changing.run(
+    changeLock.run(
         () ->
             install(
                 decisions.save(
@@ -225,13 +225,13 @@ public final class Registry {
    * new version outranks all ordinary decisions, so other masters adopt it as soon as they learn of
    * it.
    */
-  public void impose(Masters masters) {
-    changing.run(() -> install(Decisions.impose(snapshot, masters)));
+  public void forceMasters(Masters masters) {
+    changeLock.run(() -> install(Decisions.forceMasters(snapshot, masters)));
   }
 
   /** Replaces the registry with that of another master. */
-  public void copy(RegistrySnapshot other) {
-    changing.run(() -> install(other));
+  public void replaceWith(RegistrySnapshot other) {
+    changeLock.run(() -> install(other));
   }
 
   /**
@@ -244,6 +244,6 @@ public final class Registry {
 
   /** Reads the figures that were saved last, by index. */
   public Map<Integer, SavedFigures> savedFigures() {
-    return format.figures(database);
+    return rowCodec.figures(database);
   }
 }

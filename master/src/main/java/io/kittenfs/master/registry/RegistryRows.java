@@ -28,16 +28,16 @@ import java.util.TreeMap;
  */
 public final class RegistryRows {
   /** The families that make up a {@link RegistrySnapshot}. The database keeps them in memory. */
-  private static final byte[] STATE = {'C', 'S', 'T', 'R', 'G', 'K', 'M', 'P'};
+  private static final byte[] SNAPSHOT_FAMILIES = {'C', 'S', 'T', 'R', 'G', 'K', 'M', 'P'};
 
   /**
    * The parsed rows, by the identity of their arrays. The database returns the same array until a
    * row changes.
    */
-  private final Cache<byte[], Object> known = CacheBuilder.newBuilder().weakKeys().build();
+  private final Cache<byte[], Object> parsedRows = CacheBuilder.newBuilder().weakKeys().build();
 
   static byte[] residentFamilies() {
-    return STATE.clone();
+    return SNAPSHOT_FAMILIES.clone();
   }
 
   /** The registry in these rows of a database. */
@@ -71,10 +71,10 @@ public final class RegistryRows {
   }
 
   private <T> T read(byte[] row, Class<T> type) {
-    Object said = known.getIfPresent(row);
+    Object said = parsedRows.getIfPresent(row);
     if (said == null) {
       said = parse(row, type);
-      known.put(row, said);
+      parsedRows.put(row, said);
     }
     return type.cast(said);
   }

@@ -95,7 +95,8 @@ public final class RegistrySnapshot {
         Maps.uniqueIndex(
             view.members().stream().filter(member -> !member.removed()).iterator(), Member::index),
         rebalance.isRunning()
-            ? rebalance.left(slots.table()).stream().collect(Collectors.groupingBy(Move::from))
+            ? rebalance.remainingMoves(slots.table()).stream()
+                .collect(Collectors.groupingBy(Move::from))
             : Map.of());
   }
 
@@ -112,8 +113,8 @@ public final class RegistrySnapshot {
   }
 
   /** Marks the view as newer, after a change of the members, the groups or the slots. */
-  public RegistrySnapshot changed() {
-    return with(cluster.changed());
+  public RegistrySnapshot withNextVersion() {
+    return with(cluster.withNextVersion());
   }
 
   /** Adds or replaces the record of an index, which is never given again. */
@@ -168,7 +169,7 @@ public final class RegistrySnapshot {
 
   /** Requests a new plan of the rebalance, after a change of its goal. */
   public RegistrySnapshot replanned(Instant now) {
-    return with(rebalance.requested(slots.table(), now)).changed();
+    return with(rebalance.requested(slots.table(), now)).withNextVersion();
   }
 
   /** Replaces the rebalance. */
@@ -209,7 +210,7 @@ public final class RegistrySnapshot {
       return cluster;
     }
     return masters().isPresent()
-        ? cluster.changed()
+        ? cluster.withNextVersion()
         : cluster.withVersion(Decisions.versionAfter(cluster.version()));
   }
 
@@ -246,7 +247,7 @@ public final class RegistrySnapshot {
    * The version of the last decision that this registry contains. Of two masters' registries, the
    * one with the higher value has all decisions of the other.
    */
-  public long decided() {
+  public long lastDecisionVersion() {
     return masters.decided();
   }
 
@@ -366,7 +367,7 @@ public final class RegistrySnapshot {
   }
 
   /** The workers that are not known to read this format, by rising index. */
-  public List<Member> workersBefore(int format) {
+  public List<Member> workersWithoutFormat(int format) {
     return workers().stream().filter(it -> members.get(it.index()).format() < format).toList();
   }
 
@@ -464,7 +465,7 @@ public final class RegistrySnapshot {
    *
    * @param sender the index of the worker that sent it
    */
-  public SortedMap<Integer, SlotReport> countingReports(int sender, Heartbeat heartbeat) {
+  public SortedMap<Integer, SlotReport> trustedSlotReports(int sender, Heartbeat heartbeat) {
     SortedMap<Integer, SlotReport> counting = new TreeMap<>();
     if (heartbeat.slots() != null) {
       groupOf(sender, heartbeat).ifPresent(group -> counting.put(group.id(), heartbeat.slots()));
@@ -507,7 +508,7 @@ public final class RegistrySnapshot {
    * Whether a report is about the present group with this id, not about a copy from before a
    * recovery.
    */
-  public boolean isPresent(GroupReport report) {
+  public boolean isAboutCurrentGroup(GroupReport report) {
     return groupRow(report.group()).filter(row -> !report.isOf(row.group())).isEmpty();
   }
 }

@@ -14,7 +14,7 @@ public record ReserveIndex(String url) implements RegistryCommand<Integer> {
       return now.answer(reserved.index());
     }
     int index = nextIndex(now);
-    return now.with(MemberRecord.reserved(index, url)).changed().answer(index);
+    return now.with(MemberRecord.reserved(index, url)).withNextVersion().answer(index);
   }
 
   /** The index of the next new worker. */

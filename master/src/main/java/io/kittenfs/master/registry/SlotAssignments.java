@@ -66,7 +66,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    * Returns the slots that a group claims but must drop, because the registry knows a higher epoch
    * for them. Each result has the epoch since which another group owns the slot.
    */
-  public List<SlotRange> revoked(int group, Collection<SlotRange> claims) {
+  public List<SlotRange> revokedClaims(int group, Collection<SlotRange> claims) {
     List<SlotRange> revoked = new ArrayList<>();
     for (SlotRange claim : claims) {
       for (int slot = claim.from(); slot <= claim.to(); slot++) {
@@ -89,14 +89,16 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    * that same group, as after a restore from a backup. Each result has a new, higher epoch under
    * which the group may continue with its older data; the later changes of these slots are lost.
    */
-  public List<SlotRange> outdated(int group, Collection<SlotRange> claims) {
+  public List<SlotRange> renewedOutdatedClaims(int group, Collection<SlotRange> claims) {
     return SlotRange.joined(
-        each(claims)
+        singleSlotRanges(claims)
             .filter(claim -> table.epoch(claim.from()) > claim.epoch())
             .mapToInt(SlotRange::from)
             .filter(slot -> table.group(slot) == group)
             .filter(slot -> statuses.of(slot) == ClaimStatus.UNCONFIRMED)
-            .mapToObj(slot -> new SlotRange(slot, slot, table.epoch(slot) + EpochSteps.GOING_ON))
+            .mapToObj(
+                slot ->
+                    new SlotRange(slot, slot, table.epoch(slot) + EpochSteps.WITH_REMAINING_DATA))
             .toList());
   }
 
@@ -105,11 +107,11 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    * new owner reports it, because it may not have arrived.
    */
   private static Stream<SlotRange> claims(SlotReport report) {
-    return Stream.concat(each(report.owned()), each(report.released()));
+    return Stream.concat(singleSlotRanges(report.owned()), singleSlotRanges(report.released()));
   }
 
   /** The slots of these ranges, each as a separate range. */
-  private static Stream<SlotRange> each(Collection<SlotRange> ranges) {
+  private static Stream<SlotRange> singleSlotRanges(Collection<SlotRange> ranges) {
     return ranges.stream()
         .flatMap(
             range ->
@@ -117,7 +119,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
                     .mapToObj(slot -> new SlotRange(slot, slot, range.epoch())));
   }
 
-  private boolean isNews(int group, SlotRange claim) {
+  private boolean isNewClaim(int group, SlotRange claim) {
     int slot = claim.from();
     return claim.epoch() > table.epoch(slot)
         || (claim.epoch() == table.epoch(slot) && table.group(slot) == group && !isClaimed(slot));
@@ -133,13 +135,13 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    * a slot wins. A lost slot stays with its group until the loss is accepted, since the disk may
    * come back.
    */
-  SlotAssignments reported(int group, SlotReport report) {
+  SlotAssignments afterReport(int group, SlotReport report) {
     return with(
         Stream.concat(
             claims(report)
-                .filter(claim -> isNews(group, claim))
+                .filter(claim -> isNewClaim(group, claim))
                 .map(claim -> new Change(claim.from(), group, claim.epoch(), ClaimStatus.CLAIMED)),
-            each(report.lost())
+            singleSlotRanges(report.lost())
                 .filter(loss -> isLoss(group, loss))
                 .map(loss -> unconfirmed(loss.from(), table))));
   }
@@ -182,7 +184,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
    * @param highestEpochEver the highest epoch of any slot, including forgotten ones
    */
   SlotAssignments reassigned(Map<Integer, Integer> groups, long highestEpochEver) {
-    return assigned(groups, Math.max(highestEpoch(), highestEpochEver) + EpochSteps.FROM_NOTHING);
+    return assigned(groups, Math.max(highestEpoch(), highestEpochEver) + EpochSteps.WITHOUT_DATA);
   }
 
   private SlotAssignments assigned(Map<Integer, Integer> groups, long epoch) {

@@ -41,10 +41,10 @@ public record TokenRow(
    * How long an expired token is kept, so that its owner learns that it expired, not that it is
    * unknown.
    */
-  private static final Duration KEPT = Duration.ofDays(30);
+  private static final Duration EXPIRED_TOKEN_RETENTION = Duration.ofDays(30);
 
   /** How long a tombstone is kept, at least. Restoring a backup needs it. */
-  public static final Duration TOMBSTONE = Duration.ofDays(60);
+  public static final Duration TOMBSTONE_RETENTION = Duration.ofDays(60);
 
   public TokenRow {
     tokens =
@@ -80,7 +80,7 @@ public record TokenRow(
    */
   public TokenRow with(Credential token) {
     Map<String, Credential> all = byId();
-    Instant horizon = horizonOf(token);
+    Instant horizon = purgeCutoffFor(token);
     all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
     if (all.size() >= MAX_ROWS) {
       throw new Refusal(
@@ -88,7 +88,7 @@ public record TokenRow(
           "Too many tokens were deleted in the last three months. Reuse a token instead of creating"
               + " one for each use.");
     }
-    if (living(all.values(), token.createdAt()) >= MAX_TOKENS) {
+    if (countValid(all.values(), token.createdAt()) >= MAX_TOKENS) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "There are already "
@@ -115,11 +115,11 @@ public record TokenRow(
    * Returns the cutoff time for purging when this token is added: only tokens that were created at
    * or before it may be purged from the list. No other change purges a token.
    */
-  private static Instant horizonOf(Credential added) {
-    return added.createdAt().minus(KEPT);
+  private static Instant purgeCutoffFor(Credential added) {
+    return added.createdAt().minus(EXPIRED_TOKEN_RETENTION);
   }
 
-  private static long living(Collection<Credential> tokens, Instant now) {
+  private static long countValid(Collection<Credential> tokens, Instant now) {
     return tokens.stream().filter(token -> !token.wasDeleted() && !token.isExpired(now)).count();
   }
 
@@ -135,7 +135,7 @@ public record TokenRow(
       throw new Refusal(
           ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all.");
     }
-    bury(token, all, now);
+    replaceWithTombstone(token, all, now);
     return of(all);
   }
 
@@ -157,9 +157,9 @@ public record TokenRow(
     return of(all).without(id, now);
   }
 
-  private void bury(Credential token, Map<String, Credential> all, Instant now) {
-    all.put(token.id(), token.tombstone(now.plus(TOMBSTONE)));
-    childrenOf(token.id()).forEach(child -> bury(child, all, now));
+  private void replaceWithTombstone(Credential token, Map<String, Credential> all, Instant now) {
+    all.put(token.id(), token.tombstone(now.plus(TOMBSTONE_RETENTION)));
+    childrenOf(token.id()).forEach(child -> replaceWithTombstone(child, all, now));
   }
 
   public List<Credential> childrenOf(String id) {
@@ -175,8 +175,8 @@ public record TokenRow(
    * Whether three quarters of either limit on the number of tokens are used. The last quarter is
    * reserved for tokens that admins create.
    */
-  public boolean isCrowded(Instant now) {
-    return tokens.size() >= MAX_ROWS / 4 * 3 || living(tokens, now) >= MAX_TOKENS / 4 * 3;
+  public boolean isNearLimit(Instant now) {
+    return tokens.size() >= MAX_ROWS / 4 * 3 || countValid(tokens, now) >= MAX_TOKENS / 4 * 3;
   }
 
   /**
@@ -211,7 +211,7 @@ public record TokenRow(
     if (tokens.isEmpty() || later.tokens.isEmpty()) {
       return this;
     }
-    Instant horizon = horizonOf(later.tokens.get(later.tokens.size() - 1));
+    Instant horizon = purgeCutoffFor(later.tokens.get(later.tokens.size() - 1));
     Map<String, Credential> known = later.byId();
     Map<String, Credential> all = byId();
     all.values().removeIf(it -> !known.containsKey(it.id()) && !it.createdAt().isAfter(horizon));

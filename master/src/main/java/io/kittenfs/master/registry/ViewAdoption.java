@@ -23,7 +23,7 @@ final class ViewAdoption {
     int nextIndex = Math.max(cluster.nextIndex(), view.nextIndex());
     RegistrySnapshot after =
         adopt(
-            now.with(cluster.withNextIndex(nextIndex).reaching(view.format())),
+            now.with(cluster.withNextIndex(nextIndex).withFormatAtLeast(view.format())),
             view.members(),
             newer);
     for (Group group : view.groups()) {
@@ -83,7 +83,7 @@ final class ViewAdoption {
 
   private static RegistrySnapshot adopt(RegistrySnapshot now, Group group, boolean newer) {
     GroupRow before = now.groupRow(group.id()).orElse(null);
-    GroupRow told = before == null ? GroupRow.fromView(group) : before.corrected(group, newer);
+    GroupRow told = before == null ? GroupRow.fromView(group) : before.mergedWith(group, newer);
     boolean recovered = before != null && !told.group().uuid().equals(before.group().uuid());
     // The slots were claimed by copies from before the recovery, which are obsolete.
     return now.with(recovered ? now.slots().unconfirmed(group.id()) : now.slots()).with(told);

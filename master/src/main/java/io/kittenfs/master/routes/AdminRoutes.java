@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class AdminRoutes {
   private static final Logger LOGGER = LoggerFactory.getLogger(AdminRoutes.class);
 
-  private static final String FIGURES = "/local/figures";
+  private static final String FIGURES_PATH = "/local/figures";
 
   private final MasterNode node;
   private final MasterProxy proxy;
@@ -91,21 +91,21 @@ public final class AdminRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.command("/", this::open);
+    routes.postWithoutBody("/", this::open);
     routes.openTo(Access.NODES).changingGet("/close", this::close);
     routes
         .openTo(Access.EVERYBODY)
         .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
     routes
         .openTo(Access.READERS)
-        .getOrPage("/", this::status, () -> "." + Console.PATH)
+        .getOrRedirectToPage("/", this::status, () -> "." + Console.PATH)
         .getMetrics("/metrics", this::clusterFigures);
-    Routes forwarded = routes.wrappedBy(proxy::toActing);
-    forwarded.post(ImportState.COMPARED, this::markImportCompared);
+    Routes forwarded = routes.wrappedBy(proxy::forwardingToActing);
+    forwarded.post(ImportState.MARK_COMPARED_PATH, this::markImportCompared);
     forwarded
         .openTo(Access.NODES)
         .delete("/clear", this::clear)
-        .get(FIGURES, exchange -> node.answer(exchange, this::figures));
+        .get(FIGURES_PATH, exchange -> node.answer(exchange, this::figures));
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
         .openTo(Access.READERS)
@@ -123,11 +123,11 @@ public final class AdminRoutes {
    */
   private Object clusterFigures() {
     try {
-      boolean isForwarded = node.find(store -> !node.answersItself()).orElse(false);
+      boolean isForwarded = node.withStoreIfOpen(store -> !node.answersItself()).orElse(false);
       return isForwarded
-          ? proxy.fetch(FIGURES)
-          : node.<Object>find(this::figures)
-              .orElseGet(() -> Map.of("problems", problems.now().figures()));
+          ? proxy.fetch(FIGURES_PATH)
+          : node.<Object>withStoreIfOpen(this::figures)
+              .orElseGet(() -> Map.of("problems", problems.currentProblems().figures()));
     } catch (KittenException e) {
       return Map.of("master_acts", false);
     }
@@ -159,11 +159,11 @@ public final class AdminRoutes {
   }
 
   private void status(Exchange exchange) throws IOException {
-    proxy.toActing(here -> Json.write(here, 200, statusNow(here))).handle(exchange);
+    proxy.forwardingToActing(here -> Json.write(here, 200, statusNow(here))).handle(exchange);
   }
 
   private void problems(Exchange exchange) throws IOException {
-    ProblemList list = node.use(open -> visibleTo(exchange));
+    ProblemList list = node.withStore(open -> visibleTo(exchange));
     List<ClusterProblem> all = new ArrayList<>(list.faults());
     if (exchange.query().flag("warnings")) {
       all.addAll(list.warnings());
@@ -177,7 +177,7 @@ public final class AdminRoutes {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterProblem> warnings) {}
 
   private Status statusNow(Exchange exchange) {
-    return node.find(
+    return node.withStoreIfOpen(
             store -> {
               ProblemList list = visibleTo(exchange);
               return new Status(store.status(list), list.warnings());
@@ -193,7 +193,7 @@ public final class AdminRoutes {
     // Marking the import as compared ends its problem for good, after which an operator may delete
     // MinIO's files. They may be the only correct copy of a locked version, so a store with object
     // locks requires the secret.
-    control.requireSecretBesideLocks(exchange);
+    control.requireSecretIfLocksExist(exchange);
     importing.markCompared();
     exchange.status(204);
   }
@@ -337,7 +337,7 @@ public final class AdminRoutes {
     RebalanceStatus rebalance = store.rebalancer().status();
     boolean moves = rebalance.state() == RebalanceStatus.State.RUNNING;
     BucketWatch.Figures usage = buckets.figures();
-    ProblemList list = problems.now();
+    ProblemList list = problems.currentProblems();
     Stats stats = stats(store, store.status(list));
     return new Figures(
         store.election().isActing(),

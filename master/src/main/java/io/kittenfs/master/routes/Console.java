@@ -11,7 +11,7 @@ public final class Console {
   /** The path of the console. */
   public static final String PATH = "/ui";
 
-  private static final String CHARTS = "META-INF/resources/webjars/uplot/1.6.30/dist/";
+  private static final String CHART_LIBRARY_PATH = "META-INF/resources/webjars/uplot/1.6.30/dist/";
 
   private Console() {}
 
@@ -26,6 +26,10 @@ public final class Console {
         routes,
         PATH,
         "io/kittenfs/console/ui",
-        Map.of("uplot.js", CHARTS + "uPlot.esm.js", "uplot.css", CHARTS + "uPlot.min.css"));
+        Map.of(
+            "uplot.js",
+            CHART_LIBRARY_PATH + "uPlot.esm.js",
+            "uplot.css",
+            CHART_LIBRARY_PATH + "uPlot.min.css"));
   }
 }

@@ -27,7 +27,8 @@ public final class EventRoutes {
     routes.openTo(Access.READERS).get("/events", exchange -> send(exchange, routes.control()));
   }
 
-  private List<EventHistory.Event> after(long id, Exchange exchange, AccessControl control) {
+  private List<EventHistory.Event> visibleEventsAfter(
+      long id, Exchange exchange, AccessControl control) {
     return history.after(id).stream()
         .filter(
             event -> event.prefix().map(prefix -> control.mayRead(exchange, prefix)).orElse(true))
@@ -36,15 +37,15 @@ public final class EventRoutes {
 
   private void send(Exchange exchange, AccessControl control) throws IOException {
     long last = lastId(exchange);
-    if (!LiveFeeds.areAskedFor(exchange)) {
-      Json.write(exchange, 200, after(last, exchange, control));
+    if (!LiveFeeds.isStreamRequested(exchange)) {
+      Json.write(exchange, 200, visibleEventsAfter(last, exchange, control));
       return;
     }
     long[] told = {last};
     feeds.run(
         exchange,
         feed -> {
-          for (EventHistory.Event event : after(told[0], exchange, control)) {
+          for (EventHistory.Event event : visibleEventsAfter(told[0], exchange, control)) {
             feed.send(event.id(), event);
             told[0] = event.id();
           }

@@ -49,9 +49,9 @@ public final class GroupRoutes {
             exchange -> node.answer(exchange, store -> new GroupSummaries(store.facts()).all()));
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .command("/groups/{group}/lead", this::lead, "worker")
-        .command("/groups/{group}/scrub", this::scrub)
-        .command("/groups/{group}/recover", this::recover, "worker", "accept_loss");
+        .postWithoutBody("/groups/{group}/lead", this::setPreferredLeader, "worker")
+        .postWithoutBody("/groups/{group}/scrub", this::scrub)
+        .postWithoutBody("/groups/{group}/recover", this::recover, "worker", "accept_loss");
   }
 
   /**
@@ -60,7 +60,7 @@ public final class GroupRoutes {
    */
   private void scrub(Exchange exchange) throws IOException {
     int id = NamedIds.groupInPath(exchange);
-    ClusterFacts now = node.use(MasterStore::facts);
+    ClusterFacts now = node.withStore(MasterStore::facts);
     Group group =
         now.snapshot()
             .view()
@@ -128,7 +128,7 @@ public final class GroupRoutes {
    * @throws KittenException CONFLICT when the worker cannot say
    */
   private Optional<ReplicaContents> contents(int group, int worker) {
-    ClusterFacts now = node.use(MasterStore::facts);
+    ClusterFacts now = node.withStore(MasterStore::facts);
     Optional<MemberFacts> known = now.member(worker);
     if (known.isEmpty() || new RecoveryCheck(now).groupWithId(group).isEmpty()) {
       return Optional.empty();
@@ -152,13 +152,13 @@ public final class GroupRoutes {
         "It is unknown what worker %d has of group %d. %s".formatted(worker, group, cause));
   }
 
-  private void lead(Exchange exchange) throws IOException {
+  private void setPreferredLeader(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
     int worker = worker(exchange, "Set ?worker=INDEX to the member that should lead the group.");
     node.answer(
         exchange,
         store -> {
-          store.rebalancer().prefer(group, worker);
+          store.rebalancer().preferLeader(group, worker);
           ClusterFacts now = store.facts();
           return new GroupSummaries(now).of(now.snapshot().view().group(group).orElseThrow());
         });

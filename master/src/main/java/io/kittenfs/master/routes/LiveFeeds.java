@@ -26,25 +26,25 @@ public final class LiveFeeds implements Closeable {
    */
   private static final int SILENT_SECONDS = 15;
 
-  private final int most;
+  private final int maxFeeds;
   private final BooleanSupplier isCurrent;
-  private final Semaphore free;
+  private final Semaphore freeFeedPermits;
   private final Scheduler scheduler;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
   /**
-   * @param most how many feeds may be open at a time
+   * @param maxFeeds how many feeds may be open at a time
    * @param isCurrent feeds end once this is false, so that clients connect to the acting master
    */
-  public LiveFeeds(int most, BooleanSupplier isCurrent, Scheduler scheduler) {
+  public LiveFeeds(int maxFeeds, BooleanSupplier isCurrent, Scheduler scheduler) {
     this.isCurrent = isCurrent;
     this.scheduler = scheduler;
-    this.most = most;
-    this.free = new Semaphore(most);
+    this.maxFeeds = maxFeeds;
+    this.freeFeedPermits = new Semaphore(maxFeeds);
   }
 
   /** Whether the client asks for an event stream. */
-  static boolean areAskedFor(Exchange exchange) {
+  static boolean isStreamRequested(Exchange exchange) {
     return Accept.of(exchange).asksFor(TYPE);
   }
 
@@ -79,7 +79,7 @@ public final class LiveFeeds implements Closeable {
       silentSeconds = 0;
     }
 
-    private void send() throws IOException {
+    private void flushWithKeepAlive() throws IOException {
       if (++silentSeconds > SILENT_SECONDS) {
         write(":\n\n");
       }
@@ -96,10 +96,10 @@ public final class LiveFeeds implements Closeable {
       // No event would be sent, so a client that is gone would never be detected.
       return;
     }
-    if (!free.tryAcquire()) {
+    if (!freeFeedPermits.tryAcquire()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          most
+          maxFeeds
               + " live feeds of this kind are open, which is the limit. Send the request without"
               + " Accept: text/event-stream.");
     }
@@ -108,10 +108,10 @@ public final class LiveFeeds implements Closeable {
       boolean goesOn;
       do {
         goesOn = source.writeTo(feed);
-        feed.send();
+        feed.flushWithKeepAlive();
       } while (goesOn && !closesWithinASecond() && isCurrent.getAsBoolean());
     } finally {
-      free.release();
+      freeFeedPermits.release();
     }
   }
 

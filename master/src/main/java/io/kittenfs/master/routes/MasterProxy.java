@@ -40,7 +40,7 @@ import org.eclipse.jetty.client.Request;
  */
 public final class MasterProxy implements Closeable {
   /** The header that counts how many times masters have forwarded a request. */
-  private static final String HOPS = "Kitten-Hops";
+  private static final String HOPS_HEADER = "Kitten-Hops";
 
   private static final List<String> REQUEST_FIELDS =
       List.of("Authorization", "Accept", "Content-Type", "Last-Event-ID", "Kitten-Console");
@@ -59,7 +59,7 @@ public final class MasterProxy implements Closeable {
 
   private final MasterNode node;
   private final NodeHttp http;
-  private final Bulkhead waiting = Bulkhead.forActingMaster();
+  private final Bulkhead forwardingLimit = Bulkhead.forActingMaster();
 
   /**
    * The forwarded requests in progress. They have no deadline, and are aborted when this master's
@@ -78,24 +78,24 @@ public final class MasterProxy implements Closeable {
    * Wraps a route so that a standby forwards its requests. They wait for a takeover that is in
    * progress.
    */
-  public Route toActing(Route route) {
+  public Route forwardingToActing(Route route) {
     return exchange -> answer(exchange, route, true);
   }
 
   /**
-   * Wraps a route so that a standby forwards its requests. Unlike with {@link #toActing}, the
-   * requests do not wait for a takeover that is in progress, because the takeover may depend on
+   * Wraps a route so that a standby forwards its requests. Unlike with {@link #forwardingToActing},
+   * the requests do not wait for a takeover that is in progress, because the takeover may depend on
    * them, as it does on heartbeats.
    */
-  public Route atOnce(Route route) {
+  public Route forwardingWithoutWait(Route route) {
     return exchange -> answer(exchange, route, false);
   }
 
   private void answer(Exchange exchange, Route route, boolean waits) throws IOException {
-    if (node.find(MasterStore::election).map(Election::isActing).orElse(true)) {
+    if (node.withStoreIfOpen(MasterStore::election).map(Election::isActing).orElse(true)) {
       route.handle(exchange);
     } else {
-      waiting.run(
+      forwardingLimit.run(
           () ->
               dispatch(
                   new BufferedExchange(
@@ -110,10 +110,12 @@ public final class MasterProxy implements Closeable {
   private void dispatch(BufferedExchange exchange, Route route, boolean waits) throws IOException {
     long end = http.scheduler().nanoTime() + (waits ? TIMEOUT : SHORT_TIMEOUT).toNanos();
     while (true) {
-      Election election = node.use(MasterStore::election);
+      Election election = node.withStore(MasterStore::election);
       Role role = election.role();
       boolean isLast = isClosed || http.scheduler().nanoTime() - end >= 0;
-      if (isLast || !election.isSettling() || (!waits && role.kind() != Role.Kind.STARTING)) {
+      if (isLast
+          || !election.expectsActingMasterSoon()
+          || (!waits && role.kind() != Role.Kind.STARTING)) {
         if (role.answersItself()) {
           route.handle(exchange);
           return;
@@ -150,10 +152,11 @@ public final class MasterProxy implements Closeable {
                   }
                 });
       } catch (IOException e) {
-        if (isRepeatable(exchange) || NodeHttp.sent(request, e) == NodeHttp.Sent.NOTHING) {
+        if (isRepeatable(exchange)
+            || NodeHttp.howMuchWasSent(request, e) == NodeHttp.Sent.NOTHING) {
           return false;
         }
-        throw brokenOff(exchange, target);
+        throw connectionLostError(exchange, target);
       }
       try (response) {
         relay(response, exchange, target);
@@ -170,7 +173,7 @@ public final class MasterProxy implements Closeable {
   }
 
   private Request request(BufferedExchange exchange, String target) {
-    Optional<String> hops = exchange.header(HOPS);
+    Optional<String> hops = exchange.header(HOPS_HEADER);
     if (hops.filter(count -> !count.equals("1")).isPresent()) {
       throw unavailable("Another master is taking over. Nothing was changed; try again.");
     }
@@ -187,7 +190,7 @@ public final class MasterProxy implements Closeable {
           // node's own credentials never stand in for the client's in Authorization.
           REQUEST_FIELDS.forEach(name -> fields.put(name, exchange.header(name).orElse(null)));
           fields.put(RequestId.HEADER, exchange.requestId());
-          fields.put(HOPS, hops.isEmpty() ? "1" : "2");
+          fields.put(HOPS_HEADER, hops.isEmpty() ? "1" : "2");
         });
     return exchange.bytes().length == 0
         ? request
@@ -203,8 +206,8 @@ public final class MasterProxy implements Closeable {
                 .ifPresent(value -> exchange.header(name, value)));
     OutputStream out = exchange.output();
     response.copyTo(
-        LiveFeeds.areAskedFor(exchange) ? flushing(out) : out,
-        failure -> brokenOff(exchange, target));
+        LiveFeeds.isStreamRequested(exchange) ? flushing(out) : out,
+        failure -> connectionLostError(exchange, target));
   }
 
   private static OutputStream flushing(OutputStream events) throws IOException {
@@ -218,7 +221,7 @@ public final class MasterProxy implements Closeable {
     };
   }
 
-  private static KittenException brokenOff(Exchange exchange, String target) {
+  private static KittenException connectionLostError(Exchange exchange, String target) {
     String what = "The master at " + target + " stopped answering.";
     return isRepeatable(exchange)
         ? unavailable(what + " Try again.")
@@ -236,7 +239,7 @@ public final class MasterProxy implements Closeable {
    * NodeHttp#call} throws.
    */
   public Object fetch(String path) {
-    String target = node.use(MasterStore::election).role().target();
+    String target = node.withStore(MasterStore::election).role().target();
     if (target == null) {
       throw unavailable("No other master answers.");
     }
@@ -257,7 +260,7 @@ public final class MasterProxy implements Closeable {
         (request, deadline) -> {
           running.add(request);
           try {
-            if (!target.equals(node.use(MasterStore::election).role().target())) {
+            if (!target.equals(node.withStore(MasterStore::election).role().target())) {
               throw unavailable("Another master is taking over. Nothing was changed; try again.");
             }
             byte[] unused = http.call(request, deadline);

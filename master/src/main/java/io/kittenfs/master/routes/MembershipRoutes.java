@@ -38,10 +38,10 @@ public final class MembershipRoutes {
   public void addTo(Routes routes) {
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .command("/workers/{index}/drain", exchange -> drain(exchange, true))
+        .postWithoutBody("/workers/{index}/drain", exchange -> drain(exchange, true))
         .delete("/workers/{index}/drain", exchange -> drain(exchange, false))
         .delete("/workers/{index}", this::remove, "discard")
-        .command("/workers/{index}/adopt", this::adopt);
+        .postWithoutBody("/workers/{index}/adopt", this::adopt);
   }
 
   private void drain(Exchange exchange, boolean draining) throws IOException {
@@ -109,10 +109,10 @@ public final class MembershipRoutes {
 
   private void adopt(Exchange exchange) throws IOException {
     int index = NamedIds.workerInPath(exchange);
-    WorkerStatus worker = node.use(store -> store.facts().status(index));
+    WorkerStatus worker = node.withStore(store -> store.facts().status(index));
     byte[] answer = client.adopt(worker.address(), ADOPTION_DEADLINE);
     // The adoption is complete, even if the store was closed meanwhile.
-    node.find(MasterStore::events).ifPresent(events -> report(events, index, answer));
+    node.withStoreIfOpen(MasterStore::events).ifPresent(events -> report(events, index, answer));
 
     Json.writeBytes(exchange, 200, answer);
   }
@@ -120,7 +120,7 @@ public final class MembershipRoutes {
   private void report(ClusterEvents events, int index, byte[] answer) {
     try {
       Adopted adopted = WireJson.parse(answer, Adopted.class, "");
-      events.adopted(index, adopted.adopted(), adopted.bytes());
+      events.reportAdoptedKeys(index, adopted.adopted(), adopted.bytes());
     } catch (KittenException e) {
       // Only the event is missing; the client gets the answer as it is.
     }

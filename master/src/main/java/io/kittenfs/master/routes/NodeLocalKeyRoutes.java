@@ -49,7 +49,7 @@ public final class NodeLocalKeyRoutes {
    * hash would bypass their prefixes.
    */
   private void delete(Exchange exchange, Key key, AccessControl control) throws IOException {
-    Conditions.refuse(exchange);
+    Conditions.requireNoConditions(exchange);
     boolean mayBeHash = KeyHash.isHex(key.text()) && control.isForAllKeys(exchange);
     WorkerFanOut.Deletion deletion = fanOut.delete(workers(), key.text(), mayBeHash);
     if (!deletion.unreachable().isEmpty()) {
@@ -71,6 +71,6 @@ public final class NodeLocalKeyRoutes {
 
   private List<WorkerStatus> workers() {
     node.requireRegistry();
-    return node.use(store -> store.facts().statuses());
+    return node.withStore(store -> store.facts().statuses());
   }
 }

@@ -37,13 +37,13 @@ public final class RebalanceRoutes {
     routes.openTo(Access.READERS).get("/rebalance", this::show);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .command("/rebalance", this::start, "dry_run", "accept_loss")
+        .postWithoutBody("/rebalance", this::start, "dry_run", "accept_loss")
         .delete("/rebalance", exchange -> change(exchange, Rebalancer::stop));
-    routes.set("/replicas", this::replicate, "n");
+    routes.putWithoutBody("/replicas", this::replicate, "n");
   }
 
   private void show(Exchange exchange) throws IOException {
-    if (LiveFeeds.areAskedFor(exchange)) {
+    if (LiveFeeds.isStreamRequested(exchange)) {
       feed(exchange);
     } else {
       node.answer(exchange, store -> store.rebalancer().status());
@@ -79,7 +79,7 @@ public final class RebalanceRoutes {
       throw invalid("Set the number of copies of each value with ?n=1 or ?n=3.");
     }
     int copies = checkedCopies(Integer.parseInt(text));
-    change(exchange, rebalancer -> rebalancer.replicate(copies));
+    change(exchange, rebalancer -> rebalancer.setCopies(copies));
   }
 
   /**
@@ -100,20 +100,22 @@ public final class RebalanceRoutes {
   private DryRun dryRun() {
     record Plan(List<Move> moves, RegistrySnapshot now) {}
     Plan plan =
-        node.use(store -> new Plan(store.rebalancer().dryRun(), store.registry().snapshot()));
+        node.withStore(store -> new Plan(store.rebalancer().dryRun(), store.registry().snapshot()));
     return DryRun.of(plan.moves(), group -> plan.now().leader(group).map(Member::address), client);
   }
 
   /** Sends one event per second until slots and members of groups no longer move. */
   private void feed(Exchange exchange) throws IOException {
     // Fails while the store is closed. A feed that is open ends when the store is closed.
-    Rebalancer unused = node.use(MasterStore::rebalancer);
+    Rebalancer unused = node.withStore(MasterStore::rebalancer);
     feeds.run(
         exchange,
         feed -> {
           // Read first, so that the last event shows the end.
-          boolean isSettled = node.find(store -> store.rebalancer().isSettled()).orElse(true);
-          Optional<RebalanceStatus> status = node.find(store -> store.rebalancer().status());
+          boolean isSettled =
+              node.withStoreIfOpen(store -> store.rebalancer().isSettled()).orElse(true);
+          Optional<RebalanceStatus> status =
+              node.withStoreIfOpen(store -> store.rebalancer().status());
           if (status.isPresent()) {
             feed.send(status.get());
           }

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 public final class RuleRoutes implements RuleChanges {
   private final MasterNode node;
   private final MasterProxy proxy;
-  private final ViewPropagation nodes;
+  private final ViewPropagation propagation;
   private final RuleConfirmation confirmation;
   private final MasterSettings settings;
   private final Notifier notifier;
@@ -39,7 +39,7 @@ public final class RuleRoutes implements RuleChanges {
   public RuleRoutes(
       MasterNode node,
       MasterProxy proxy,
-      ViewPropagation nodes,
+      ViewPropagation propagation,
       RuleConfirmation confirmation,
       MasterSettings settings,
       Notifier notifier,
@@ -49,7 +49,7 @@ public final class RuleRoutes implements RuleChanges {
     this.confirmation = confirmation;
     this.node = node;
     this.proxy = proxy;
-    this.nodes = nodes;
+    this.propagation = propagation;
     this.changed = changed;
   }
 
@@ -60,7 +60,7 @@ public final class RuleRoutes implements RuleChanges {
     forwarded.serve(
         RemoteRules.ACCOUNTS,
         exchange -> {
-          decideAbout(RemoteRules.ACCOUNTS.read(exchange));
+          decideAccountChange(RemoteRules.ACCOUNTS.read(exchange));
           exchange.status(204);
         });
   }
@@ -72,7 +72,7 @@ public final class RuleRoutes implements RuleChanges {
 
   @Override
   public void apply(SettingsChange change) {
-    String other = node.use(MasterStore::election).role().target();
+    String other = node.withStore(MasterStore::election).role().target();
     if (other == null) {
       decide(change);
     } else {
@@ -83,13 +83,13 @@ public final class RuleRoutes implements RuleChanges {
   private void decide(SettingsChange change) {
     Duration maxRetention = settings.http().s3().maxRetention();
     if (change.newLock().filter(lock -> lock.length().compareTo(maxRetention) > 0).isPresent()) {
-      throw KittenException.invalid(LockRule.tooLong(maxRetention));
+      throw KittenException.invalid(LockRule.tooLongMessage(maxRetention));
     }
     ChangeRules command = new ChangeRules(change, node.now(), settings.keepDeleted());
     if (change.concerns(Setting.EVENTS)) {
-      notifier.change(command, () -> nodes.change(node, command));
+      notifier.change(command, () -> propagation.change(node, command));
     } else {
-      nodes.change(node, command);
+      propagation.change(node, command);
     }
     changed.run();
     if (change.concernsWrites()) {
@@ -101,16 +101,16 @@ public final class RuleRoutes implements RuleChanges {
   public Optional<Consumer<AccountChange>> accounts() {
     return Optional.of(
         change -> {
-          String other = node.use(MasterStore::election).role().target();
+          String other = node.withStore(MasterStore::election).role().target();
           if (other == null) {
-            decideAbout(change);
+            decideAccountChange(change);
           } else {
             proxy.rulesOfMaster(other).send(RemoteRules.ACCOUNTS, change);
           }
         });
   }
 
-  private void decideAbout(AccountChange change) {
-    nodes.change(node, new ChangeAccounts(change, node.now()));
+  private void decideAccountChange(AccountChange change) {
+    propagation.change(node, new ChangeAccounts(change, node.now()));
   }
 }

@@ -62,7 +62,7 @@ public record SettingsRoutes(
   }
 
   private RegistrySnapshot snapshot() {
-    return node.use(store -> store.registry().snapshot());
+    return node.withStore(store -> store.registry().snapshot());
   }
 
   private void save(Exchange exchange) throws IOException {

@@ -38,11 +38,12 @@ public final class StandbyRoutes {
   public void addTo(Routes own, Routes forwarded) {
     own.openTo(Access.NODES)
         .serve(MasterPeers.EXCHANGE_REPORTS, this::exchangeReports)
-        .get(MasterPeers.REGISTRY, this::sendRegistry)
+        .get(MasterPeers.REGISTRY_PATH, this::sendRegistry)
         .serve(
             Endpoints.ACTING,
             exchange -> node.answer(exchange, store -> store.election().role().reachesActing()));
-    forwarded.command("/takeover", exchange -> takeOver(exchange, own.control()), "accept_loss");
+    forwarded.postWithoutBody(
+        "/takeover", exchange -> takeOver(exchange, own.control()), "accept_loss");
   }
 
   private void exchangeReports(Exchange exchange) throws IOException {
@@ -62,7 +63,7 @@ public final class StandbyRoutes {
   }
 
   private void sendRegistry(Exchange exchange) throws IOException {
-    byte[] registry = RegistryCodec.encode(node.use(store -> store.registry().snapshot()));
+    byte[] registry = RegistryCodec.encode(node.withStore(store -> store.registry().snapshot()));
     exchange.begin(200, "application/gzip");
     exchange.output().write(registry);
   }
@@ -82,7 +83,7 @@ public final class StandbyRoutes {
           }
           store.election().takeOverAlone();
           return store.status(
-              problems.now().visibleTo(prefix -> control.mayRead(exchange, prefix)));
+              problems.currentProblems().visibleTo(prefix -> control.mayRead(exchange, prefix)));
         });
   }
 }

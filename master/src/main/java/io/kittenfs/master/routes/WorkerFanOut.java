@@ -50,7 +50,7 @@ public final class WorkerFanOut {
    * with its last known figures.
    */
   Map<Integer, WorkerEntries> entries(Collection<WorkerStatus> workers, int limit) {
-    return all(workers, worker -> entries(worker, limit));
+    return askAll(workers, worker -> entries(worker, limit));
   }
 
   private WorkerEntries entries(WorkerStatus worker, int limit) {
@@ -91,7 +91,7 @@ public final class WorkerFanOut {
 
   private Deletion delete(Collection<WorkerStatus> workers, Predicate<NodeAddress> delete) {
     Map<Integer, Answer> answers =
-        all(
+        askAll(
             workers,
             worker -> {
               try {
@@ -100,17 +100,19 @@ public final class WorkerFanOut {
                 return Answer.UNKNOWN;
               }
             });
-    return new Deletion(having(answers, Answer.DELETED), having(answers, Answer.UNKNOWN));
+    return new Deletion(
+        workersWithAnswer(answers, Answer.DELETED), workersWithAnswer(answers, Answer.UNKNOWN));
   }
 
-  private static List<Integer> having(Map<Integer, Answer> answers, Answer answer) {
+  private static List<Integer> workersWithAnswer(Map<Integer, Answer> answers, Answer answer) {
     return answers.entrySet().stream()
         .filter(each -> each.getValue() == answer)
         .map(Map.Entry::getKey)
         .toList();
   }
 
-  private <T> Map<Integer, T> all(Collection<WorkerStatus> workers, Function<WorkerStatus, T> ask) {
+  private <T> Map<Integer, T> askAll(
+      Collection<WorkerStatus> workers, Function<WorkerStatus, T> ask) {
     Map<Integer, CompletableFuture<T>> asked = new LinkedHashMap<>();
     for (WorkerStatus worker : workers) {
       asked.put(worker.index(), CompletableFuture.supplyAsync(() -> ask.apply(worker), executor));

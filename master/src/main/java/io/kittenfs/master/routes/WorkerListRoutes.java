@@ -33,13 +33,13 @@ import java.util.Optional;
 
 /** The routes that register workers, and that show them and the map. */
 public final class WorkerListRoutes {
-  private static final int HEARTBEAT_LIMIT = 32 << 20;
-  private static final int ADD_WORKER_LIMIT = 64 << 10;
+  private static final int MAX_HEARTBEAT_BYTES = 32 << 20;
+  private static final int MAX_ADD_WORKER_BYTES = 64 << 10;
   private static final Duration STATS_DEADLINE = Duration.ofSeconds(5);
   private static final Duration RESERVATION_PAUSE = Duration.ofMillis(50);
-  private static final String NO_HEARTBEAT =
+  private static final String NOT_A_HEARTBEAT_MESSAGE =
       "The body is not a heartbeat. Only workers use this route; start one with --master.";
-  private static final String NO_URL =
+  private static final String MISSING_URL_MESSAGE =
       "The body is not a JSON object with a url. Send {\"url\": \"http://host:port\"}, or give"
           + " ?url=http://host:port.";
 
@@ -47,7 +47,7 @@ public final class WorkerListRoutes {
   private final Heartbeats heartbeats;
   private final StatsHistory history;
   private final NodeClient client;
-  private final Bulkhead questions = Bulkhead.forQuestions();
+  private final Bulkhead statsRequestLimit = Bulkhead.forRequestsToWorkers();
 
   public WorkerListRoutes(
       MasterNode node, Heartbeats heartbeats, StatsHistory history, NodeClient client) {
@@ -85,8 +85,8 @@ public final class WorkerListRoutes {
 
   private void stats(Exchange exchange) throws IOException {
     int index = NamedIds.workerInPath(exchange);
-    WorkerStatus worker = node.use(store -> store.facts().status(index));
-    questions.run(
+    WorkerStatus worker = node.withStore(store -> store.facts().status(index));
+    statsRequestLimit.run(
         () -> {
           byte[] answer = client.stats(worker.address(), STATS_DEADLINE);
 
@@ -103,7 +103,7 @@ public final class WorkerListRoutes {
   public Optional<HeartbeatReply> answerLocally(Heartbeat heartbeat) {
     try {
       if (heartbeat.heard() == null
-          || !node.use(
+          || !node.withStore(
               store ->
                   store.election().isActing()
                       && store.directory().session().equals(heartbeat.heard().session()))) {
@@ -118,7 +118,8 @@ public final class WorkerListRoutes {
   }
 
   private void heartbeat(Exchange exchange) throws IOException {
-    Heartbeat heartbeat = JsonBodies.read(exchange, Heartbeat.class, HEARTBEAT_LIMIT, NO_HEARTBEAT);
+    Heartbeat heartbeat =
+        JsonBodies.read(exchange, Heartbeat.class, MAX_HEARTBEAT_BYTES, NOT_A_HEARTBEAT_MESSAGE);
     try {
       Json.write(exchange, 200, heartbeats.answer(heartbeat));
       history.add(heartbeat);
@@ -141,7 +142,7 @@ public final class WorkerListRoutes {
    */
   private int reserve(String url) {
     while (true) {
-      Optional<Integer> index = node.use(store -> store.registrar().reserve(url));
+      Optional<Integer> index = node.withStore(store -> store.registrar().reserve(url));
       if (index.isPresent()) {
         return index.get();
       }
@@ -163,7 +164,7 @@ public final class WorkerListRoutes {
     Optional<String> parameter = exchange.query().get("url");
     byte[] body =
         exchange.method().equals("POST")
-            ? JsonBodies.body(exchange, ADD_WORKER_LIMIT, NO_URL)
+            ? JsonBodies.body(exchange, MAX_ADD_WORKER_BYTES, MISSING_URL_MESSAGE)
             : new byte[0];
     if (parameter.isPresent() && body.length > 0) {
       throw invalid("Send the url in the query or in the body, not in both.");
@@ -172,16 +173,16 @@ public final class WorkerListRoutes {
   }
 
   private String url(byte[] body) {
-    String text = JsonBodies.text(body, NO_URL);
+    String text = JsonBodies.text(body, MISSING_URL_MESSAGE);
     if (text.startsWith("url=")) {
       Query form = new Query(text);
       form.requireOnly(List.of("url"));
       return form.get("url").orElse(null);
     }
-    Map<?, ?> members = WireJson.parse(body, Map.class, NO_URL);
+    Map<?, ?> members = WireJson.parse(body, Map.class, MISSING_URL_MESSAGE);
     if (members.size() == 1 && members.get("url") instanceof String url) {
       return url;
     }
-    throw invalid(NO_URL);
+    throw invalid(MISSING_URL_MESSAGE);
   }
 }

@@ -30,7 +30,7 @@ public final class Election implements AutoCloseable {
   private static final Duration SHORT_INTERVAL = Duration.ofMillis(250);
 
   /** How long a start or a takeover usually takes at most. */
-  private static final Duration SETTLING = Duration.ofSeconds(4);
+  private static final Duration USUAL_TAKEOVER_TIME = Duration.ofSeconds(4);
 
   private final Seeds seeds;
   private final Registry registry;
@@ -39,7 +39,7 @@ public final class Election implements AutoCloseable {
   private final Master master;
   private final Scheduler scheduler;
   private final Job job;
-  private final Mutex stepping;
+  private final Mutex stepLock;
 
   private volatile Role role;
   private volatile long lastReachedActing;
@@ -48,10 +48,10 @@ public final class Election implements AutoCloseable {
    * Whether this process has compared its registry with that of another running master at least
    * once, and has copied that one if it was newer.
    */
-  private volatile boolean hasCompared;
+  private volatile boolean hasComparedRegistry;
 
   // Guarded by stepping.
-  private boolean hasFollowed;
+  private boolean hasBeenStandby;
 
   /** The callbacks through which the election uses the other parts of this master. */
   public interface Master {
@@ -65,10 +65,10 @@ public final class Election implements AutoCloseable {
      * Forgets all heartbeats, because another master has received the latest ones, or the registry
      * was replaced.
      */
-    void startOver();
+    void forgetHeartbeats();
 
     /** Called after the role has changed. */
-    void entered(Role before, Role now);
+    void roleChanged(Role before, Role now);
   }
 
   /**
@@ -82,12 +82,12 @@ public final class Election implements AutoCloseable {
     this.group = group;
     this.master = master;
     this.scheduler = http.scheduler();
-    this.stepping = new Mutex(scheduler);
+    this.stepLock = new Mutex(scheduler);
     this.job = new TaskQueue(scheduler, "master-election").job(INTERVAL, this::run);
     this.peers = new MasterPeers(seeds, registry, http, this::report, this::peersChanged);
     this.lastReachedActing = scheduler.nanoTime();
     this.role =
-        peers.areAllAsked() && group.acts(registry.snapshot())
+        peers.areAllAsked() && group.mayAct(registry.snapshot())
             ? Role.ACTING
             : new Role(Role.Kind.STARTING, null, "Looking for the other masters.");
   }
@@ -115,16 +115,16 @@ public final class Election implements AutoCloseable {
 
   /** Whether this master gives orders and decides now. */
   public boolean isActing() {
-    return role.kind() == Role.Kind.ACTING && group.acts(registry.snapshot());
+    return role.kind() == Role.Kind.ACTING && group.mayAct(registry.snapshot());
   }
 
   /** Whether a master will probably act in a moment, so that a request should wait for it. */
-  public boolean isSettling() {
+  public boolean expectsActingMasterSoon() {
     boolean isExpected =
         role.kind() == Role.Kind.STARTING || registry.snapshot().registryGroup().isPresent();
     return !role.reachesActing()
         && isExpected
-        && scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos();
+        && scheduler.nanoTime() - lastReachedActing < USUAL_TAKEOVER_TIME.toNanos();
   }
 
   /** Whether this master has the registry of its cluster, and has looked for a later one. */
@@ -140,7 +140,7 @@ public final class Election implements AutoCloseable {
    * its registry with another master's, because both directories may have been restored together.
    */
   public boolean canCheckStartOf(String worker) {
-    return hasCompared
+    return hasComparedRegistry
         || isActing()
         || registry.snapshot().masters().filter(it -> it.urls().size() > 1).isEmpty()
         || !MasterPlan.host(worker).equals(MasterPlan.host(self()));
@@ -148,19 +148,19 @@ public final class Election implements AutoCloseable {
 
   /** Answers the report of another master with that of this one. */
   public MasterReport exchange(MasterReport other) {
-    peers.called(other);
+    peers.recordIncomingReport(other);
     return report();
   }
 
   private MasterReport report() {
     RegistrySnapshot now = registry.snapshot();
     Role.Kind kind =
-        role.kind() == Role.Kind.ACTING && !group.acts(now) ? Role.Kind.WAITING : role.kind();
+        role.kind() == Role.Kind.ACTING && !group.mayAct(now) ? Role.Kind.WAITING : role.kind();
     return new MasterReport(
         self(),
         kind,
         now.view().cluster() != null || now.masters().isPresent(),
-        now.decided(),
+        now.lastDecisionVersion(),
         now.view().version(),
         seeds.founder(),
         List.copyOf(peers.failures().keySet()),
@@ -174,7 +174,7 @@ public final class Election implements AutoCloseable {
    * @throws KittenException CONFLICT if this master has no registry, or knows that another one acts
    */
   public void takeOverAlone() {
-    stepping.run(
+    stepLock.run(
         () -> {
           if (!role.answersItself()) {
             throw new KittenException(
@@ -184,20 +184,21 @@ public final class Election implements AutoCloseable {
               .snapshot()
               .masters()
               .ifPresent(
-                  masters -> registry.impose(new Masters(masters.urls(), self(), null, true)));
+                  masters ->
+                      registry.forceMasters(new Masters(masters.urls(), self(), null, true)));
           enter(Role.ACTING);
         });
   }
 
   private void peersChanged() {
-    if (!isActing() || newer(peers.live()).isPresent()) {
+    if (!isActing() || peerWithNewerRegistry(peers.live()).isPresent()) {
       job.wake();
     }
   }
 
   private Duration run() {
     try {
-      stepping.run(this::step);
+      stepLock.run(this::step);
     } catch (KittenException e) {
       LOGGER.debug("A step of the election failed, and is repeated", e);
     }
@@ -207,9 +208,9 @@ public final class Election implements AutoCloseable {
   private void step() {
     boolean areAllAsked = peers.areAllAsked();
     copyFromPeers();
-    Optional<Role> following = following();
+    Optional<Role> following = roleIfAnotherActs();
     if (following.isPresent()) {
-      hasFollowed = true;
+      hasBeenStandby = true;
       enter(following.get());
       return;
     }
@@ -217,7 +218,10 @@ public final class Election implements AutoCloseable {
       return;
     }
     RegistrySnapshot now = registry.snapshot();
-    enter(now.registryGroup().isPresent() ? withGroup(now) : withoutGroup(now, areAllAsked));
+    enter(
+        now.registryGroup().isPresent()
+            ? roleWithRegistryGroup(now)
+            : roleWithoutRegistryGroup(now, areAllAsked));
     if (isActing()) {
       registry.runExclusively(this::updateMasters);
     }
@@ -231,27 +235,27 @@ public final class Election implements AutoCloseable {
     List<MasterPeers.Peer> live = peers.live();
     RegistrySnapshot now = registry.snapshot();
     Optional<MasterPeers.Peer> source =
-        newer(live)
+        peerWithNewerRegistry(live)
             .or(
                 () ->
                     live.stream()
                         .filter(
                             peer ->
                                 peer.url().equals(role.target())
-                                    && peer.report().decided() == now.decided()
+                                    && peer.report().decided() == now.lastDecisionVersion()
                                     && peer.report().version() != now.view().version())
                         .findAny());
     try {
       source.map(peers::fetch).ifPresent(this::copy);
-      hasCompared |= !live.isEmpty();
+      hasComparedRegistry |= !live.isEmpty();
     } catch (KittenException e) {
       LOGGER.debug("The registry could not be copied", e);
     }
   }
 
-  private Optional<MasterPeers.Peer> newer(List<MasterPeers.Peer> live) {
+  private Optional<MasterPeers.Peer> peerWithNewerRegistry(List<MasterPeers.Peer> live) {
     return live.stream()
-        .filter(peer -> peer.report().decided() > registry.snapshot().decided())
+        .filter(peer -> peer.report().decided() > registry.snapshot().lastDecisionVersion())
         .max(Comparator.comparing(peer -> peer.report().decided()));
   }
 
@@ -260,23 +264,23 @@ public final class Election implements AutoCloseable {
         registry.exclusively(
             now -> {
               boolean isNews =
-                  other.decided() > now.decided()
-                      || (other.decided() == now.decided()
+                  other.lastDecisionVersion() > now.lastDecisionVersion()
+                      || (other.lastDecisionVersion() == now.lastDecisionVersion()
                           && other.masters().isPresent()
                           && !role.answersItself());
               if (isNews) {
-                group.lost();
-                registry.copy(other);
+                group.markLeaseLost();
+                registry.replaceWith(other);
               }
               return isNews;
             });
     if (isCopied && role.answersItself()) {
-      master.startOver();
+      master.forgetHeartbeats();
     }
   }
 
   /** The role of this master if another one is known to act. */
-  private Optional<Role> following() {
+  private Optional<Role> roleIfAnotherActs() {
     return peers
         .acting()
         .map(peer -> new Role(Role.Kind.STANDBY, peer.url(), null))
@@ -286,7 +290,7 @@ public final class Election implements AutoCloseable {
                     .filter(
                         peer ->
                             peer.report().role() == Role.Kind.STANDBY
-                                && !seeds.isNamedIn(registry.snapshot()))
+                                && !seeds.isActingAccordingTo(registry.snapshot()))
                     .map(peer -> new Role(Role.Kind.DETACHED, peer.url(), null))
                     .findFirst());
   }
@@ -295,18 +299,18 @@ public final class Election implements AutoCloseable {
    * Determines the role when a replicated group stores the shared registry. Asks that group for the
    * lease of the acting master, in order to renew it or to take over.
    */
-  private Role withGroup(RegistrySnapshot now) {
+  private Role roleWithRegistryGroup(RegistrySnapshot now) {
     if (!registry.isWritable()) {
-      group.lost();
+      group.markLeaseLost();
       String reason = "The disk of the master at " + self() + " is full, or has failed.";
       // With a full or failed disk, this master cannot record that workers have started. So it
       // leaves their heartbeats to another waiting master, if there is one.
       return peers.live().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
           ? new Role(Role.Kind.DETACHED, null, reason)
-          : waiting(reason);
+          : waitingRole(reason);
     }
     if (isCutOff(now)) {
-      group.lost();
+      group.markLeaseLost();
       return new Role(
           Role.Kind.DETACHED,
           null,
@@ -316,28 +320,30 @@ public final class Election implements AutoCloseable {
         && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
       // Begin to answer heartbeats now: the workers may need a reply before the registry group can
       // elect a leader.
-      enter(waiting("One is taking over."));
+      enter(waitingRole("One is taking over."));
     }
     if (role.kind() != Role.Kind.ACTING && mayBeCutOff()) {
-      return waiting("One is taking over.");
+      return waitingRole("One is taking over.");
     }
     try {
       RegistryGroup.Grant grant = group.tryLease(now, now.registryGroup().orElseThrow());
       if (!grant.holder().equals(self())) {
-        group.lost();
-        return withoutLease(grant.holder());
+        group.markLeaseLost();
+        return roleWithoutLease(grant.holder());
       }
-      if (grant.version() > registry.exclusively(RegistrySnapshot::decided)) {
+      if (grant.version() > registry.exclusively(RegistrySnapshot::lastDecisionVersion)) {
         copy(RegistryCodec.decode(group.read(now, grant).content()));
       }
       boolean wasActing = isActing();
-      boolean acts = registry.exclusively(latest -> hold(latest, now.decided(), grant.version()));
+      boolean acts =
+          registry.exclusively(
+              latest -> confirmAsActing(latest, now.lastDecisionVersion(), grant.version()));
       if (acts && !wasActing) {
-        master.startOver();
+        master.forgetHeartbeats();
       }
-      return acts ? Role.ACTING : waiting("One is taking over.");
+      return acts ? Role.ACTING : waitingRole("One is taking over.");
     } catch (KittenException e) {
-      return isActing() ? Role.ACTING : waiting(e.getMessage());
+      return isActing() ? Role.ACTING : waitingRole(e.getMessage());
     }
   }
 
@@ -355,15 +361,15 @@ public final class Election implements AutoCloseable {
    * takeover would.
    */
   private boolean mayBeCutOff() {
-    return scheduler.nanoTime() - lastReachedActing < SETTLING.toNanos()
+    return scheduler.nanoTime() - lastReachedActing < USUAL_TAKEOVER_TIME.toNanos()
         && peers.live().stream()
             .anyMatch(peer -> peer.report().unreachable().equals(List.of(self())));
   }
 
   /** The role while another master has the lease, but is not known to act. */
-  private Role withoutLease(String holder) {
+  private Role roleWithoutLease(String holder) {
     return peers.live().stream().anyMatch(peer -> peer.report().url().equals(holder))
-        ? waiting("The one at " + holder + " is taking over.")
+        ? waitingRole("The one at " + holder + " is taking over.")
         : new Role(
             Role.Kind.DETACHED,
             null,
@@ -376,14 +382,14 @@ public final class Election implements AutoCloseable {
    *
    * @param before the version of the registry here before the group reported the saved one
    */
-  private boolean hold(RegistrySnapshot now, long before, long saved) {
-    if (now.registryGroup().isEmpty() || saved > now.decided()) {
+  private boolean confirmAsActing(RegistrySnapshot now, long before, long saved) {
+    if (now.registryGroup().isEmpty() || saved > now.lastDecisionVersion()) {
       return false;
     }
-    if (!seeds.isNamedIn(now) || saved < before) {
+    if (!seeds.isActingAccordingTo(now) || saved < before) {
       registry.takeOver(self(), saved);
     }
-    group.renewed();
+    group.markLeaseRenewed();
     return true;
   }
 
@@ -392,8 +398,8 @@ public final class Election implements AutoCloseable {
    * takeover then: which master acts follows from the registry and from how this master was
    * started, with or without {@code --join}.
    */
-  private Role withoutGroup(RegistrySnapshot now, boolean areAllAsked) {
-    if (seeds.isNamedIn(now)) {
+  private Role roleWithoutRegistryGroup(RegistrySnapshot now, boolean areAllAsked) {
+    if (seeds.isActingAccordingTo(now)) {
       return Role.ACTING;
     }
     if (now.masters().isEmpty()) {
@@ -405,17 +411,17 @@ public final class Election implements AutoCloseable {
       return Role.ACTING;
     }
     Masters masters = now.masters().get();
-    if (seeds.urls().isEmpty() && !masters.elected() && !hasFollowed && areAllAsked) {
-      registry.impose(masters.withActing(self()));
+    if (seeds.urls().isEmpty() && !masters.elected() && !hasBeenStandby && areAllAsked) {
+      registry.forceMasters(masters.withActing(self()));
       return Role.ACTING;
     }
-    return waiting(
+    return waitingRole(
         "The one at "
             + masters.acting()
             + " does not answer, and others take over only with three copies.");
   }
 
-  private Role waiting(String reason) {
+  private Role waitingRole(String reason) {
     String first =
         peers.live().stream()
             .filter(
@@ -435,17 +441,17 @@ public final class Election implements AutoCloseable {
    */
   private void updateMasters(RegistrySnapshot now) {
     Optional<Masters> planned =
-        MasterPlan.masters(seeds, now, peers).filter(masters -> group.acts(now));
+        MasterPlan.masters(seeds, now, peers).filter(masters -> group.mayAct(now));
     planned.ifPresent(registry::saveWith);
     planned
         .filter(masters -> masters.group() == null && masters.urls().size() > 1)
-        .flatMap(masters -> MasterPlan.group(master.facts()))
+        .flatMap(masters -> MasterPlan.groupForRegistry(master.facts()))
         .filter(keeper -> registry.fitsInGroup())
         .ifPresent(
             keeper -> {
               RegistryGroup.Grant grant = group.lease(now, keeper);
-              group.renewed();
-              registry.impose(planned.get().withGroup(keeper.uuid()));
+              group.markLeaseRenewed();
+              registry.forceMasters(planned.get().withGroup(keeper.uuid()));
               registry.takeOver(self(), grant.version());
             });
   }
@@ -456,12 +462,12 @@ public final class Election implements AutoCloseable {
       lastReachedActing = scheduler.nanoTime();
     }
     if (next.answersItself() && !before.answersItself()) {
-      master.startOver();
+      master.forgetHeartbeats();
     }
     role = next;
     if (next.kind() != before.kind() || !Objects.equals(next.target(), before.target())) {
       peers.askNow();
-      master.entered(before, next);
+      master.roleChanged(before, next);
     }
   }
 

@@ -30,17 +30,17 @@ import org.eclipse.jetty.client.Request;
  */
 public final class MasterPeers implements AutoCloseable {
   /** The route for reports. */
-  public static final String REPORTS = "/local/masters";
+  public static final String REPORTS_PATH = "/local/masters";
 
   /** Sends this master's report to another master, which answers with its own. */
   public static final Endpoint<MasterReport, MasterReport> EXCHANGE_REPORTS =
-      Endpoint.of("POST " + REPORTS)
+      Endpoint.of("POST " + REPORTS_PATH)
           .taking(
               MasterReport.class, 4 << 20, "The body is not a report. Only masters use this route.")
           .returning(MasterReport.class);
 
   /** The route for the whole registry. */
-  public static final String REGISTRY = "/local/registry";
+  public static final String REGISTRY_PATH = "/local/registry";
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration SEARCH_INTERVAL = Duration.ofMillis(300);
@@ -56,7 +56,7 @@ public final class MasterPeers implements AutoCloseable {
   private final Seeds seeds;
   private final Registry registry;
   private final NodeHttp http;
-  private final Supplier<MasterReport> own;
+  private final Supplier<MasterReport> ownReport;
   private final Runnable changed;
   private final Job job;
 
@@ -84,11 +84,15 @@ public final class MasterPeers implements AutoCloseable {
    * @param changed called after each answer and each failure; must not wait
    */
   MasterPeers(
-      Seeds seeds, Registry registry, NodeHttp http, Supplier<MasterReport> own, Runnable changed) {
+      Seeds seeds,
+      Registry registry,
+      NodeHttp http,
+      Supplier<MasterReport> ownReport,
+      Runnable changed) {
     this.seeds = seeds;
     this.registry = registry;
     this.http = http;
-    this.own = own;
+    this.ownReport = ownReport;
     this.changed = changed;
     this.job = new TaskQueue(http.scheduler(), "master-peers").job(INTERVAL, this::ask);
     noteHostsOfWorkers();
@@ -112,14 +116,14 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** Notes a master that has sent its report. It is treated as live only once it also answers. */
-  synchronized void called(MasterReport caller) {
+  synchronized void recordIncomingReport(MasterReport caller) {
     if (caller.url().equals(seeds.self())) {
       return;
     }
     Contact contact = contacts.computeIfAbsent(caller.url(), url -> new Contact());
     contact.calledAt = now();
-    if (!isAsked(contact)
-        || caller.decided() > registry.snapshot().decided()
+    if (!hasAnsweredOrFailed(contact)
+        || caller.decided() > registry.snapshot().lastDecisionVersion()
         || (contact.report != null && caller.role() != contact.report.role())) {
       ask(caller.url(), contact);
       job.wakeWithin(INTERVAL);
@@ -139,7 +143,7 @@ public final class MasterPeers implements AutoCloseable {
             ask(url, contact);
           }
         });
-    return contacts.isEmpty() || acting.isPresent() || own.get().role() == Role.Kind.ACTING
+    return contacts.isEmpty() || acting.isPresent() || ownReport.get().role() == Role.Kind.ACTING
         ? INTERVAL
         : SEARCH_INTERVAL;
   }
@@ -162,7 +166,7 @@ public final class MasterPeers implements AutoCloseable {
     if (!contact.isBeingAsked) {
       contact.isBeingAsked = true;
       Future<?> unused =
-          http.ask(address(url), EXCHANGE_REPORTS.sending(own.get()), DEADLINE)
+          http.ask(address(url), EXCHANGE_REPORTS.sending(ownReport.get()), DEADLINE)
               .whenComplete((report, failure) -> answered(contact, report, failure));
     }
   }
@@ -189,7 +193,7 @@ public final class MasterPeers implements AutoCloseable {
 
   /** The registry of another master. */
   RegistrySnapshot fetch(Peer peer) {
-    Request request = http.request(address(peer.url()), "GET", RequestTarget.of(REGISTRY));
+    Request request = http.request(address(peer.url()), "GET", RequestTarget.of(REGISTRY_PATH));
     return RegistryCodec.decode(http.call(request, DEADLINE));
   }
 
@@ -215,7 +219,7 @@ public final class MasterPeers implements AutoCloseable {
   Optional<Peer> acting() {
     RegistrySnapshot now = registry.snapshot();
     return live().stream()
-        .filter(peer -> peer.report().role() == Role.Kind.ACTING && !seeds.isNamedIn(now))
+        .filter(peer -> peer.report().role() == Role.Kind.ACTING && !seeds.isActingAccordingTo(now))
         .filter(
             peer -> now.masters().map(it -> it.acting().equals(peer.report().url())).orElse(true))
         .findFirst();
@@ -252,10 +256,10 @@ public final class MasterPeers implements AutoCloseable {
   /** Whether each known master has answered or failed once. */
   synchronized boolean areAllAsked() {
     updateContacts();
-    return contacts.values().stream().allMatch(MasterPeers::isAsked);
+    return contacts.values().stream().allMatch(MasterPeers::hasAnsweredOrFailed);
   }
 
-  private static boolean isAsked(Contact contact) {
+  private static boolean hasAnsweredOrFailed(Contact contact) {
     return contact.report != null || contact.failure != null;
   }
 

@@ -50,10 +50,10 @@ final class MasterPlan {
    * Returns the group that can begin to store the shared registry: the replicated group with the
    * lowest id, once it has all its members and all of them take part. Empty until then.
    */
-  static Optional<Group> group(ClusterFacts facts) {
+  static Optional<Group> groupForRegistry(ClusterFacts facts) {
     return facts.replicatedGroups().stream()
         .findFirst()
-        .filter(group -> group.members().size() >= group.copies() && facts.isReached(group))
+        .filter(group -> group.members().size() >= group.copies() && facts.isReachable(group))
         .filter(
             group ->
                 group.members().stream()

@@ -16,7 +16,7 @@ import java.util.Objects;
  *
  * @param hasCluster whether the master knows a cluster, or has founded one
  * @param decided the version of the last decision in its registry; see {@link
- *     RegistrySnapshot#decided}
+ *     RegistrySnapshot#lastDecisionVersion}
  * @param version the version of its view
  * @param founder the URL of the master that it expects to found a new cluster, or null; see {@link
  *     Seeds#founder}

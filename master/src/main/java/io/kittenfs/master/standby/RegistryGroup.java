@@ -49,18 +49,18 @@ public final class RegistryGroup implements SharedRegistry {
   }
 
   /** Whether this master may decide, as far as it knows. */
-  boolean acts(RegistrySnapshot now) {
-    return seeds.isNamedIn(now)
+  boolean mayAct(RegistrySnapshot now) {
+    return seeds.isActingAccordingTo(now)
         && (now.registryGroup().isEmpty() || scheduler.nanoTime() - leaseEnd < 0);
   }
 
   /** Notes that this master has the lease and the latest registry. */
-  void renewed() {
+  void markLeaseRenewed() {
     leaseEnd = scheduler.nanoTime() + TIMEOUT.toNanos();
   }
 
   /** Ends this master's lease now, because another master may have become the acting one. */
-  void lost() {
+  void markLeaseLost() {
     leaseEnd = scheduler.nanoTime();
   }
 
@@ -100,7 +100,7 @@ public final class RegistryGroup implements SharedRegistry {
     // A new leader of the group may grant the lease to a delayed request of a master that no
     // longer wants it. So this master ignores another lease holder and keeps acting until that one
     // has written a newer registry.
-    return acts(now) && grant.version() == now.decided()
+    return mayAct(now) && grant.version() == now.lastDecisionVersion()
         ? new Grant(grant.leader(), seeds.self(), grant.version())
         : grant;
   }
@@ -121,7 +121,7 @@ public final class RegistryGroup implements SharedRegistry {
 
   @Override
   public void requireActing(RegistrySnapshot now) {
-    if (!acts(now)) {
+    if (!mayAct(now)) {
       throw unchanged("No master acts at the moment; kittenfs status shows why.");
     }
   }
@@ -129,11 +129,11 @@ public final class RegistryGroup implements SharedRegistry {
   @Override
   public void requireLatest(RegistrySnapshot now) {
     if (now.registryGroup().isPresent()) {
-      untilDone(
+      retryWithLease(
           now,
           false,
           grant -> {
-            if (read(now, grant).version() != now.decided()) {
+            if (read(now, grant).version() != now.lastDecisionVersion()) {
               throw new KittenException(
                   ErrorCode.PRECONDITION_FAILED, "Another master has taken over.");
             }
@@ -146,17 +146,17 @@ public final class RegistryGroup implements SharedRegistry {
     Group group = now.registryGroup().orElseThrow();
     Endpoint.Call<Void> call =
         Endpoints.REPLACE_REGISTRY.sending(next, group.id(), group.uuid(), expected);
-    untilDone(now, true, grant -> http.call(grant.leader(), call, DEADLINE.multipliedBy(2)));
+    retryWithLease(now, true, grant -> http.call(grant.leader(), call, DEADLINE.multipliedBy(2)));
   }
 
   /** Repeats a request while the group elects a leader. If it fails, this master stops acting. */
-  private void untilDone(RegistrySnapshot now, boolean writes, Consumer<Grant> request) {
+  private void retryWithLease(RegistrySnapshot now, boolean writes, Consumer<Grant> request) {
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     boolean mayHaveWritten = false;
     while (true) {
       try {
         request.accept(lease(now, now.registryGroup().orElseThrow()));
-        renewed();
+        markLeaseRenewed();
         return;
       } catch (KittenException e) {
         mayHaveWritten |=
@@ -164,7 +164,7 @@ public final class RegistryGroup implements SharedRegistry {
         boolean isDeposed =
             e.code() == ErrorCode.CONFLICT || e.code() == ErrorCode.PRECONDITION_FAILED;
         if (isDeposed || scheduler.nanoTime() - end >= 0) {
-          lost();
+          markLeaseLost();
           throw mayHaveWritten ? unknown() : unchanged(e.getMessage());
         }
       }

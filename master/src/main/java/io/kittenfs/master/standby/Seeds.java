@@ -23,7 +23,7 @@ public record Seeds(String self, List<String> urls) {
   }
 
   /** Whether a registry names this master as the acting one, or belongs to it alone. */
-  boolean isNamedIn(RegistrySnapshot now) {
+  boolean isActingAccordingTo(RegistrySnapshot now) {
     return now.masters()
         .map(masters -> masters.acting().equals(self))
         .orElseGet(() -> actsAlone(now));

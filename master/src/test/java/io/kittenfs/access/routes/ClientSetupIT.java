@@ -21,7 +21,7 @@ class ClientSetupIT {
         new ClientSetup(
             "https://[::1]:3000", Optional.of("/my ca.pem"), "t", "a", "s", List.of(prefix));
     // That of aws has the prefix in its comment.
-    String lines = setup.of("restic") + setup.of("aws");
+    String lines = setup.scriptFor("restic") + setup.scriptFor("aws");
     Process shell =
         new ProcessBuilder(
                 "sh", "-c", lines + "printf '%s|' \"$RESTIC_REPOSITORY\" \"$RESTIC_CACERT\"")

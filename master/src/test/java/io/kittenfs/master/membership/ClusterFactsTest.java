@@ -19,9 +19,9 @@ class ClusterFactsTest {
     cluster.down(1);
     cluster.closed(2);
     cluster.pending(3);
-    assertThat(cluster.facts().available()).containsExactly(0);
-    assertThat(cluster.facts().active()).containsExactly(0);
-    assertThat(cluster.facts().pending()).containsExactly(3);
+    assertThat(cluster.facts().availableGroups()).containsExactly(0);
+    assertThat(cluster.facts().activeGroups()).containsExactly(0);
+    assertThat(cluster.facts().pendingWorkers()).containsExactly(3);
   }
 
   @Test
@@ -29,15 +29,15 @@ class ClusterFactsTest {
     cluster.bootstrap(0, 1);
     cluster.down(1);
     cluster.down(2);
-    assertThat(cluster.facts().active()).containsExactly(0, 1, 3);
+    assertThat(cluster.facts().activeGroups()).containsExactly(0, 1, 3);
   }
 
   @Test
   void aGroupThatIsDrainedIsNeither() {
     cluster.bootstrap(0, 1);
     cluster.apply(new Drain(1, true, new TreeSet<>(List.of(0)), Instant.EPOCH));
-    assertThat(cluster.facts().available()).containsExactly(0, 2, 3);
-    assertThat(cluster.facts().active()).containsExactly(0, 2, 3);
+    assertThat(cluster.facts().availableGroups()).containsExactly(0, 2, 3);
+    assertThat(cluster.facts().activeGroups()).containsExactly(0, 2, 3);
     assertThat(cluster.facts().status(1).state()).isEqualTo(MemberState.DRAINING);
     assertThat(cluster.facts().status(1).slots()).isEqualTo(512);
   }

@@ -23,7 +23,7 @@ class CopiesAwayTest {
 
   private void heard(GroupReport copy) {
     cluster.report(WORKER, copy);
-    liveness.lastHeard(
+    liveness.recordHeartbeat(
         WORKER,
         cluster.heartbeat(WORKER),
         cluster.snapshot().groupsOf(cluster.heartbeat(WORKER).voter()),

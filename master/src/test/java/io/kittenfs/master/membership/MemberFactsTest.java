@@ -18,9 +18,9 @@ class MemberFactsTest {
 
   @Test
   void theyAreOfOneTime() {
-    liveness.lastHeard(0, cluster.heartbeat(0), Set.of(), Map.of());
+    liveness.recordHeartbeat(0, cluster.heartbeat(0), Set.of(), Map.of());
     Instant first = now;
-    liveness.lastHeard(1, cluster.heartbeat(1), Set.of(), Map.of());
+    liveness.recordHeartbeat(1, cluster.heartbeat(1), Set.of(), Map.of());
     Instant second = now;
 
     assertThat(liveness.of(cluster.snapshot().workers()))

@@ -51,7 +51,7 @@ class DissolvedGroupsTest {
             facts::reportOf,
             facts.clocks(),
             group -> false,
-            facts::outdated,
+            facts::renewedOutdatedClaims,
             member -> false)
         .all();
   }
@@ -88,7 +88,7 @@ class DissolvedGroupsTest {
             new ChangeRebalance(
                 before,
                 before.planned(
-                    cluster.facts().active(),
+                    cluster.facts().activeGroups(),
                     List.of(moves),
                     cluster.facts().table(),
                     Instant.EPOCH)));

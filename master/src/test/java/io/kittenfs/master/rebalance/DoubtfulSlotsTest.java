@@ -34,7 +34,7 @@ class DoubtfulSlotsTest {
             own.stream().map(slot -> new SlotRange(slot, slot, 1)).toList(),
             List.of(own.get(3)));
 
-    DoubtfulSlots doubtful = new RecoveryCheck(cluster.facts()).doubtful(FIRST_GROUP, copy);
+    DoubtfulSlots doubtful = new RecoveryCheck(cluster.facts()).doubtfulSlots(FIRST_GROUP, copy);
     assertThat(doubtful.missing()).containsExactly(missing);
     assertThat(doubtful.elsewhere()).containsExactly(elsewhere);
     assertThat(doubtful.moving()).containsExactly(own.get(3));

@@ -159,7 +159,9 @@ class MemberPlanTest {
     assertThat(cluster.apply(new ChangeRebalance(before, before.withByRoom(true)))).isTrue();
     cluster.room(3, 0);
     assertThat(steps()).isEmpty();
-    assertThat(MoveObstacles.toShares(cluster.facts())).as("a promise that it joins").isEmpty();
+    assertThat(MoveObstacles.whyWorkersHaveNoSlots(cluster.facts()))
+        .as("a promise that it joins")
+        .isEmpty();
 
     cluster.room(3, 900);
     take();

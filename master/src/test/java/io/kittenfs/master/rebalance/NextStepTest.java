@@ -84,16 +84,18 @@ class NextStepTest {
   void slotsWaitForTheLeaderThatTheirNewGroupIsToHave() {
     ClusterFactsFixture copies = ClusterFactsFixture.withThreeCopies();
     int group = ClusterFactsFixture.FIRST_GROUP;
-    assertThat(NextStep.isNewLeaderToChange(copies.facts(), true)).isFalse();
+    assertThat(NextStep.willNewGroupChangeLeader(copies.facts(), true)).isFalse();
     SlotReport none = ClusterFactsFixture.copy(group, true, 10, 0).slots();
     copies.report(1, Samples.groupReport(group, 2, none, 10, 0, null));
     copies.report(0, Samples.groupReport(group, 2, null, 10, 0, null));
-    assertThat(NextStep.isNewLeaderToChange(copies.facts(), false)).isTrue();
+    assertThat(NextStep.willNewGroupChangeLeader(copies.facts(), false)).isTrue();
     copies.giveUp(0, group);
-    assertThat(NextStep.isNewLeaderToChange(copies.facts(), false)).isFalse();
-    assertThat(NextStep.isNewLeaderToChange(copies.facts(), true)).as("its copy opens").isTrue();
+    assertThat(NextStep.willNewGroupChangeLeader(copies.facts(), false)).isFalse();
+    assertThat(NextStep.willNewGroupChangeLeader(copies.facts(), true))
+        .as("its copy opens")
+        .isTrue();
     copies.down(0);
-    assertThat(NextStep.isNewLeaderToChange(copies.facts(), true)).isFalse();
+    assertThat(NextStep.willNewGroupChangeLeader(copies.facts(), true)).isFalse();
   }
 
   @Test

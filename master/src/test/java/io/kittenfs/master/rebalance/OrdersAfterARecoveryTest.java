@@ -40,7 +40,7 @@ class OrdersAfterARecoveryTest {
             cluster.facts()::reportOf,
             cluster.facts().clocks(),
             group -> false,
-            cluster.facts()::outdated,
+            cluster.facts()::renewedOutdatedClaims,
             member -> false)
         .all();
   }

@@ -54,7 +54,7 @@ class OrdersOfAReplacementTest {
             facts::reportOf,
             facts.clocks(),
             group -> remainingMembersAreCaughtUp,
-            facts::outdated,
+            facts::renewedOutdatedClaims,
             member -> false)
         .all();
   }

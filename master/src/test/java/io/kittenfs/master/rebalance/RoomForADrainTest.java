@@ -21,7 +21,7 @@ class RoomForADrainTest {
     cluster.disk(0, withCapacity("0", leaving, 700));
     cluster.disk(1, withCapacity("1", second, 0));
     cluster.disk(2, withCapacity("2", third, 0));
-    assertThat(new Disks(cluster.facts()).missingWithout(0)).isEqualTo(missing);
+    assertThat(new Disks(cluster.facts()).bytesLackingToDrain(0)).isEqualTo(missing);
   }
 
   /** It has room for 400 bytes, on a file system with room for 500. */

@@ -33,7 +33,7 @@ class StalledGroupsTest {
   private final StalledGroups stalled = new StalledGroups(() -> Instant.ofEpochSecond(second));
   private Group group =
       Group.replicated(FIRST_GROUP, new UUID(1, 1), PEERS, 0)
-          .agreed(AGREED)
+          .withAgreedConfiguration(AGREED)
           .led(new Group.Leader(0, TERM));
 
   private static PeerId vote(int worker) {
@@ -54,7 +54,7 @@ class StalledGroupsTest {
     List<Long> elections = new ArrayList<>();
     for (long end = second + seconds; second < end; second++) {
       stalled
-          .election(group, worker -> Optional.ofNullable(reports.get(worker)))
+          .electionOrderIfDue(group, worker -> Optional.ofNullable(reports.get(worker)))
           .ifPresent(
               order -> {
                 assertThat(order)

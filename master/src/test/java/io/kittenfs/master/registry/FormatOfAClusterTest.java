@@ -36,7 +36,7 @@ class FormatOfAClusterTest {
     upgrade(first);
 
     assertThat(master.view().format()).isEqualTo(Releases.PREVIOUS_FORMAT);
-    assertThat(Releases.notUpgraded(master.snapshot().workersBefore(Releases.FORMAT)))
+    assertThat(Releases.notUpgraded(master.snapshot().workersWithoutFormat(Releases.FORMAT)))
         .hasMessageContainingAll("worker 1 at http://b:2", "kittenfs cluster rm")
         .hasMessageNotContaining("http://a:1");
   }

@@ -52,7 +52,7 @@ class GroupsOfALostMasterTest {
     one.groups = List.of();
     one.register(cluster.master);
     assertThat(cluster.row(GROUP).reportedBy()).containsExactly(0, 1, 2);
-    assertThat(cluster.row(GROUP).isToBegin(1, one.vote.peer())).isFalse();
+    assertThat(cluster.row(GROUP).shouldCreateCopy(1, one.vote.peer())).isFalse();
   }
 
   @Test
@@ -64,7 +64,7 @@ class GroupsOfALostMasterTest {
     fresh.master.loseDisk();
     fresh.register();
     assertThat(fresh.master.view().groups()).hasSize(3);
-    assertThat(fresh.row(GROUP).isToBegin(1, fresh.workers.get(1).vote.peer())).isTrue();
+    assertThat(fresh.row(GROUP).shouldCreateCopy(1, fresh.workers.get(1).vote.peer())).isTrue();
   }
 
   @Test

@@ -67,7 +67,7 @@ class HeartbeatWithoutNewsTest {
   }
 
   private Optional<RegisterOutcome> known() {
-    return registry.knows(worker.registration(null, true));
+    return registry.outcomeIfUnchanged(worker.registration(null, true));
   }
 
   private Optional<RegisterOutcome> knownWith(SlotReport report) {

@@ -130,7 +130,7 @@ class MembersOfGroupsChangeTest {
   void itIsNotToBeginAnew() {
     assertThat(change(null, COMING)).isTrue();
     agree(0, 1, 0, 1, 2, 3);
-    assertThat(cluster.row(GROUP).isToBegin(3, vote(3))).isFalse();
+    assertThat(cluster.row(GROUP).shouldCreateCopy(3, vote(3))).isFalse();
   }
 
   @Test

@@ -66,7 +66,7 @@ class RecoverGroupTest {
     assertThat(now.uuid()).isEqualTo(NAME);
     assertThat(now.copies()).isEqualTo(3);
     assertThat(now.led()).isNull();
-    assertThat(cluster.row(GROUP).isToBegin(2, before.peerOf(2).orElseThrow())).isTrue();
+    assertThat(cluster.row(GROUP).shouldCreateCopy(2, before.peerOf(2).orElseThrow())).isTrue();
     assertThatThrownBy(() -> recover(2)).isInstanceOf(Refusal.class);
   }
 
@@ -111,7 +111,7 @@ class RecoverGroupTest {
     Integer count = cluster.master.apply(new AcceptLoss(lost, new TreeSet<>(Set.of(GROUP))));
     assertThat(count).isPositive();
     long anew = cluster.master.slots().table().epoch(forgotten);
-    assertThat(cluster.master.slots().revoked(GROUP, List.of(claim, old)))
+    assertThat(cluster.master.slots().revokedClaims(GROUP, List.of(claim, old)))
         .containsExactly(new SlotRange(forgotten, forgotten, anew - 1));
   }
 

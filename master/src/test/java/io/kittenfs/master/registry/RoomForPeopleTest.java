@@ -27,7 +27,7 @@ class RoomForPeopleTest {
   private RegistrySnapshot registry = new RegistryFixture().snapshot();
 
   private Credential person(String name, Instant time) {
-    return Credential.blank(name, time, random)
+    return Credential.withoutRights(name, time, random)
         .with(
             Account.NONE.withPerson(
                 new Person("provider", name, "policy", List.of(), time.getEpochSecond())));
@@ -52,9 +52,10 @@ class RoomForPeopleTest {
                 active,
                 person("idle", NOW),
                 disabled.with(disabled.account().withStatus(true, true)),
-                Credential.blank("key", NOW, random).with(Account.NONE.withParent(withKey.id()))));
+                Credential.withoutRights("key", NOW, random)
+                    .with(Account.NONE.withParent(withKey.id()))));
     while (all.size() < TokenRow.MAX_TOKENS / 4 * 3) {
-      all.add(Credential.blank("token", NOW, random));
+      all.add(Credential.withoutRights("token", NOW, random));
     }
     LocalDate today = LocalDate.ofInstant(LATER, ZoneOffset.UTC);
     registry =

@@ -80,7 +80,7 @@ class SettingsOfBucketsTest {
                               new EventRule(
                                   "",
                                   EventRule.arnOf("scan"),
-                                  List.of(EventRule.CREATED + "*"),
+                                  List.of(EventRule.CREATED_PREFIX + "*"),
                                   "in/",
                                   "")))),
               everything("box.2")));

@@ -119,8 +119,9 @@ class SlotRulesTest {
     zero.register(master);
     assertThat(master.view().slots().group(5)).isEqualTo(1);
     assertThat(master.view().slots().epoch(5)).isEqualTo(2);
-    assertThat(master.slots().revoked(0, zero.claims)).containsExactly(new SlotRange(5, 5, 2));
-    assertThat(master.slots().revoked(1, one.claims)).isEmpty();
+    assertThat(master.slots().revokedClaims(0, zero.claims))
+        .containsExactly(new SlotRange(5, 5, 2));
+    assertThat(master.slots().revokedClaims(1, one.claims)).isEmpty();
   }
 
   @Test
@@ -130,8 +131,8 @@ class SlotRulesTest {
     zero.claims = List.of(new SlotRange(0, 511, 3));
     zero.register(master);
 
-    assertThat(master.slots().revoked(0, earlier)).isEmpty();
-    assertThat(master.slots().revoked(1, earlier)).containsExactly(new SlotRange(0, 511, 3));
+    assertThat(master.slots().revokedClaims(0, earlier)).isEmpty();
+    assertThat(master.slots().revokedClaims(1, earlier)).containsExactly(new SlotRange(0, 511, 3));
   }
 
   @Test
@@ -233,7 +234,7 @@ class SlotRulesTest {
     one.claims = List.of(new SlotRange(512, 1022, 1), new SlotRange(1023, 1023, 3));
     one.register(master);
     assertThat(master.view().slots().count(0)).isEqualTo(1024);
-    assertThat(master.slots().revoked(1, one.claims))
+    assertThat(master.slots().revokedClaims(1, one.claims))
         .containsExactly(new SlotRange(512, 1023, master.slots().highestEpoch()));
   }
 
@@ -380,10 +381,10 @@ class SlotRulesTest {
             workers(0, 1), List.of(new Move(1, 0, 1), new Move(2, 0, 1)), before, NOW);
     SlotTable after = before.change().set(1, 1, 2).build();
 
-    assertThat(rebalance.left(after)).containsExactly(new Move(2, 0, 1));
-    assertThat(rebalance.done(after)).isEqualTo(1);
+    assertThat(rebalance.remainingMoves(after)).containsExactly(new Move(2, 0, 1));
+    assertThat(rebalance.doneMoveCount(after)).isEqualTo(1);
     Rebalance again = rebalance.planned(workers(0, 1, 2), List.of(new Move(3, 0, 2)), after, NOW);
-    assertThat(again.done(after)).isEqualTo(1);
+    assertThat(again.doneMoveCount(after)).isEqualTo(1);
     assertThat(again.planned()).isEqualTo(2);
   }
 

@@ -37,7 +37,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
   private final PeerPorts ports;
   private final TaskQueue queue;
   private final Job polls;
-  private final AtomicInteger looksLeft = new AtomicInteger();
+  private final AtomicInteger pollsLeft = new AtomicInteger();
 
   /**
    * @param groups the groups in which this node currently takes part
@@ -56,20 +56,20 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
    */
   @Override
   public void transportTerminated(Attributes attributes) {
-    if (attributes != null && looksLeft.getAndSet(MAX_POLLS) == 0) {
+    if (attributes != null && pollsLeft.getAndSet(MAX_POLLS) == 0) {
       polls.wake();
     }
   }
 
   private Duration poll() {
-    if (looksLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
+    if (pollsLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 0) {
       return Job.UNTIL_WOKEN;
     }
-    replaceThoseThatEnded();
+    replaceEndedLeaders();
     return PAUSE;
   }
 
-  private void replaceThoseThatEnded() {
+  private void replaceEndedLeaders() {
     Collection<GroupElection> present = groups.get();
     present.stream()
         .map(GroupElection::leader)

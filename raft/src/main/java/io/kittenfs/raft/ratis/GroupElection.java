@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class GroupElection {
   private static final Logger LOG = LoggerFactory.getLogger(GroupElection.class);
 
-  private static final Comparator<RaftPeerId> NAMES = Comparator.comparing(RaftPeerId::toString);
+  private static final Comparator<RaftPeerId> BY_NAME = Comparator.comparing(RaftPeerId::toString);
 
   private final RaftServer server;
   private final RaftGroupId group;
@@ -79,7 +79,7 @@ final class GroupElection {
       return;
     }
     if (others(present).stream()
-        .allMatch(other -> other.equals(ended) || goesFirst(last, term, other))) {
+        .allMatch(other -> other.equals(ended) || isBetterCandidateThan(last, term, other))) {
       standForElection(last, ended);
     }
   }
@@ -94,10 +94,10 @@ final class GroupElection {
   /**
    * Whether this member should stand instead of the other one, or the other one does not respond.
    */
-  private boolean goesFirst(TermIndex last, long term, RaftPeerId other) {
+  private boolean isBetterCandidateThan(TermIndex last, long term, RaftPeerId other) {
     return preVote(last, term, other)
         .map(reply -> last.compareTo(TermIndex.valueOf(reply.getLastEntry())))
-        .map(byLog -> byLog > 0 || (byLog == 0 && NAMES.compare(server.getId(), other) < 0))
+        .map(byLog -> byLog > 0 || (byLog == 0 && BY_NAME.compare(server.getId(), other) < 0))
         .orElse(true);
   }
 
@@ -140,7 +140,7 @@ final class GroupElection {
               .getServerRpc()
               .requestVote(
                   RequestVoteRequestProto.newBuilder()
-                      .setServerRequest(request(server.getId(), other))
+                      .setServerRequest(requestHeader(server.getId(), other))
                       .setCandidateTerm(term)
                       .setCandidateLastEntry(last.toProto())
                       .setPreVote(true)
@@ -161,7 +161,7 @@ final class GroupElection {
     try {
       server.startLeaderElection(
           StartLeaderElectionRequestProto.newBuilder()
-              .setServerRequest(request(ended, server.getId()))
+              .setServerRequest(requestHeader(ended, server.getId()))
               .setLeaderLastEntry(last.toProto())
               .build());
     } catch (IOException e) {
@@ -170,7 +170,7 @@ final class GroupElection {
   }
 
   /** Builds the header of a Raft request in this group, with its sender and its receiver. */
-  RaftRpcRequestProto request(RaftPeerId from, RaftPeerId to) {
+  RaftRpcRequestProto requestHeader(RaftPeerId from, RaftPeerId to) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(from.toByteString())
         .setReplyId(to.toByteString())

@@ -59,7 +59,7 @@ final class GroupServer {
    * The target members of the membership change in progress, if this member requested that change;
    * otherwise null. Later requests do not replace the value.
    */
-  private final AtomicReference<Set<RaftPeer>> coming = new AtomicReference<>();
+  private final AtomicReference<Set<RaftPeer>> pendingMembers = new AtomicReference<>();
 
   /**
    * Whether a transfer of the leadership is running. Only one may run at a time; otherwise the
@@ -96,7 +96,8 @@ final class GroupServer {
   /** Starts this node's member of the group; creates a log if there is none. */
   void open(List<RaftPeer> peers) throws IOException {
     RaftGroup members = RaftGroup.valueOf(group, peers);
-    ask(GroupManagementRequest.newAdd(client, server.getId(), callIds.getAsLong(), members, false));
+    sendManagementRequest(
+        GroupManagementRequest.newAdd(client, server.getId(), callIds.getAsLong(), members, false));
   }
 
   /** Stops this node's member of the group; its log stays on the disk. */
@@ -107,7 +108,7 @@ final class GroupServer {
     }
     LogCache.stopCleaning(division.get().getRaftLog());
     try {
-      ask(
+      sendManagementRequest(
           GroupManagementRequest.newRemove(
               client, server.getId(), callIds.getAsLong(), group, false, false));
     } catch (IOException e) {
@@ -118,7 +119,7 @@ final class GroupServer {
     }
   }
 
-  private void ask(GroupManagementRequest request) throws IOException {
+  private void sendManagementRequest(GroupManagementRequest request) throws IOException {
     RaftClientReply reply = server.groupManagement(request);
     if (!reply.isSuccess()) {
       throw new IOException(reply.getException());
@@ -252,19 +253,19 @@ final class GroupServer {
       return;
     }
     if (peers.stream().noneMatch(peer -> peer.getId().equals(server.getId()))) {
-      Optional.ofNullable(coming.get()).ifPresent(this::cancelChange);
+      Optional.ofNullable(pendingMembers.get()).ifPresent(this::cancelChange);
       return;
     }
     Set<RaftPeer> wanted = Set.copyOf(peers);
-    boolean isFirst = coming.compareAndSet(null, wanted);
+    boolean isFirst = pendingMembers.compareAndSet(null, wanted);
     CompletableFuture<?> unused =
         setConfiguration(present, peers)
             .whenComplete(
                 (reply, failure) -> {
                   if (isFirst) {
-                    coming.set(null);
+                    pendingMembers.set(null);
                   }
-                  report(wanted, reply, failure);
+                  handleMemberChangeResult(wanted, reply, failure);
                 });
   }
 
@@ -293,8 +294,9 @@ final class GroupServer {
     }
   }
 
-  private void report(Set<RaftPeer> peers, RaftClientReply reply, Throwable failure) {
-    Set<RaftPeer> others = coming.get();
+  private void handleMemberChangeResult(
+      Set<RaftPeer> peers, RaftClientReply reply, Throwable failure) {
+    Set<RaftPeer> others = pendingMembers.get();
     if (failure == null && reply.isSuccess()) {
       LOG.info("The members of group {} are now {}", group, peers);
     } else if (others != null && !others.equals(peers) && isInProgress(reply, failure)) {
@@ -322,7 +324,7 @@ final class GroupServer {
     if (info.filter(it -> it.isLeader() && it.getCurrentTerm() < term).isEmpty()) {
       return;
     }
-    RaftRpcRequestProto request = election().request(server.getId(), server.getId());
+    RaftRpcRequestProto request = election().requestHeader(server.getId(), server.getId());
     try {
       server.requestVote(
           RequestVoteRequestProto.newBuilder()
@@ -339,14 +341,14 @@ final class GroupServer {
    * The index that each other member is known to have committed, by its name; {@link
    * RaftLog#INVALID_LOG_INDEX} for a member that has not responded since this one takes part.
    */
-  Map<String, Long> commits() {
+  Map<String, Long> commitIndices() {
     Map<String, Long> commits = new HashMap<>();
-    division().ifPresent(division -> commits(division, commits));
+    division().ifPresent(division -> commitIndices(division, commits));
     commits.remove(server.getId().toString());
     return commits;
   }
 
-  private static void commits(RaftServer.Division division, Map<String, Long> commits) {
+  private static void commitIndices(RaftServer.Division division, Map<String, Long> commits) {
     for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
       commits.put(peer.getId().toString(), RaftLog.INVALID_LOG_INDEX);
     }

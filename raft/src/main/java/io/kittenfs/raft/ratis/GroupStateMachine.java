@@ -191,7 +191,7 @@ final class GroupStateMachine extends BaseStateMachine {
   @Override
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex first) {
-    long next = Positions.ours(first.getIndex());
+    long next = Positions.fromRatisIndex(first.getIndex());
     if (stopped || first.getIndex() <= 0) {
       return CompletableFuture.completedFuture(null);
     }

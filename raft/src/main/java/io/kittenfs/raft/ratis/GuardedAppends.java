@@ -43,7 +43,7 @@ final class GuardedAppends implements ServerInterceptor {
   private static final long POLL_MILLIS = 1;
 
   private final Function<RaftGroupId, Optional<RaftLog>> logs;
-  private final Map<RaftGroupIdProto, Object> turns = new ConcurrentHashMap<>();
+  private final Map<RaftGroupIdProto, Object> groupLocks = new ConcurrentHashMap<>();
 
   /**
    * @param logs returns the log of a group; empty while this member takes no part
@@ -70,7 +70,7 @@ final class GuardedAppends implements ServerInterceptor {
           return;
         }
         RaftGroupIdProto group = request.getServerRequest().getRaftGroupId();
-        synchronized (turns.computeIfAbsent(group, unused -> new Object())) {
+        synchronized (groupLocks.computeIfAbsent(group, unused -> new Object())) {
           super.onMessage((Q) (isRepeated(request) ? answers.withoutEntries(request) : request));
         }
       }

@@ -14,20 +14,21 @@ final class LeadershipNotices {
   private final TaskQueue queue;
   private final Supplier<OptionalLong> ledTerm;
   private final Events events;
-  private final Runnable led;
+  private final Runnable onBecomingLeader;
   private OptionalLong announcedTerm = OptionalLong.empty();
 
   /**
    * @param queue closed together with this object
    * @param ledTerm the term in which this member leads and is ready to serve; empty while it does
    *     not lead
-   * @param led called after it was reported that this member leads
+   * @param onBecomingLeader called after it was reported that this member leads
    */
-  LeadershipNotices(TaskQueue queue, Supplier<OptionalLong> ledTerm, Events events, Runnable led) {
+  LeadershipNotices(
+      TaskQueue queue, Supplier<OptionalLong> ledTerm, Events events, Runnable onBecomingLeader) {
     this.queue = queue;
     this.ledTerm = ledTerm;
     this.events = events;
-    this.led = led;
+    this.onBecomingLeader = onBecomingLeader;
   }
 
   /** Checks soon whether the leadership has changed. Returns at once. */
@@ -54,7 +55,7 @@ final class LeadershipNotices {
     announcedTerm = now;
     if (now.isPresent()) {
       events.leading(now.getAsLong());
-      led.run();
+      onBecomingLeader.run();
     }
   }
 

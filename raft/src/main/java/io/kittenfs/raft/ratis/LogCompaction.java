@@ -67,7 +67,7 @@ final class LogCompaction {
   void compact(LogPosition applied) {
     try {
       List<SegmentFiles.Segment> segments = files.segments();
-      long wanted = removable(segments, Positions.ratisIndex(applied));
+      long wanted = lastRemovableIndex(segments, Positions.ratisIndex(applied));
       if (wanted > purged && bytesUpTo(segments, wanted) >= settings.segmentBytes() / 2) {
         // Only entries that are durable in the database may be removed. The durable position may
         // be above or below the wanted one, because a full copy may have replaced the database
@@ -92,19 +92,19 @@ final class LogCompaction {
    * The Ratis index up to which entries may be removed. One more entry than needed is kept, because
    * a request of a leader begins with the position before its entries.
    */
-  private long removable(List<SegmentFiles.Segment> segments, long applied) {
+  private long lastRemovableIndex(List<SegmentFiles.Segment> segments, long applied) {
     long needed = applied;
     for (long commit : commits.get().values()) {
       needed = Math.min(needed, commit);
     }
-    return Math.min(applied - 1, Math.max(needed - 1, tooOld(segments)));
+    return Math.min(applied - 1, Math.max(needed - 1, lastIndexBeyondSizeLimit(segments)));
   }
 
   /**
    * The index up to which entries are removed even if a member lacks them; negative when there is
    * room.
    */
-  private long tooOld(List<SegmentFiles.Segment> segments) {
+  private long lastIndexBeyondSizeLimit(List<SegmentFiles.Segment> segments) {
     long limit =
         isDiskFull.getAsBoolean()
             ? Math.min(settings.keptBytes(), SEGMENTS_ON_FULL_DISK * settings.segmentBytes())

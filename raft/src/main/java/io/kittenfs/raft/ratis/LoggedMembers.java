@@ -29,7 +29,7 @@ final class LoggedMembers {
 
   /** Converts the members that Ratis reports, and adds the term of their entry. */
   Configuration of(RaftConfiguration members, RaftServer.Division division) {
-    long index = Positions.ours(members.getLogEntryIndex());
+    long index = Positions.fromRatisIndex(members.getLogEntryIndex());
     long term = term(members, division);
     Configuration before = last;
     Configuration present =

@@ -79,10 +79,10 @@ final class PeerNames extends NameResolverProvider {
   private final class Resolver extends NameResolver {
     private final PeerId peer;
     private final Args args;
-    private Optional<InetSocketAddress> told = Optional.empty();
+    private Optional<InetSocketAddress> publishedAddress = Optional.empty();
     private Listener2 listener;
     private ScheduledHandle next;
-    private int looksLeft;
+    private int pollsLeft;
 
     Resolver(PeerId peer, Args args) {
       this.peer = peer;
@@ -103,7 +103,7 @@ final class PeerNames extends NameResolverProvider {
 
     private void poll() {
       Optional<InetSocketAddress> found = addresses.find(peer);
-      if (!found.equals(told)) {
+      if (!found.equals(publishedAddress)) {
         publish(found);
       }
       schedulePoll();
@@ -112,8 +112,8 @@ final class PeerNames extends NameResolverProvider {
     /** Also checks while the address is unknown, because there is no connection that could fail. */
     private void schedulePoll() {
       boolean isPending = next != null && next.isPending();
-      if (!isPending && (looksLeft > 0 || told.isEmpty())) {
-        looksLeft = Math.max(0, looksLeft - 1);
+      if (!isPending && (pollsLeft > 0 || publishedAddress.isEmpty())) {
+        pollsLeft = Math.max(0, pollsLeft - 1);
         next =
             args.getSynchronizationContext()
                 .schedule(
@@ -125,7 +125,7 @@ final class PeerNames extends NameResolverProvider {
     }
 
     private void publish(Optional<InetSocketAddress> found) {
-      told = found;
+      publishedAddress = found;
       StatusOr<List<EquivalentAddressGroup>> answer =
           found
               .map(address -> StatusOr.fromValue(List.of(asHost(address))))
@@ -152,7 +152,7 @@ final class PeerNames extends NameResolverProvider {
      */
     @Override
     public void refresh() {
-      looksLeft = MAX_POLLS;
+      pollsLeft = MAX_POLLS;
       poll();
     }
 

@@ -9,10 +9,10 @@ final class Positions {
   private Positions() {}
 
   static LogPosition of(long term, long ratisIndex) {
-    return new LogPosition(term, ours(ratisIndex));
+    return new LogPosition(term, fromRatisIndex(ratisIndex));
   }
 
-  static long ours(long ratisIndex) {
+  static long fromRatisIndex(long ratisIndex) {
     return ratisIndex + 1;
   }
 

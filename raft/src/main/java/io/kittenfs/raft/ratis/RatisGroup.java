@@ -32,7 +32,7 @@ final class RatisGroup implements Consensus {
   private final boolean create;
   private final GroupServer server;
   private final Path directory;
-  private final Runnable led;
+  private final Runnable onBecomingLeader;
   private final SegmentFiles files;
   private final RunningFile running;
   private final TaskQueue compactions;
@@ -47,15 +47,16 @@ final class RatisGroup implements Consensus {
 
   /**
    * @param create whether the log may be missing; otherwise that is a failure
-   * @param led called whenever this member begins to lead
+   * @param onBecomingLeader called whenever this member begins to lead
    */
-  RatisGroup(RatisNode node, Group group, boolean create, GroupServer server, Runnable led) {
+  RatisGroup(
+      RatisNode node, Group group, boolean create, GroupServer server, Runnable onBecomingLeader) {
     this.node = node;
     this.group = group;
     this.create = create;
     this.server = server;
     this.directory = node.directoryOf(group.uuid());
-    this.led = led;
+    this.onBecomingLeader = onBecomingLeader;
     this.compactions = node.queue("log-compaction-" + group.id());
     this.files = new SegmentFiles(directory);
     this.running = new RunningFile(directory, BootId.read());
@@ -75,18 +76,18 @@ final class RatisGroup implements Consensus {
               + ". Without it, this worker must not vote, and must be replaced as a member of the"
               + " group.");
     }
-    node.enter(group.uuid(), this);
+    node.registerGroup(group.uuid(), this);
     boolean afterPowerLoss = running.indicatesPowerLoss();
     try {
       long next = new TornTail(files).repair(afterPowerLoss);
       requireNoGapBehind(events.position());
-      removeWhatIsOld(next, events);
+      removeOutdatedLog(next, events);
       if (afterPowerLoss && files.exists()) {
         files.renewOpenSegment();
       }
       forgetUncertainVotes(afterPowerLoss, events.position());
       Directories.create(directory);
-      running.begin();
+      running.markOpen();
       open(events);
     } catch (IOException | RuntimeException e) {
       abandonStart(afterPowerLoss);
@@ -113,12 +114,12 @@ final class RatisGroup implements Consensus {
   private void requireNoGapBehind(LogPosition position) throws IOException {
     List<SegmentFiles.Segment> segments = files.segments();
     long next = position.index() + 1;
-    if (!segments.isEmpty() && Positions.ours(segments.get(0).start()) > next) {
+    if (!segments.isEmpty() && Positions.fromRatisIndex(segments.get(0).start()) > next) {
       throw new IOException(
           "the database ends with entry "
               + position.index()
               + ", but the log begins with entry "
-              + Positions.ours(segments.get(0).start())
+              + Positions.fromRatisIndex(segments.get(0).start())
               + ". This worker must be replaced as a member of the group");
     }
   }
@@ -134,11 +135,11 @@ final class RatisGroup implements Consensus {
    *
    * @param next the Ratis index after the last entry of the log; negative if there is none
    */
-  private void removeWhatIsOld(long next, Events events) throws IOException {
+  private void removeOutdatedLog(long next, Events events) throws IOException {
     long position = events.position().index();
     boolean isOnItsWay =
         !group.peers().contains(node.self()) && Math.max(next, position) < group.configuration();
-    boolean isBehind = next >= 0 && Positions.ours(next) <= position;
+    boolean isBehind = next >= 0 && Positions.fromRatisIndex(next) <= position;
     if (!isOnItsWay && !isBehind) {
       return;
     }
@@ -153,7 +154,8 @@ final class RatisGroup implements Consensus {
 
   private void open(Events events) throws IOException {
     LeadershipNotices told =
-        new LeadershipNotices(node.queue("leadership-" + group.id()), this::ledTerm, events, led);
+        new LeadershipNotices(
+            node.queue("leadership-" + group.id()), this::ledTerm, events, onBecomingLeader);
     LogCompaction compaction = node.compaction(files, events, server);
     notices = told;
     machine =
@@ -199,12 +201,12 @@ final class RatisGroup implements Consensus {
     if (machine != null) {
       machine.abandon();
     }
-    node.leave(group.uuid());
+    node.unregisterGroup(group.uuid());
     if (notices != null) {
       notices.close();
     }
     if (afterPowerLoss) {
-      running.fail();
+      running.markDiskFailed();
     }
   }
 
@@ -254,7 +256,7 @@ final class RatisGroup implements Consensus {
         isOfThisTerm
             ? OptionalInt.of(PeerId.parse(leader.toString()).worker())
             : OptionalInt.empty(),
-        Positions.ours(division.getRaftLog().getLastCommittedIndex()),
+        Positions.fromRatisIndex(division.getRaftLog().getLastCommittedIndex()),
         failure,
         members.of(conf, division),
         present != null && hasAgreed(conf, division, present));
@@ -265,7 +267,7 @@ final class RatisGroup implements Consensus {
     long index = members.getLogEntryIndex();
     return members.getPreviousPeers().isEmpty()
         && index <= division.getRaftLog().getLastCommittedIndex()
-        && machine.hasApplied(Positions.ours(index))
+        && machine.hasApplied(Positions.fromRatisIndex(index))
         // If the members differ by now, the entry was truncated meanwhile, and a different one is
         // committed.
         && members.equals(division.getRaftConf());
@@ -277,7 +279,7 @@ final class RatisGroup implements Consensus {
       return server.division().stream()
           .map(RaftServer.Division::getRaftLog)
           .filter(log -> log.getFlushIndex() + 1 < log.getNextIndex())
-          .mapToLong(log -> Positions.ours(log.getFlushIndex() + 1))
+          .mapToLong(log -> Positions.fromRatisIndex(log.getFlushIndex() + 1))
           .findAny();
     } catch (IllegalStateException e) {
       // The log is not open.
@@ -314,21 +316,24 @@ final class RatisGroup implements Consensus {
 
   @Override
   public void transferLeadership(int worker) {
-    soon(() -> server.transferLeadership(worker));
+    runInBackground(() -> server.transferLeadership(worker));
   }
 
   @Override
   public void changeMembers(List<PeerId> present, List<PeerId> members) {
-    soon(() -> server.changeMembers(node.introduced(present), node.introduced(members)));
+    runInBackground(
+        () ->
+            server.changeMembers(
+                node.registerAndConvertPeers(present), node.registerAndConvertPeers(members)));
   }
 
   @Override
   public void raiseTerm(long term) {
-    soon(() -> server.raiseTerm(term));
+    runInBackground(() -> server.raiseTerm(term));
   }
 
   /** Runs a request to Ratis in the background; drops it if this member has not been started. */
-  private void soon(Runnable request) {
+  private void runInBackground(Runnable request) {
     if (notices != null) {
       notices.execute(request);
     }
@@ -365,11 +370,11 @@ final class RatisGroup implements Consensus {
     } finally {
       // Waits for the thread of the notices, which may be closing the group at this moment.
       notices.close();
-      node.leave(group.uuid());
+      node.unregisterGroup(group.uuid());
       if (isClean) {
-        running.end();
+        running.markClosed();
       } else {
-        running.fail();
+        running.markDiskFailed();
       }
     }
   }

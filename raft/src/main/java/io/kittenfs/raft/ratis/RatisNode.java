@@ -75,7 +75,7 @@ public final class RatisNode implements ConsensusNode {
     // gRPC warns of each connection to a member that was removed.
     grpcLog.setLevel(Level.SEVERE);
     Directories.create(settings.directory());
-    requireFree(settings.host(), settings.port());
+    requireFreePort(settings.host(), settings.port());
     ports = new PeerPorts(addresses);
     endedLeaders =
         new EndedLeaders(
@@ -95,7 +95,7 @@ public final class RatisNode implements ConsensusNode {
                 .intercept(new MembersOnly())
                 .addTransportFilter(endedLeaders));
     if (settings.tls().isServed()) {
-      GrpcConfigKeys.TLS.setConf(parameters, bothProven(settings.tls()));
+      GrpcConfigKeys.TLS.setConf(parameters, mutualTlsConfig(settings.tls()));
     }
     RaftProperties properties = RatisConfiguration.settings(settings);
     // A new Ratis server opens all logs in its directory. Groups must be opened one by one
@@ -120,7 +120,7 @@ public final class RatisNode implements ConsensusNode {
   }
 
   /** Checks the port first, because Ratis would end this process if another one uses it. */
-  private static void requireFree(String host, int port) throws IOException {
+  private static void requireFreePort(String host, int port) throws IOException {
     try (ServerSocket socket = new ServerSocket()) {
       // Reuse the address, as the server does, because connections of the previous process may
       // still be closing.
@@ -133,7 +133,7 @@ public final class RatisNode implements ConsensusNode {
    * The settings for mutual TLS: both the server and the client must present a certificate. Both
    * ends pick up changed certificate files without a restart.
    */
-  private static GrpcTlsConfig bothProven(NodeTls tls) {
+  private static GrpcTlsConfig mutualTlsConfig(NodeTls tls) {
     return GrpcTlsConfig.newBuilder()
         .setKeyManager(tls.keys())
         .setTrustManager(tls.trusted())
@@ -183,7 +183,7 @@ public final class RatisNode implements ConsensusNode {
   }
 
   @Override
-  public void forget(UUID group) throws IOException {
+  public void removeLog(UUID group) throws IOException {
     if (open.containsKey(group)) {
       throw new IllegalStateException("the log " + group + " is open");
     }
@@ -211,7 +211,7 @@ public final class RatisNode implements ConsensusNode {
   public static boolean hasDamagedVote(Path directory, UUID group) {
     SegmentFiles log = new SegmentFiles(directory.resolve(group.toString()));
     VoteFile vote = new VoteFile(log.metadata());
-    return log.exists() && !vote.isWhole() && !vote.isEmptied();
+    return log.exists() && !vote.isValid() && !vote.isEmptied();
   }
 
   private SegmentFiles logOf(UUID group) {
@@ -229,7 +229,12 @@ public final class RatisNode implements ConsensusNode {
   LogCompaction compaction(SegmentFiles files, Consensus.Events events, GroupServer part)
       throws IOException {
     return new LogCompaction(
-        settings.compaction(), settings.isDiskFull(), files, events, part::commits, part::purge);
+        settings.compaction(),
+        settings.isDiskFull(),
+        files,
+        events,
+        part::commitIndices,
+        part::purge);
   }
 
   /**
@@ -237,20 +242,20 @@ public final class RatisNode implements ConsensusNode {
    *
    * @throws IOException when there already is one
    */
-  void enter(UUID group, RatisGroup part) throws IOException {
+  void registerGroup(UUID group, RatisGroup part) throws IOException {
     if (open.putIfAbsent(group, part) != null) {
       throw new IOException("The log " + group + " is already open.");
     }
   }
 
-  void leave(UUID group) {
+  void unregisterGroup(UUID group) {
     machines.remove(group);
     open.remove(group);
   }
 
   void open(Group group, StateMachine machine, GroupServer part) throws IOException {
     machines.put(group.uuid(), machine);
-    List<RaftPeer> peers = introduced(group.peers());
+    List<RaftPeer> peers = registerAndConvertPeers(group.peers());
     starting.start(group.uuid(), () -> part.open(peers));
   }
 
@@ -263,7 +268,7 @@ public final class RatisNode implements ConsensusNode {
    * Registers these peers with this node's transport, and returns them as Ratis peers, under the
    * names that are stored in logs.
    */
-  List<RaftPeer> introduced(List<PeerId> peers) {
+  List<RaftPeer> registerAndConvertPeers(List<PeerId> peers) {
     introduce(peers);
     return peers.stream().map(peer -> GroupServer.peer(peer, names.nameOf(peer))).toList();
   }

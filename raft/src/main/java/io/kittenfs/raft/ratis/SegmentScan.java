@@ -107,7 +107,7 @@ final class SegmentScan {
    * only zeros, or nothing, up to the end of the file. Neither a damaged length nor a checksum that
    * ends with a zero may be mistaken for an incomplete write.
    */
-  boolean endsInAnEntry() {
+  boolean endsWithPartialEntry() {
     return endOfData() < endOfDamagedEntry()
         && lengthsAgree(endOfData())
         && matchesWrittenChecksum();

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SilentPeers implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(SilentPeers.class);
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
   private static final int SILENT_MILLIS = 5_000;
 
   private final RaftServer server;
@@ -37,7 +37,7 @@ final class SilentPeers implements Closeable {
   SilentPeers(RaftServer server, Scheduler scheduler) {
     this.server = server;
     this.queue = new TaskQueue(scheduler, "silent-peers");
-    queue.every(PAUSE, this::reconnect);
+    queue.every(CHECK_INTERVAL, this::reconnect);
   }
 
   private void reconnect() {

@@ -44,14 +44,14 @@ final class StartingGroups implements RequestFilter {
   @Override
   public Object filter(Object message) {
     CountDownLatch end =
-        starting.isEmpty() ? null : starting.get(head(message).getRaftGroupId().getId());
+        starting.isEmpty() ? null : starting.get(headerOf(message).getRaftGroupId().getId());
     if (end != null) {
       Uninterruptibles.awaitUninterruptibly(end);
     }
     return message;
   }
 
-  private static RaftRpcRequestProto head(Object message) {
+  private static RaftRpcRequestProto headerOf(Object message) {
     if (message instanceof AppendEntriesRequestProto entries) {
       return entries.getServerRequest();
     }

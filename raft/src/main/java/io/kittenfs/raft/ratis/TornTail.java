@@ -16,7 +16,7 @@ final class TornTail {
   private static final Logger LOG = LoggerFactory.getLogger(TornTail.class);
 
   /** The unit in which a file reaches the disk. */
-  private static final int PAGE = 4096;
+  private static final int PAGE_BYTES = 4096;
 
   private final SegmentFiles files;
 
@@ -54,8 +54,9 @@ final class TornTail {
     }
     // Pages that were synced together may have reached the disk in any order, so there may be a
     // hole.
-    boolean lost = afterPowerLoss && (!scan.hasEntryAfterDamage() || scan.isMissingPage(PAGE));
-    boolean torn = lost || scan.endsInAnEntry();
+    boolean lost =
+        afterPowerLoss && (!scan.hasEntryAfterDamage() || scan.isMissingPage(PAGE_BYTES));
+    boolean torn = lost || scan.endsWithPartialEntry();
     if (!torn) {
       throw damaged(file, scan);
     }

@@ -21,13 +21,13 @@ final class VoteFile {
    * The number of terms that are skipped after a power loss. It is more than can pass between a
    * vote and the moment when that vote is on the disk.
    */
-  private static final long TERMS = 1000;
+  private static final long TERMS_SKIPPED_AFTER_POWER_LOSS = 1000;
 
   /**
    * The number of terms that are skipped when the file was found empty. It is more than can pass
    * while a voting member applies no entry.
    */
-  private static final long MANY_TERMS = 1_000_000;
+  private static final long TERMS_SKIPPED_AFTER_EMPTY_FILE = 1_000_000;
 
   private final Path file;
 
@@ -37,7 +37,7 @@ final class VoteFile {
 
   /** Durably raises the stored term so far that this member cannot have voted in the new term. */
   void raiseTerm() throws IOException {
-    begin(term(read()) + TERMS);
+    begin(term(read()) + TERMS_SKIPPED_AFTER_POWER_LOSS);
   }
 
   /**
@@ -57,7 +57,9 @@ final class VoteFile {
    */
   void beginAfter(long applied) throws IOException {
     VoteFile last = new VoteFile(file.resolveSibling(file.getFileName() + ".last"));
-    long term = Math.max(applied, last.isWhole() ? last.term(last.read()) : 0) + MANY_TERMS;
+    long term =
+        Math.max(applied, last.isValid() ? last.term(last.read()) : 0)
+            + TERMS_SKIPPED_AFTER_EMPTY_FILE;
     last.begin(term);
     begin(term);
   }
@@ -73,7 +75,7 @@ final class VoteFile {
   }
 
   /** Whether the file has a valid term and vote; false when it is missing or damaged. */
-  boolean isWhole() {
+  boolean isValid() {
     try {
       return term(read()) >= 0;
     } catch (IOException | IllegalArgumentException e) {

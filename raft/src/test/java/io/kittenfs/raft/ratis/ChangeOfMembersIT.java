@@ -141,7 +141,8 @@ class ChangeOfMembersIT {
     members.commit(group, "after a restart of two of three");
 
     assertThat(members.part(group, members.awaitLeader(group)).consensus().state().agreed())
-        .hasValueSatisfying(agreed -> assertThat(agreed.isOf(peers(0, 1, Members.SPARE))).isTrue());
+        .hasValueSatisfying(
+            agreed -> assertThat(agreed.hasVoters(peers(0, 1, Members.SPARE))).isTrue());
   }
 
   @Test
@@ -198,7 +199,10 @@ class ChangeOfMembersIT {
     Consensus former = members.part(group, 0).consensus();
     Configuration own = former.state().configuration();
     assertThat(own.index()).isGreaterThan(agreed.index());
-    assertThat(own.mayCountSince(group.agreed(agreed), agreed.term(), Members.peer(0))).isFalse();
+    assertThat(
+            own.mayGiveVoteTo(
+                group.withAgreedConfiguration(agreed), agreed.term(), Members.peer(0)))
+        .isFalse();
 
     members.close(group, 0);
     assertThat(former.state().configuration()).isEqualTo(own);
@@ -251,7 +255,7 @@ class ChangeOfMembersIT {
           AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[1];
           if (member.toString().equals(Members.peer(Members.SPARE).toString())
               && isForGroup(request)) {
-            long previous = Positions.ours(request.getPreviousLog().getIndex());
+            long previous = Positions.fromRatisIndex(request.getPreviousLog().getIndex());
             (request.getInitializing() ? lagging : voting).add(previous);
           }
           return false;
@@ -280,7 +284,8 @@ class ChangeOfMembersIT {
   void anOldEntryDoesNotMakeAMemberOfOneThatIsOnItsWay() throws IOException {
     start();
     members.close(group, 2);
-    Group later = group.agreed(new Configuration(1_000_000, peers(0, 1, Members.SPARE)));
+    Group later =
+        group.withAgreedConfiguration(new Configuration(1_000_000, peers(0, 1, Members.SPARE)));
     members.open(later, 2, false);
 
     assertThat(members.part(group, 2).consensus().state().configuration().peers())
@@ -338,7 +343,7 @@ class ChangeOfMembersIT {
               if (present.state().leader().orElse(0) == 2) {
                 present.transferLeadership(0);
               }
-              return present.state().agreed().filter(now -> now.isOf(peers(0, 1))).isPresent();
+              return present.state().agreed().filter(now -> now.hasVoters(peers(0, 1))).isPresent();
             });
   }
 
@@ -349,6 +354,7 @@ class ChangeOfMembersIT {
     Consensus leader = members.part(group, 0).consensus();
     leader.changeMembers(peers(0, 1), peers(0, 1, Members.SPARE));
     leader.changeMembers(peers(0, 1, 2), peers(0, 1));
-    await().until(() -> leader.state().agreed().filter(now -> now.isOf(peers(0, 1))).isPresent());
+    await()
+        .until(() -> leader.state().agreed().filter(now -> now.hasVoters(peers(0, 1))).isPresent());
   }
 }

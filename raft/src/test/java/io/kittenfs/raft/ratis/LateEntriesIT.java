@@ -82,7 +82,7 @@ class LateEntriesIT {
 
     AppendStream late = byTheNext ? next : given;
     assertIsTaken(late.ask(request(first)), first);
-    assertThat(members.part(GROUP, FOLLOWER).consensus().state().configuration().isOf(TWO))
+    assertThat(members.part(GROUP, FOLLOWER).consensus().state().configuration().hasVoters(TWO))
         .isTrue();
   }
 

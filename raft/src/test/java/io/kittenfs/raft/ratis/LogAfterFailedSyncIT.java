@@ -55,7 +55,7 @@ class LogAfterFailedSyncIT {
 
   @Test
   void aCopyThatFailedGoesOnWithIt() throws IOException {
-    new RunningFile(members.directoryOf(1, GROUP), Optional.of("a boot before")).begin();
+    new RunningFile(members.directoryOf(1, GROUP), Optional.of("a boot before")).markOpen();
     Object before = key(open());
     // Otherwise the system could give the file's key to another file.
     Files.createLink(directory.resolve("still there"), open());

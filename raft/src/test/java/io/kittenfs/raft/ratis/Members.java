@@ -221,13 +221,13 @@ final class Members implements Closeable {
               if (peers.stream().noneMatch(peer -> peer.worker() == index)) {
                 leader.transferLeadership(peers.get(0).worker());
               }
-              return leader.state().agreed().filter(agreed -> agreed.isOf(peers)).isPresent();
+              return leader.state().agreed().filter(agreed -> agreed.hasVoters(peers)).isPresent();
             });
   }
 
   /** Deletes the log of a group in which a node takes no part. */
   void forget(Group group, int index) throws IOException {
-    nodes[index].forget(group.uuid());
+    nodes[index].removeLog(group.uuid());
   }
 
   void beginVoting(Group group, int index, long term) throws IOException {

@@ -67,7 +67,7 @@ class TornTailIT {
       }
     }
     Files.write(segment, whole);
-    new RunningFile(group, Optional.of("a boot before")).begin();
+    new RunningFile(group, Optional.of("a boot before")).markOpen();
   }
 
   @AfterAll

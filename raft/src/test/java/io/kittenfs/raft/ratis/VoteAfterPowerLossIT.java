@@ -43,7 +43,7 @@ class VoteAfterPowerLossIT {
 
   @Test
   void itGoesOnInALaterTermThanAnyItMayHaveForgotten() throws IOException {
-    new RunningFile(members.directoryOf(1, GROUP), Optional.of("a boot before")).begin();
+    new RunningFile(members.directoryOf(1, GROUP), Optional.of("a boot before")).markOpen();
     members.startNode(1);
     members.open(GROUP, 1, false);
 

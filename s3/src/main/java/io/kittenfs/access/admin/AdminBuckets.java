@@ -27,7 +27,7 @@ record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant starte
   void setQuota(AdminCall call) throws IOException {
     long bytes = MinioQuota.bytesIn(call.plainBody());
     buckets.changes().apply(SettingsChange.of(requestedBucket(call)).quota(bytes, null));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   void quota(AdminCall call) throws IOException {
@@ -40,7 +40,7 @@ record AdminBuckets(BucketDirectory buckets, InstantSource clock, Instant starte
   void info(AdminCall call) throws IOException {
     Usage total = Usage.ZERO;
     for (String from = ""; from != null; ) {
-      UsagePage page = buckets.keys().usage(from, UsagePage.MAX_BUCKETS).whole();
+      UsagePage page = buckets.keys().usage(from, UsagePage.MAX_BUCKETS).requireAllSlots();
       total = page.buckets().values().stream().reduce(total, Usage::plus);
       from = page.next();
     }

@@ -75,8 +75,8 @@ final class AdminCall {
    * Requires an admin, or the named user itself. A user or a person may manage their own account
    * and its service accounts. A service account may not, or it could give itself more rights.
    */
-  void requireAdminOr(String user) {
-    if (!sender().ownsKeys() || !sender().accessKey().equals(user)) {
+  void requireAdminOrUser(String user) {
+    if (!sender().canOwnAccessKeys() || !sender().accessKey().equals(user)) {
       requireAdmin();
     }
   }
@@ -96,7 +96,7 @@ final class AdminCall {
    */
   Credential user(String name) {
     return token(name)
-        .filter(Credential::ownsKeys)
+        .filter(Credential::canOwnAccessKeys)
         .orElseThrow(
             () ->
                 new S3Error(
@@ -145,7 +145,7 @@ final class AdminCall {
   }
 
   private void send(AccountChange change) {
-    request.notes().administers();
+    request.notes().markAsAdministrative();
     changes.accept(change.by(sender()));
   }
 
@@ -155,7 +155,8 @@ final class AdminCall {
 
   JsonNode sealedBody() throws IOException {
     return body(
-        encrypted -> Documents.forParser(request, bodies.open(encrypted, sender().secretKey())));
+        encrypted ->
+            Documents.reserveForParsing(request, bodies.open(encrypted, sender().secretKey())));
   }
 
   private JsonNode body(UnaryOperator<byte[]> opener) throws IOException {
@@ -186,7 +187,7 @@ final class AdminCall {
     request.output().write(sealed);
   }
 
-  void done(int status) {
+  void answerWithStatus(int status) {
     request.status(status);
   }
 

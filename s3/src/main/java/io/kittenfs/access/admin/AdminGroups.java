@@ -47,7 +47,7 @@ final class AdminGroups {
     UserGroup after = deletes ? null : Objects.requireNonNullElse(before, UserGroup.EMPTY);
     call.apply(
         AccountChange.of().withTokens(changed).withGroup(new GroupChange(name, before, after)));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   private static Credential withMembership(Credential user, String group, boolean isMember) {
@@ -67,7 +67,7 @@ final class AdminGroups {
     }
     UserGroup before = call.group(name);
     store(call, name, before, new UserGroup(before.policies(), status.equals("disabled")));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   static void store(AdminCall call, String name, UserGroup before, UserGroup after) {

@@ -56,7 +56,7 @@ final class AdminPolicies {
     call.apply(
         AccountChange.ofPolicy(
             name, checked(call.plainBody().toString(), PolicyStatement.MAX_BYTES)));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   static void remove(AdminCall call) {
@@ -70,7 +70,7 @@ final class AdminPolicies {
           "The policy " + name + " is built in, or in use. Detach it first.");
     }
     call.apply(AccountChange.ofPolicy(name, null));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   private static List<String> usersOf(AdminCall call, String policy) {
@@ -144,7 +144,7 @@ final class AdminPolicies {
             .trimResults()
             .omitEmptyStrings()
             .splitToList(call.parameter("policyName")));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   /** The policies of a user or a group, and a function that replaces them. */

@@ -24,7 +24,7 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
   /** Creates a user, or sets its password and enables it. */
   void add(AdminCall call) throws IOException {
     String name = call.parameter("accessKey");
-    call.requireAdminOr(name);
+    call.requireAdminOrUser(name);
     ChosenKeys keys = keys(name, call.field("secretKey").orElse(""));
     Credential user = call.token(name).orElseGet(() -> newToken(keys));
     if (!user.belongsToUser() || call.field("policy").isPresent()) {
@@ -39,7 +39,7 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
             user.id().equals(call.sender().id())
                 ? changed
                 : withStatus(call, changed, call.field("status").orElse("enabled"))));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   static Credential withStatus(AdminCall call, Credential token, String status) {
@@ -54,12 +54,12 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
 
   void setStatus(AdminCall call) {
     call.apply(AccountChange.of(withStatus(call, requestedUser(call), call.parameter("status"))));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   void remove(AdminCall call) {
     call.apply(AccountChange.deleting(requestedUser(call)));
-    call.done(200);
+    call.answerWithStatus(200);
   }
 
   private static Credential requestedUser(AdminCall call) {
@@ -71,7 +71,7 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
   }
 
   void info(AdminCall call) throws IOException {
-    call.requireAdminOr(call.parameter("accessKey"));
+    call.requireAdminOrUser(call.parameter("accessKey"));
     call.answer(describe(call.user(call.parameter("accessKey"))));
   }
 

@@ -34,7 +34,7 @@ public final class MinioAdmin {
    * How often a call is tried when its precondition fails, as happens when scripts change the same
    * user concurrently.
    */
-  private static final int ATTEMPTS = 20;
+  private static final int MAX_ATTEMPTS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -75,27 +75,28 @@ public final class MinioAdmin {
     handlers.put("GET list-service-accounts", children::list);
     handlers.put("GET list-access-keys-bulk", children::listByUser);
 
-    forAdmins("GET list-users", users::list);
-    forAdmins("PUT set-user-status", users::setStatus);
-    forAdmins("DELETE remove-user", users::remove);
-    forAdmins("PUT update-group-members", AdminGroups::changeMembers);
-    forAdmins("PUT set-group-status", AdminGroups::setStatus);
-    forAdmins("GET group", AdminGroups::info);
-    forAdmins("GET groups", AdminGroups::list);
-    forAdmins("PUT add-canned-policy", AdminPolicies::add);
-    forAdmins("GET info-canned-policy", AdminPolicies::info);
-    forAdmins("GET list-canned-policies", AdminPolicies::list);
-    forAdmins("DELETE remove-canned-policy", AdminPolicies::remove);
-    forAdmins("POST idp/builtin/policy/attach", call -> AdminPolicies.change(call, true));
-    forAdmins("POST idp/builtin/policy/detach", call -> AdminPolicies.change(call, false));
-    forAdmins("PUT set-user-or-group-policy", AdminPolicies::set);
-    forAdmins("GET idp/builtin/policy-entities", AdminPolicies::entities);
-    forAdmins("PUT set-bucket-quota", buckets::setQuota);
-    forAdmins("GET get-bucket-quota", buckets::quota);
-    forAdmins("GET info", buckets::info);
+    addAdminOnlyHandler("GET list-users", users::list);
+    addAdminOnlyHandler("PUT set-user-status", users::setStatus);
+    addAdminOnlyHandler("DELETE remove-user", users::remove);
+    addAdminOnlyHandler("PUT update-group-members", AdminGroups::changeMembers);
+    addAdminOnlyHandler("PUT set-group-status", AdminGroups::setStatus);
+    addAdminOnlyHandler("GET group", AdminGroups::info);
+    addAdminOnlyHandler("GET groups", AdminGroups::list);
+    addAdminOnlyHandler("PUT add-canned-policy", AdminPolicies::add);
+    addAdminOnlyHandler("GET info-canned-policy", AdminPolicies::info);
+    addAdminOnlyHandler("GET list-canned-policies", AdminPolicies::list);
+    addAdminOnlyHandler("DELETE remove-canned-policy", AdminPolicies::remove);
+    addAdminOnlyHandler("POST idp/builtin/policy/attach", call -> AdminPolicies.change(call, true));
+    addAdminOnlyHandler(
+        "POST idp/builtin/policy/detach", call -> AdminPolicies.change(call, false));
+    addAdminOnlyHandler("PUT set-user-or-group-policy", AdminPolicies::set);
+    addAdminOnlyHandler("GET idp/builtin/policy-entities", AdminPolicies::entities);
+    addAdminOnlyHandler("PUT set-bucket-quota", buckets::setQuota);
+    addAdminOnlyHandler("GET get-bucket-quota", buckets::quota);
+    addAdminOnlyHandler("GET info", buckets::info);
   }
 
-  private void forAdmins(String name, Handler handler) {
+  private void addAdminOnlyHandler(String name, Handler handler) {
     handlers.put(
         name,
         call -> {
@@ -109,7 +110,7 @@ public final class MinioAdmin {
    * client is one of MinIO, so that other clients can still use such objects in a bucket named
    * minio.
    */
-  public Optional<String> callIn(S3Request request, Target target) {
+  public Optional<String> callNameOf(S3Request request, Target target) {
     return nameIn(target)
         .filter(
             name ->
@@ -133,7 +134,7 @@ public final class MinioAdmin {
   /** Answers a call. Errors are sent as JSON, not as the XML of S3. */
   public void answer(S3Request request, String name, Supplier<Signer> signer) throws IOException {
     try {
-      request.notes().about("ADMIN", "minio/admin/" + name);
+      request.notes().noteS3Operation("ADMIN", "minio/admin/" + name);
       request.setSigner(signer.get());
       if (request.signer().equals(Signer.NOBODY)) {
         throw S3Error.denied("Sign the request.");
@@ -179,7 +180,7 @@ public final class MinioAdmin {
         handler.answer(call);
         return;
       } catch (KittenException e) {
-        if (e.code() != ErrorCode.PRECONDITION_FAILED || attempt == ATTEMPTS) {
+        if (e.code() != ErrorCode.PRECONDITION_FAILED || attempt == MAX_ATTEMPTS) {
           throw e;
         }
         scheduler.sleepUninterruptibly(PAUSE);

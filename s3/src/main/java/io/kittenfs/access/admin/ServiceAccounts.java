@@ -33,7 +33,7 @@ record ServiceAccounts(AdminUsers users) {
 
   void add(AdminCall call) throws IOException {
     // The sender is checked before the body is read, because decrypting the body is costly.
-    call.requireAdminOr(call.sender().accessKey());
+    call.requireAdminOrUser(call.sender().accessKey());
     Credential parent = owner(call, call.field("targetUser").orElse(""));
     ChosenKeys keys =
         AdminUsers.keys(
@@ -65,7 +65,7 @@ record ServiceAccounts(AdminUsers users) {
                 "secretKey",
                 keys.secretKey(),
                 "expiration",
-                end(made))));
+                expiryOf(made))));
   }
 
   private String randomText(int length) {
@@ -75,7 +75,7 @@ record ServiceAccounts(AdminUsers users) {
   }
 
   /** The expiry of a token. In MinIO's format, the start of 1970 stands for never. */
-  private static Instant end(Credential token) {
+  private static Instant expiryOf(Credential token) {
     return Objects.requireNonNullElse(token.expiresAt(), Instant.EPOCH);
   }
 
@@ -89,7 +89,7 @@ record ServiceAccounts(AdminUsers users) {
         name.isEmpty() || (session != null && name.equals(session.accessKey()))
             ? call.sender().accessKey()
             : name;
-    call.requireAdminOr(wanted);
+    call.requireAdminOrUser(wanted);
     return call.token(wanted).orElseGet(() -> call.user(wanted));
   }
 
@@ -119,7 +119,9 @@ record ServiceAccounts(AdminUsers users) {
     }
     Credential edited = token.with(account.withNotes(notes));
     Optional<Instant> end = call.field(field.apply("expiration")).map(this::parseEnd);
-    return end.isEmpty() ? edited : edited.until(end.filter(Instant.EPOCH::isBefore).orElse(null));
+    return end.isEmpty()
+        ? edited
+        : edited.expiringAt(end.filter(Instant.EPOCH::isBefore).orElse(null));
   }
 
   private Instant parseEnd(String text) {
@@ -145,14 +147,14 @@ record ServiceAccounts(AdminUsers users) {
   private static Credential requestedKey(AdminCall call) {
     Optional<Credential> found =
         call.token(call.parameter("accessKey")).filter(it -> it.account().parent() != null);
-    call.requireAdminOr(found.map(it -> parentOf(call, it)).orElse(call.sender().accessKey()));
+    call.requireAdminOrUser(found.map(it -> parentOf(call, it)).orElse(call.sender().accessKey()));
     return found.orElseThrow(
         () ->
             new S3Error(
                 404, "XMinioInvalidIAMCredentials", "This service account does not exist."));
   }
 
-  private static Credential changeable(AdminCall call) {
+  private static Credential requireChangeableKey(AdminCall call) {
     Credential key = requestedKey(call);
     call.sender().requireMayChange(key);
     return key;
@@ -162,7 +164,7 @@ record ServiceAccounts(AdminUsers users) {
     Credential edited =
         edited(
             call,
-            changeable(call),
+            requireChangeableKey(call),
             name -> "new" + CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, name));
     Credential withSecret =
         call.field("newSecretKey")
@@ -174,13 +176,13 @@ record ServiceAccounts(AdminUsers users) {
             call.field("newStatus")
                 .map(status -> AdminUsers.withStatus(call, withSecret, status))
                 .orElse(withSecret)));
-    call.done(204);
+    call.answerWithStatus(204);
   }
 
   void remove(AdminCall call) {
-    Credential key = changeable(call);
+    Credential key = requireChangeableKey(call);
     call.applyToKey(key, AccountChange.deleting(key));
-    call.done(204);
+    call.answerWithStatus(204);
   }
 
   void info(AdminCall call) throws IOException {
@@ -202,7 +204,7 @@ record ServiceAccounts(AdminUsers users) {
       }
       names =
           call.tokens()
-              .filter(it -> it.ownsKeys() || it.id().equals(Credential.ROOT))
+              .filter(it -> it.canOwnAccessKeys() || it.id().equals(Credential.ROOT_ID))
               .map(Credential::accessKey)
               .toList();
     }
@@ -234,7 +236,7 @@ record ServiceAccounts(AdminUsers users) {
         .put("accountStatus", account.is(Account.Flag.DISABLED) ? "off" : "on")
         .put("impliedPolicy", account.is(Account.Flag.INHERITS))
         .put("policy", Strings.nullToEmpty(account.policy()))
-        .put("expiration", end(token))
+        .put("expiration", expiryOf(token))
         .put("userType", "Service Account")
         .put("userProvider", "builtin")
         .buildOrThrow();

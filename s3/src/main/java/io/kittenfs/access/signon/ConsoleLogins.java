@@ -33,13 +33,13 @@ record ConsoleLogins(
     RandomGenerator random) {
   private static final String PATH = "/ui/login/";
   private static final int MAX_BODY_BYTES = 16 << 10;
-  private static final String ONLY_CONSOLE = "Only the console uses this route.";
+  private static final String ONLY_CONSOLE_MESSAGE = "Only the console uses this route.";
 
   /**
    * How long the short session is valid that a correct password yields: enough for the requests of
    * one login form.
    */
-  private static final Duration PROOF_LENGTH = Duration.ofMinutes(1);
+  private static final Duration PASSWORD_PROOF_LIFETIME = Duration.ofMinutes(1);
 
   /** The name and password that a user has typed. */
   record Typed(String name, String password) {}
@@ -91,7 +91,7 @@ record ConsoleLogins(
    * sends it as ordinary credentials.
    */
   private void checkPassword(Exchange exchange) throws IOException {
-    Typed typed = JsonBodies.read(exchange, Typed.class, MAX_BODY_BYTES, ONLY_CONSOLE);
+    Typed typed = JsonBodies.read(exchange, Typed.class, MAX_BODY_BYTES, ONLY_CONSOLE_MESSAGE);
     Optional<Credential> user =
         control.isOpen()
             ? Optional.empty()
@@ -100,11 +100,16 @@ record ConsoleLogins(
                 .filter(it -> it.keys() != null && it.keys().login() != null);
     if (user.isPresent()) {
       try (Bulkhead.Place place = hashes.place()) {
-        user = control.verify(exchange, user.get(), matching(user.get(), typed.password(), place));
+        user =
+            control.verify(
+                exchange, user.get(), passwordCheck(user.get(), typed.password(), place));
       }
     }
     if (user.isPresent()) {
-      answer(exchange, new Session.Owner(Session.Kind.PASSWORD, user.get().id()), PROOF_LENGTH);
+      answer(
+          exchange,
+          new Session.Owner(Session.Kind.PASSWORD, user.get().id()),
+          PASSWORD_PROOF_LIFETIME);
     } else {
       exchange.status(204);
     }
@@ -114,7 +119,7 @@ record ConsoleLogins(
    * Returns a function that checks a password. It takes one of the limited places for hashing only
    * when it is called, which happens only if the client's address may still try passwords.
    */
-  private static Supplier<Optional<Credential>> matching(
+  private static Supplier<Optional<Credential>> passwordCheck(
       Credential user, String password, Bulkhead.Place place) {
     return () -> {
       place.take();
@@ -123,10 +128,10 @@ record ConsoleLogins(
   }
 
   private void logIn(Exchange exchange, IdentityProvider known) throws IOException {
-    Login login = JsonBodies.read(exchange, Login.class, MAX_BODY_BYTES, ONLY_CONSOLE);
-    URI back = ownAddress(exchange, Strings.nullToEmpty(login.back()));
+    Login login = JsonBodies.read(exchange, Login.class, MAX_BODY_BYTES, ONLY_CONSOLE_MESSAGE);
+    URI back = requireConsoleAddress(exchange, Strings.nullToEmpty(login.back()));
     if (login.verifier() == null) {
-      String verifier = Credential.newText(random);
+      String verifier = Credential.newTokenText(random);
       Json.write(
           exchange,
           200,
@@ -146,7 +151,7 @@ record ConsoleLogins(
    * Parses the address to which a login returns, and requires it to be the console at the request's
    * Origin. The server has already refused the Origin of any other site.
    */
-  private static URI ownAddress(Exchange exchange, String back) {
+  private static URI requireConsoleAddress(Exchange exchange, String back) {
     if (exchange
         .header("Origin")
         .filter(origin -> back.matches(Pattern.quote(origin) + "(/[\\w~-][\\w.~-]*){0,16}/ui/"))

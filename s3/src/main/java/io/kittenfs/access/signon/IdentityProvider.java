@@ -86,7 +86,7 @@ final class IdentityProvider {
       Sets.union(JWSAlgorithm.Family.RSA, JWSAlgorithm.Family.EC).immutableCopy();
 
   /** How far the provider's clock may be ahead. The library allows the same for exp and nbf. */
-  private static final Duration CLOCKS_APART =
+  private static final Duration MAX_CLOCK_SKEW =
       Duration.ofSeconds(DefaultJWTClaimsVerifier.DEFAULT_MAX_CLOCK_SKEW_SECONDS);
 
   private final OpenIdSettings settings;
@@ -179,7 +179,7 @@ final class IdentityProvider {
     return metadata.getAuthorizationEndpointURI() != null && metadata.getTokenEndpointURI() != null;
   }
 
-  private OIDCProviderMetadata forBrowsers() {
+  private OIDCProviderMetadata metadataForBrowserLogin() {
     OIDCProviderMetadata metadata = discover().metadata();
     if (!hasLoginPage(metadata)) {
       throw refused(
@@ -193,13 +193,13 @@ final class IdentityProvider {
     return CharMatcher.is('/').trimTrailingFrom(url);
   }
 
-  private static String derived(String purpose, String verifier) {
+  private static String deriveFromVerifier(String purpose, String verifier) {
     return Credential.hashOf(purpose + " " + verifier).toString();
   }
 
   /** Where the browser goes to log in. */
   URI begin(URI back, String verifier) {
-    OIDCProviderMetadata metadata = forBrowsers();
+    OIDCProviderMetadata metadata = metadataForBrowserLogin();
     Scope scope = new Scope("openid");
     (settings.scopes().isEmpty()
             ? Stream.of("profile", "email", settings.claim())
@@ -208,8 +208,8 @@ final class IdentityProvider {
         .forEach(scope::add);
     return new AuthenticationRequest.Builder(ResponseType.CODE, scope, client, back)
         .endpointURI(metadata.getAuthorizationEndpointURI())
-        .state(new State(derived("state", verifier)))
-        .nonce(new Nonce(derived("nonce", verifier)))
+        .state(new State(deriveFromVerifier("state", verifier)))
+        .nonce(new Nonce(deriveFromVerifier("nonce", verifier)))
         .codeChallenge(new CodeVerifier(verifier), CodeChallengeMethod.S256)
         .build()
         .toURI();
@@ -217,8 +217,8 @@ final class IdentityProvider {
 
   /** Redeems the code in the query with which the browser has come back. */
   Claims finish(URI back, String verifier, Query answer) {
-    OIDCProviderMetadata metadata = forBrowsers();
-    if (!answer.get("state").equals(Optional.of(derived("state", verifier)))
+    OIDCProviderMetadata metadata = metadataForBrowserLogin();
+    if (!answer.get("state").equals(Optional.of(deriveFromVerifier("state", verifier)))
         || answer
             .get("iss")
             .filter(issuer -> !issuer.equals(metadata.getIssuer().getValue()))
@@ -263,14 +263,14 @@ final class IdentityProvider {
       }
       OIDCTokens tokens = response.toSuccessResponse().getTokens().toOIDCTokens();
       JWTClaimsSet identity = validate(Strings.nullToEmpty(tokens.getIDTokenString()));
-      if (!derived("nonce", verifier).equals(identity.getClaim("nonce"))
+      if (!deriveFromVerifier("nonce", verifier).equals(identity.getClaim("nonce"))
           || !identity.getAudience().contains(client.getValue())
           || !client
               .getValue()
               .equals(identity.getClaims().getOrDefault("azp", client.getValue()))) {
         throw refused("The provider's token has another nonce, aud or azp than this login.", null);
       }
-      return completed(identity, tokens.getAccessToken().getValue());
+      return claimsWithUserInfo(identity, tokens.getAccessToken().getValue());
     } catch (IOException | ParseException | IllegalArgumentException e) {
       throw unavailable(e);
     }
@@ -300,11 +300,11 @@ final class IdentityProvider {
    * @param accessToken for UserInfo; empty text for none
    */
   Claims identify(String token, String accessToken) {
-    return completed(validate(token), accessToken);
+    return claimsWithUserInfo(validate(token), accessToken);
   }
 
   /** Adds the claims of UserInfo, because some providers put only the subject into the token. */
-  private Claims completed(JWTClaimsSet identity, String accessToken) {
+  private Claims claimsWithUserInfo(JWTClaimsSet identity, String accessToken) {
     Map<String, Object> claims = new HashMap<>(identity.getClaims());
     URI endpoint = discover().metadata().getUserInfoEndpointURI();
     if (!claims.containsKey(settings.claim()) && endpoint != null && !accessToken.isEmpty()) {
@@ -356,7 +356,7 @@ final class IdentityProvider {
           || claims.getIssueTime() == null) {
         throw new BadJOSEException("it needs the claims sub, exp and iat.");
       }
-      if (claims.getIssueTime().toInstant().isAfter(clock.instant().plus(CLOCKS_APART))) {
+      if (claims.getIssueTime().toInstant().isAfter(clock.instant().plus(MAX_CLOCK_SKEW))) {
         throw new BadJOSEException("its iat is in the future.");
       }
       // Keycloak's access tokens name the client only in azp.

@@ -120,7 +120,7 @@ public final class SecurityTokenService {
   /** Answers a call of STS. Errors are sent in the format of STS, too. */
   public void answer(S3Request request) throws IOException {
     try {
-      unknownSenders.run(() -> assume(request));
+      unknownSenders.run(() -> assumeRole(request));
     } catch (S3Error | KittenException e) {
       S3Error refusal = S3Error.ofEither(e);
       Xml.of("ErrorResponse", NAMESPACE)
@@ -134,7 +134,7 @@ public final class SecurityTokenService {
     }
   }
 
-  private void assume(S3Request request) throws IOException {
+  private void assumeRole(S3Request request) throws IOException {
     byte[] body =
         Documents.read(request, MAX_BODY_BYTES)
             .orElseThrow(() -> invalid("This request is too long."));
@@ -145,7 +145,9 @@ public final class SecurityTokenService {
       throw new S3Error(
           400, "InvalidAction", "KittenFS has only AssumeRole and AssumeRoleWithWebIdentity.");
     }
-    request.notes().about(CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, action), "");
+    request
+        .notes()
+        .noteS3Operation(CaseFormat.UPPER_CAMEL.to(CaseFormat.UPPER_UNDERSCORE, action), "");
     fields.forEach(
         (name, value) -> {
           if (!value.isEmpty() && !PARAMETERS.matcher(name).matches()) {
@@ -164,7 +166,7 @@ public final class SecurityTokenService {
             ? policy(fields.get("Policy"))
             : null;
     Duration length =
-        length(
+        sessionDuration(
             fields.getOrDefault("DurationSeconds", "" + DEFAULT_SECONDS),
             isSignOn ? Session.MAX_LENGTH_FOR_PERSON : Session.MAX_LENGTH);
     Optional<Claims> person = isSignOn ? Optional.of(identify(fields)) : Optional.empty();
@@ -229,7 +231,7 @@ public final class SecurityTokenService {
     }
   }
 
-  private static Duration length(String seconds, Duration max) {
+  private static Duration sessionDuration(String seconds, Duration max) {
     return Optional.ofNullable(Ints.tryParse(seconds))
         .filter(it -> it >= MIN_SECONDS && it <= max.toSeconds())
         .map(Duration::ofSeconds)

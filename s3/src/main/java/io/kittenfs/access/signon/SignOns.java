@@ -38,7 +38,7 @@ record SignOns(
    * The most attempts to store a person. Jobs that start together sign on as the same person, so
    * their changes can conflict.
    */
-  private static final int ATTEMPTS = 20;
+  private static final int MAX_ATTEMPTS = 20;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -61,7 +61,7 @@ record SignOns(
             .toList();
     Optional<String> refusal =
         groups.isEmpty()
-            ? Optional.of(noPolicy(name, values, settings))
+            ? Optional.of(noPolicyMessage(name, values, settings))
             : conflict(name, settings.policiesOf(groups), known);
     Person person =
         new Person(
@@ -84,7 +84,7 @@ record SignOns(
    * The message for a person without a policy. It does not name the groups that give rights, since
    * a user might be able to create one of them.
    */
-  private static String noPolicy(String name, List<String> values, OpenIdSettings settings) {
+  private static String noPolicyMessage(String name, List<String> values, OpenIdSettings settings) {
     return "%s has no policy here: the claim \"%s\" has %s. %s"
         .formatted(
             name,
@@ -109,7 +109,7 @@ record SignOns(
     try {
       Grants unused =
           UserPolicy.grantsOf(
-              Credential.blank(name, clock.instant(), random)
+              Credential.withoutRights(name, clock.instant(), random)
                   .with(Account.NONE.withPolicies(policies)),
               control.rules(),
               PolicyVariables.NONE);
@@ -130,7 +130,7 @@ record SignOns(
    */
   private Optional<Credential> store(Person person, Claims claims, Set<String> policies) {
     String name = Person.tokenName(claims.name());
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Optional<Credential> stored =
           control.storedTokens().stream()
               .filter(person::owns)
@@ -138,7 +138,8 @@ record SignOns(
       if (stored.isEmpty() && policies.isEmpty()) {
         return stored;
       }
-      Credential before = stored.orElseGet(() -> Credential.blank(name, clock.instant(), random));
+      Credential before =
+          stored.orElseGet(() -> Credential.withoutRights(name, clock.instant(), random));
       Optional<Person> earlier = before.account().person();
       boolean hasSameRights = Set.copyOf(before.account().policies()).equals(policies);
       boolean isOutdated = earlier.filter(it -> it.since() > person.since()).isPresent();

@@ -31,7 +31,7 @@ public final class CheckedBody extends ReplayableBody {
   private boolean isConsumed;
 
   /** The whole value if it is small; otherwise null. */
-  private byte[] kept;
+  private byte[] bufferedValue;
 
   private CheckedBody(S3Request request, Checks checks) {
     this.request = request;
@@ -48,7 +48,7 @@ public final class CheckedBody extends ReplayableBody {
   public static CheckedBody of(S3Request request) throws IOException {
     CheckedBody value = new CheckedBody(request, Checks.ofValue(request));
     if (value.length >= 0 && value.length <= SMALL_BYTES) {
-      value.kept = value.read();
+      value.bufferedValue = value.read();
     }
     return value;
   }
@@ -72,7 +72,7 @@ public final class CheckedBody extends ReplayableBody {
 
   private static byte[] document(S3Request request, Checks checks, int limit) throws IOException {
     CheckedBody body = new CheckedBody(request, checks);
-    return Documents.forParser(
+    return Documents.reserveForParsing(
         request,
         Documents.read(request, body::open, body.length, limit)
             .orElseThrow(
@@ -155,12 +155,12 @@ public final class CheckedBody extends ReplayableBody {
 
   @Override
   public boolean isOneShot() {
-    return kept == null;
+    return bufferedValue == null;
   }
 
   @Override
   public boolean isConsumed() {
-    return isConsumed && kept == null;
+    return isConsumed && bufferedValue == null;
   }
 
   /** The value as a stream, which throws {@link S3Error} instead of ending if it is damaged. */
@@ -178,8 +178,8 @@ public final class CheckedBody extends ReplayableBody {
    */
   @Override
   public void writeTo(OutputStream out) throws IOException {
-    if (kept != null) {
-      out.write(kept);
+    if (bufferedValue != null) {
+      out.write(bufferedValue);
       return;
     }
     InputStream value = open();

@@ -33,7 +33,7 @@ public final class Checks {
   /**
    * The endings of {@code x-amz-checksum-…} headers that contain a setting instead of a checksum.
    */
-  private static final Set<String> SETTINGS = Set.of("type", "algorithm", "mode");
+  private static final Set<String> NON_CHECKSUM_SUFFIXES = Set.of("type", "algorithm", "mode");
 
   /** The running checksums of the body, by algorithm. */
   private final Map<String, Checksum> sums = new HashMap<>();
@@ -42,7 +42,7 @@ public final class Checks {
   private final Map<String, byte[]> expected = new HashMap<>();
 
   /** The fields with checksums that the client has sent. The answer repeats them. */
-  private final Map<String, String> repeated = new HashMap<>();
+  private final Map<String, String> headersToEcho = new HashMap<>();
 
   /**
    * The algorithms of the checksum fields that the client has sent, or has announced as trailers.
@@ -100,7 +100,7 @@ public final class Checks {
       request.header(name).filter(value -> !value.isBlank()).ifPresent(value -> add(name, value));
     }
     for (String trailer : request.headers("X-Amz-Trailer")) {
-      Splitter.on(',').trimResults().split(trailer).forEach(this::begin);
+      Splitter.on(',').trimResults().split(trailer).forEach(this::startChecksumFor);
     }
   }
 
@@ -112,7 +112,7 @@ public final class Checks {
     }
   }
 
-  private void begin(String field) {
+  private void startChecksumFor(String field) {
     algorithm(field)
         .ifPresent(
             algorithm -> {
@@ -128,7 +128,7 @@ public final class Checks {
             algorithm -> {
               expect(algorithm, base64(value));
               namedAlgorithms.add(algorithm);
-              repeated.put(PREFIX + algorithm, value.strip());
+              headersToEcho.put(PREFIX + algorithm, value.strip());
             });
   }
 
@@ -137,7 +137,7 @@ public final class Checks {
     return Optional.of(field.toLowerCase(Locale.ROOT))
         .filter(name -> name.startsWith(PREFIX))
         .map(name -> name.substring(PREFIX.length()))
-        .filter(rest -> !SETTINGS.contains(rest));
+        .filter(rest -> !NON_CHECKSUM_SUFFIXES.contains(rest));
   }
 
   private static byte[] base64(String text) {
@@ -167,7 +167,7 @@ public final class Checks {
                 "The received bytes do not match their " + algorithm + ". Nothing was stored.");
           }
         });
-    repeated.forEach(request::header);
+    headersToEcho.forEach(request::header);
   }
 
   /** The algorithms of the fields {@code x-amz-checksum-…}, before or after the body. */
@@ -188,7 +188,7 @@ public final class Checks {
    */
   Map<String, HashCode> verified() {
     return Maps.transformValues(
-        Maps.filterKeys(expected, algorithm -> repeated.containsKey(PREFIX + algorithm)),
+        Maps.filterKeys(expected, algorithm -> headersToEcho.containsKey(PREFIX + algorithm)),
         HashCode::fromBytes);
   }
 }

@@ -23,9 +23,9 @@ final class ChunkedBody extends BulkInput {
   private final boolean isSigned;
   private final Checks checks;
   private String signature;
-  private String claimed = "";
+  private String claimedSignature = "";
   private Hasher hasher = Hashing.sha256().newHasher();
-  private long left;
+  private long bytesLeftInChunk;
   private boolean hasBegun;
   private boolean isOver;
 
@@ -43,20 +43,20 @@ final class ChunkedBody extends BulkInput {
 
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
-    if (left == 0 && !isOver) {
+    if (bytesLeftInChunk == 0 && !isOver) {
       nextChunk();
     }
     if (isOver) {
       return -1;
     }
-    int read = in.read(bytes, offset, (int) Math.min(length, left));
+    int read = in.read(bytes, offset, (int) Math.min(length, bytesLeftInChunk));
     if (read < 0) {
       throw incomplete();
     }
     if (isSigned) {
       hasher.putBytes(bytes, offset, read);
     }
-    left -= read;
+    bytesLeftInChunk -= read;
     return read;
   }
 
@@ -74,9 +74,9 @@ final class ChunkedBody extends BulkInput {
     if (!size.matches("[0-9a-fA-F]{1,15}")) {
       throw malformed();
     }
-    left = Long.parseLong(size, 16);
-    claimed = head.substring(semicolon + 1).replaceFirst("^chunk-signature=", "");
-    if (left == 0) {
+    bytesLeftInChunk = Long.parseLong(size, 16);
+    claimedSignature = head.substring(semicolon + 1).replaceFirst("^chunk-signature=", "");
+    if (bytesLeftInChunk == 0) {
       checkChunk();
       readTrailers();
       isOver = true;
@@ -86,7 +86,7 @@ final class ChunkedBody extends BulkInput {
   private void checkChunk() {
     if (isSigned) {
       String expected = signer.ofChunk(signature, hasher.hash().toString());
-      requireSame(expected, claimed);
+      requireSame(expected, claimedSignature);
       signature = expected;
       hasher = Hashing.sha256().newHasher();
     }

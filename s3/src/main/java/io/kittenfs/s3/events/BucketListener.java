@@ -69,9 +69,9 @@ public final class BucketListener implements Subscriber {
                 events.add(value);
               }
             });
-    NotificationConfiguration.requireSent(events);
-    if (events.stream().anyMatch(name -> name.matches(EventRule.CREATED + "(Copy|Post)"))
-        && events.stream().noneMatch(EventType.PUT::isMeantBy)) {
+    NotificationConfiguration.requireSupportedEvents(events);
+    if (events.stream().anyMatch(name -> name.matches(EventRule.CREATED_PREFIX + "(Copy|Post)"))
+        && events.stream().noneMatch(EventType.PUT::matchesName)) {
       throw S3Error.notImplemented(
           "listening only to copies or forms. A listener gets them as " + EventType.PUT.s3Name());
     }
@@ -81,8 +81,8 @@ public final class BucketListener implements Subscriber {
                 "",
                 EventRule.arnOf("listener"),
                 events,
-                NotificationConfiguration.plain("prefix", parameters.text("prefix")),
-                NotificationConfiguration.plain("suffix", parameters.text("suffix")))
+                NotificationConfiguration.withoutWildcard("prefix", parameters.text("prefix")),
+                NotificationConfiguration.withoutWildcard("suffix", parameters.text("suffix")))
             .filter();
     this.ping =
         Duration.ofSeconds(
@@ -127,7 +127,8 @@ public final class BucketListener implements Subscriber {
   @Override
   public CompletableFuture<?> send(FeedReader.Page page) {
     boolean withAuthor = token.map(it -> it.has(Credential.Right.ADMIN)).orElse(true);
-    boolean withMetadata = token.map(it -> it.mayForAll(Action.GET_OBJECT, prefix())).orElse(true);
+    boolean withMetadata =
+        token.map(it -> it.isAllowedForAllKeys(Action.GET_OBJECT, prefix())).orElse(true);
     String lines =
         S3Event.of(page)
             .filter(event -> event.mayBeWantedBy(wanted))

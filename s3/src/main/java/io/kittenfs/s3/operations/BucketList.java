@@ -26,10 +26,11 @@ public record BucketList(BucketDirectory buckets) {
             request
                 .signer()
                 .token()
-                .map(BucketList::shownTo)
+                .map(BucketList::prefixesVisibleTo)
                 .filter(prefixes -> !prefixes.contains(""))
                 .orElse(List.of()),
-            name -> request.signer().token().map(token -> shows(token, name + "/")).orElse(true),
+            name ->
+                request.signer().token().map(token -> isVisibleTo(token, name + "/")).orElse(true),
             parameters.text("prefix"),
             parameters.text("continuation-token"),
             most + 1);
@@ -38,7 +39,9 @@ public record BucketList(BucketDirectory buckets) {
     if (dates.isEmpty()
         && !parameters.has("prefix")
         && !parameters.has("continuation-token")
-        && token.filter(it -> !it.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")).isPresent()) {
+        && token
+            .filter(it -> !it.isAllowedForAllKeys(Action.LIST_ALL_MY_BUCKETS, ""))
+            .isPresent()) {
       // Like MinIO, answers a token that may see no bucket with an error instead of an empty list.
       throw S3Error.denied("This needs s3:ListAllMyBuckets, or a bucket that the token may list.");
     }
@@ -59,8 +62,8 @@ public record BucketList(BucketDirectory buckets) {
    * The prefixes whose buckets a token sees in the list of buckets. As in MinIO, a policy that
    * covers only a folder does not make its bucket visible.
    */
-  public static List<String> shownTo(Credential token) {
-    return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
+  public static List<String> prefixesVisibleTo(Credential token) {
+    return token.isAllowedForAllKeys(Action.LIST_ALL_MY_BUCKETS, "")
         ? List.of("")
         : token.grants().prefixes(BucketList::showsBucket).stream()
             .filter(prefix -> !token.followsPolicies() || !prefix.matches("(?s).*/.+"))
@@ -71,12 +74,12 @@ public record BucketList(BucketDirectory buckets) {
     return action == Action.LIST_BUCKET || action == Action.GET_BUCKET_LOCATION;
   }
 
-  private static boolean shows(Credential token, String bucket) {
-    return token.mayForAll(Action.LIST_ALL_MY_BUCKETS, "")
+  private static boolean isVisibleTo(Credential token, String bucket) {
+    return token.isAllowedForAllKeys(Action.LIST_ALL_MY_BUCKETS, "")
         || !token.followsPolicies()
-        || token.mayForAll(Action.LIST_BUCKET, bucket)
+        || token.isAllowedForAllKeys(Action.LIST_BUCKET, bucket)
         // As in MinIO, the right to list only the top folder is enough.
         || token.grants().forList(true, Optional.of("/")).allow(Action.LIST_BUCKET, bucket, false)
-        || token.mayForAll(Action.GET_BUCKET_LOCATION, bucket);
+        || token.isAllowedForAllKeys(Action.GET_BUCKET_LOCATION, bucket);
   }
 }

@@ -29,13 +29,13 @@ import java.util.regex.Pattern;
 
 /** Creates and deletes buckets. Safe for use by many threads. */
 public final class Buckets {
-  private static final ImmutableBiMap<Versioning, String> STATES =
+  private static final ImmutableBiMap<Versioning, String> VERSIONING_STATUS_NAMES =
       ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
 
   /** Matches the User-Agent of programs that provision buckets. */
   private static final Pattern PROVISIONER = Pattern.compile("terraform-provider-aws/|Ansible/");
 
-  private static final String WITH_LOCK = "x-amz-bucket-object-lock-enabled";
+  private static final String OBJECT_LOCK_HEADER = "x-amz-bucket-object-lock-enabled";
 
   private final BucketDirectory directory;
   private final AccessControl control;
@@ -60,7 +60,7 @@ public final class Buckets {
   }
 
   private boolean mayBeInHost(S3Request request) {
-    return request.header("Host").filter(names::mayHideBucket).isPresent();
+    return request.header("Host").filter(names::looksLikeBucketHost).isPresent();
   }
 
   /** Refuses a request whose bucket must exist, and does not. */
@@ -77,7 +77,7 @@ public final class Buckets {
 
   /** Creates a bucket, or leaves it as it is. */
   public void create(S3Request request, Target bucket) throws IOException {
-    bucket.requireNewBucket();
+    bucket.requireValidNameForNewBucket();
     Map<String, String> tags = tagsIn(configuration(request));
     if (!tags.isEmpty()
         && request
@@ -85,12 +85,12 @@ public final class Buckets {
             .token()
             .filter(
                 token ->
-                    !token.mayForAll(Action.PUT_BUCKET_TAGGING, bucket.text())
+                    !token.isAllowedForAllKeys(Action.PUT_BUCKET_TAGGING, bucket.text())
                         || !token.mayDestroy())
             .isPresent()) {
       throw S3Error.denied("The tags of a bucket need the write right for all of it.");
     }
-    if (request.fields().header(WITH_LOCK).filter("true"::equalsIgnoreCase).isPresent()
+    if (request.fields().header(OBJECT_LOCK_HEADER).filter("true"::equalsIgnoreCase).isPresent()
         && !directory.settings(bucket.bucket()).lock().enabled()) {
       request.signer().token().ifPresent(token -> control.requireAdmin(request, token));
       // The lock is set first, so that the bucket never exists without it.
@@ -107,10 +107,10 @@ public final class Buckets {
                   .set(Setting.TAGS, all)
                   .by(request.signer().token()));
     }
-    if (request.signer().token().map(token -> isFor(token, bucket)).orElse(true)) {
+    if (request.signer().token().map(token -> mayCreate(token, bucket)).orElse(true)) {
       directory.forRequest(request.requestId()).create(bucket.bucket());
     } else if (mustExist(request)
-        && !(request.signer().token().orElseThrow().isForAnyOf(bucket.text())
+        && !(request.signer().token().orElseThrow().mayUseAnyKeyUnder(bucket.text())
             && !request.signer().token().orElseThrow().followsPolicies()
             && directory.exists(bucket.bucket()))) {
       // A token without the right to create the bucket is refused only if the bucket must exist.
@@ -165,8 +165,8 @@ public final class Buckets {
     request.status(200);
   }
 
-  private static boolean isFor(Credential token, Target bucket) {
-    return token.mayForAll(Action.CREATE_BUCKET, bucket.text());
+  private static boolean mayCreate(Credential token, Target bucket) {
+    return token.isAllowedForAllKeys(Action.CREATE_BUCKET, bucket.text());
   }
 
   /** Whether the bucket of a target keeps versions, or has done so. */
@@ -189,13 +189,15 @@ public final class Buckets {
     Versioning now = directory.settings(bucket.bucket()).versioning();
     if (request.method().equals("GET")) {
       Xml answer = Xml.of(root);
-      Optional.ofNullable(STATES.get(now)).ifPresent(status -> answer.add("Status", status));
+      Optional.ofNullable(VERSIONING_STATUS_NAMES.get(now))
+          .ifPresent(status -> answer.add("Status", status));
       answer.write(request, 200);
       return;
     }
     XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
     document.refuseOthers("versioning", "Status");
-    Versioning wanted = STATES.inverse().get(document.text("Status").orElse("").strip());
+    Versioning wanted =
+        VERSIONING_STATUS_NAMES.inverse().get(document.text("Status").orElse("").strip());
     if (wanted == null) {
       throw new S3Error(400, "MalformedXML", "The Status of versioning is Enabled or Suspended.");
     }
@@ -214,7 +216,7 @@ public final class Buckets {
       lesser.ifPresent(token -> control.require(token, Right.ADMIN));
     }
     if (lesser.isEmpty() || wanted == Versioning.ENABLED) {
-      request.notes().administers();
+      request.notes().markAsAdministrative();
       directory.changes().apply(SettingsChange.of(bucket.bucket()).set(Setting.VERSIONING, wanted));
     }
     request.status(200);
@@ -225,7 +227,7 @@ public final class Buckets {
    * created vanishes with its last object.
    */
   public void delete(S3Request request, Target bucket) {
-    request.notes().administers();
+    request.notes().markAsAdministrative();
     Optional<BucketDirectory.Obstacle> obstacle =
         directory.forRequest(request.requestId()).delete(bucket.bucket(), request.signer().token());
     if (obstacle.isPresent()) {

@@ -43,10 +43,10 @@ import java.util.stream.Stream;
  */
 public final class Deletions {
 
-  private static final int MAX_DELETED = 1_000;
+  private static final int MAX_OBJECTS_PER_REQUEST = 1_000;
 
   /** The header with which MinIO deletes everything below a key. It is refused here. */
-  private static final String FORCE = "x-minio-force-delete";
+  private static final String FORCE_DELETE_HEADER = "x-minio-force-delete";
 
   private final ClusterKeys keys;
   private final ObjectNames names;
@@ -98,12 +98,12 @@ public final class Deletions {
 
   /** Answers DeleteObject. */
   public void delete(S3Request request, Target target) {
-    if (request.header(FORCE).filter("true"::equalsIgnoreCase).isPresent()) {
-      throw S3Error.notImplemented(FORCE + ". Delete the objects one by one");
+    if (request.header(FORCE_DELETE_HEADER).filter("true"::equalsIgnoreCase).isPresent()) {
+      throw S3Error.notImplemented(FORCE_DELETE_HEADER + ". Delete the objects one by one");
     }
     ClusterKeys cluster = keys.forRequest(request.requestId());
     Optional<VersionId> named = Versions.requestedVersion(request);
-    Optional<VersionId> version = ObjectRights.toRemove(request.signer(), target, named);
+    Optional<VersionId> version = ObjectRights.versionToRemove(request.signer(), target, named);
     Wanted wanted =
         new Wanted(
             target.key(),
@@ -139,7 +139,10 @@ public final class Deletions {
             .filter(any -> version.map(VersionId::isNull).orElse(true))
             .map(key -> version.isPresent() ? key.forLine(0) : key);
     return new ChangeOptions(
-        Conditions.ofChange(conditions), once, request.signer().holds(), request.signer().author());
+        Conditions.ofChange(conditions),
+        once,
+        request.signer().mustHoldOldValues(),
+        request.signer().author());
   }
 
   /**
@@ -154,7 +157,7 @@ public final class Deletions {
 
   private static KeyCall callFor(Wanted wanted, ValueInfo value) {
     if (wanted.change().condition() instanceof Precondition.Matches matches
-        && matches.etags().stream().noneMatch(value::isTagged)) {
+        && matches.etags().stream().noneMatch(value::matchesEtag)) {
       throw new PreconditionFailedException(Optional.of(value.etag()));
     }
     String modified = Conditions.httpDate(value.modified());
@@ -186,7 +189,7 @@ public final class Deletions {
                 document,
                 "Object",
                 List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
-                MAX_DELETED)
+                MAX_OBJECTS_PER_REQUEST)
             .stream()
             .map(elements -> new Listed(bucket.withObject(elements.get("Key")), elements))
             .toList();
@@ -238,7 +241,9 @@ public final class Deletions {
       object.attempt(() -> object.wanted = admit(request, object, resolved));
       String key = object.wanted == null ? object.named.text() : object.wanted.key().text();
       object.logged =
-          request.notes().list("DELETE", key, object.elements.getOrDefault("VersionId", ""));
+          request
+              .notes()
+              .noteListedKey("DELETE", key, object.elements.getOrDefault("VersionId", ""));
     }
     Map<Key, KeyOutcome> present =
         cluster.headAll(
@@ -279,7 +284,7 @@ public final class Deletions {
     new ObjectRights(control, names.settings())
         .require(request.signer(), Action.DELETE_OBJECT, target, id);
     Optional<VersionId> version =
-        ObjectRights.toRemove(request.signer(), target, names.version(target, id));
+        ObjectRights.versionToRemove(request.signer(), target, names.version(target, id));
     List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
     return new Wanted(
         target.key(),

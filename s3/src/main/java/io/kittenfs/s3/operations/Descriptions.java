@@ -39,7 +39,7 @@ public final class Descriptions {
 
   public void acl(S3Request request, Target target) throws IOException {
     if (target.isObject()) {
-      ValueInfo unused = existing(request, target);
+      ValueInfo unused = requireExistingObject(request, target);
     }
     if (request.method().equals("PUT")) {
       requirePrivate(request);
@@ -98,7 +98,7 @@ public final class Descriptions {
             .trimResults()
             .splitToList(String.join(",", request.headers("x-amz-object-attributes")));
     Xml answer = Xml.of("GetObjectAttributesResponse");
-    ValueInfo value = existing(request, target);
+    ValueInfo value = requireExistingObject(request, target);
     request.header("Last-Modified", Conditions.httpDate(value.modified()));
     if (wanted.contains("ETag")) {
       answer.add("ETag", ObjectFields.etag(value.validators()).replace("\"", ""));
@@ -121,7 +121,7 @@ public final class Descriptions {
     answer.write(request, 200);
   }
 
-  private ValueInfo existing(S3Request request, Target target) {
+  private ValueInfo requireExistingObject(S3Request request, Target target) {
     Optional<VersionId> id = Versions.requestedVersion(request);
     ValueInfo value =
         keys.forRequest(request.requestId())

@@ -23,7 +23,7 @@ public record Encryption(ClusterKeys keys) {
 
   private static final String ALGORITHM = "AES256";
   private static final String ROOT = "ServerSideEncryptionConfiguration";
-  private static final String DEFAULT = "ApplyServerSideEncryptionByDefault";
+  private static final String DEFAULT_RULE_ELEMENT = "ApplyServerSideEncryptionByDefault";
 
   /**
    * Refuses a request for encryption that the disks do not provide. If they are encrypted, confirms
@@ -60,16 +60,16 @@ public record Encryption(ClusterKeys keys) {
    * Reads the encryption setting of a bucket, or accepts a PUT of the fixed setting that all
    * buckets have.
    */
-  public void ofBucket(S3Request request, Target bucket) throws IOException {
+  public void answerBucketSetting(S3Request request, Target bucket) throws IOException {
     if (request.method().equals("GET")) {
       if (!keys.areDisksEncrypted()) {
         throw new S3Error(404, ROOT + "NotFoundError", "There is none.");
       }
       Xml.of(ROOT)
           .begin("Rule")
-          .begin(DEFAULT)
+          .begin(DEFAULT_RULE_ELEMENT)
           .add("SSEAlgorithm", ALGORITHM)
-          .end(DEFAULT)
+          .end(DEFAULT_RULE_ELEMENT)
           .end("Rule")
           .write(request, 200);
       return;
@@ -80,7 +80,7 @@ public record Encryption(ClusterKeys keys) {
       throw XmlBody.malformed();
     }
     for (Element rule : rules) {
-      Element wanted = rule.child(DEFAULT).orElseThrow(XmlBody::malformed);
+      Element wanted = rule.child(DEFAULT_RULE_ELEMENT).orElseThrow(XmlBody::malformed);
       require(wanted.text("SSEAlgorithm").orElseThrow(XmlBody::malformed));
       if (wanted.text("KMSMasterKeyID").filter(id -> !id.isBlank()).isPresent()) {
         throw S3Error.notImplemented("keys of a KMS");

@@ -35,8 +35,8 @@ public final class Listings {
   public static final String OWNER = "kittenfs";
 
   static final int MAX_KEYS = 1_000;
-  private static final String TOKEN = "continuation-token";
-  private static final String START = "start-after";
+  private static final String CONTINUATION_TOKEN = "continuation-token";
+  private static final String START_AFTER = "start-after";
 
   private static final Pattern WORD_START = Pattern.compile("(^|-)[a-z]");
 
@@ -62,7 +62,10 @@ public final class Listings {
     String delimiter = parameters.text("delimiter");
     Optional<String> after =
         isSecond
-            ? parameters.get(TOKEN).map(Listings::decode).or(() -> parameters.get(START))
+            ? parameters
+                .get(CONTINUATION_TOKEN)
+                .map(Listings::decode)
+                .or(() -> parameters.get(START_AFTER))
             : parameters.get("marker");
     boolean hasOwner = !isSecond || parameters.text("fetch-owner").equals("true");
     boolean isEncoded = parameters.text("encoding-type").equals("url");
@@ -102,8 +105,8 @@ public final class Listings {
     }
     if (isSecond) {
       answer.add("KeyCount", page.size());
-      parameters.get(TOKEN).ifPresent(it -> answer.add("ContinuationToken", it));
-      parameters.get(START).ifPresent(it -> answer.add("StartAfter", encoding.apply(it)));
+      parameters.get(CONTINUATION_TOKEN).ifPresent(it -> answer.add("ContinuationToken", it));
+      parameters.get(START_AFTER).ifPresent(it -> answer.add("StartAfter", encoding.apply(it)));
     } else {
       answer.add("Marker", encoding.apply(after.orElse("")));
     }
@@ -204,7 +207,7 @@ public final class Listings {
     try {
       return new String(BaseEncoding.base64Url().decode(token), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw S3Error.invalid("The " + TOKEN + " is not from a list.");
+      throw S3Error.invalid("The " + CONTINUATION_TOKEN + " is not from a list.");
     }
   }
 }

@@ -24,7 +24,8 @@ final class LockFields {
           "GOVERNANCE", ObjectLock.Mode.GOVERNANCE, "COMPLIANCE", ObjectLock.Mode.COMPLIANCE);
 
   /** Whether a legal hold is on, by the name of its status in S3. */
-  static final ImmutableBiMap<String, Boolean> HOLDS = ImmutableBiMap.of("ON", true, "OFF", false);
+  static final ImmutableBiMap<String, Boolean> LEGAL_HOLD_STATUSES =
+      ImmutableBiMap.of("ON", true, "OFF", false);
 
   private static final String MODE = "x-amz-object-lock-mode";
   private static final String UNTIL = "x-amz-object-lock-retain-until-date";
@@ -36,7 +37,7 @@ final class LockFields {
    * The latest end of a lock. Later dates are reduced to it, so that they cannot overflow a number.
    * It is beyond any allowed retention, so such dates are still refused.
    */
-  private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
+  private static final Instant MAX_DATE = Instant.parse("9999-01-01T00:00:00Z");
 
   private LockFields() {}
 
@@ -49,13 +50,13 @@ final class LockFields {
       throw S3Error.invalid("Send both " + MODE + " and " + UNTIL + ", or neither.");
     }
     if (mode.filter(it -> !MODES.containsKey(it)).isPresent()
-        || hold.filter(it -> !HOLDS.containsKey(it)).isPresent()) {
+        || hold.filter(it -> !LEGAL_HOLD_STATUSES.containsKey(it)).isPresent()) {
       throw S3Error.invalid(
           "The mode of a lock is GOVERNANCE or COMPLIANCE, and a legal hold ON or OFF.");
     }
     return new ObjectLock(
         mode.map(it -> new ObjectLock.Period(MODES.get(it), date(until.orElseThrow()))),
-        hold.map(HOLDS::get),
+        hold.map(LEGAL_HOLD_STATUSES::get),
         0);
   }
 
@@ -66,7 +67,7 @@ final class LockFields {
           DateTimeFormatter.ISO_DATE_TIME
               .withZone(ZoneOffset.UTC)
               .parse(text.strip(), Instant::from);
-      return Comparators.max(Instant.EPOCH, Comparators.min(date, LAST));
+      return Comparators.max(Instant.EPOCH, Comparators.min(date, MAX_DATE));
     } catch (DateTimeParseException e) {
       throw S3Error.invalid("Write the end of a lock as in 2027-01-01T00:00:00Z.");
     }
@@ -84,7 +85,8 @@ final class LockFields {
               header.accept(MODE, MODES.inverse().get(period.mode()));
               header.accept(UNTIL, text(period.until()));
             });
-    lock.legalHold().ifPresent(isOn -> header.accept(HOLD, HOLDS.inverse().get(isOn)));
+    lock.legalHold()
+        .ifPresent(isOn -> header.accept(HOLD, LEGAL_HOLD_STATUSES.inverse().get(isOn)));
   }
 
   /**
@@ -100,7 +102,7 @@ final class LockFields {
                 .isPresent()
             && request.signer().token().map(token -> token.has(Right.ADMIN)).orElse(true);
     if (bypasses) {
-      request.notes().administers();
+      request.notes().markAsAdministrative();
     }
     return bypasses;
   }

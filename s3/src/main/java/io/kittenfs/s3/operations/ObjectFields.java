@@ -60,7 +60,8 @@ public final class ObjectFields {
   private static final int MAX_FIELD_BYTES = RepresentationFields.MAX_TOTAL_BYTES - 32;
 
   /** Fields with entity tags. */
-  private static final Set<String> WITH_TAGS = Set.of("If-Match", "If-None-Match", "If-Range");
+  private static final Set<String> HEADERS_WITH_ETAGS =
+      Set.of("If-Match", "If-None-Match", "If-Range");
 
   /** The response headers that a URL can override with the parameters {@code response-…}. */
   private static final List<String> REPLACEABLE =
@@ -80,7 +81,7 @@ public final class ObjectFields {
       Set.of(
           "ETag",
           ValueHeaders.DIGEST,
-          ValueHeaders.STORED,
+          ValueHeaders.STORED_HEADER,
           KvProtocol.VERSION_ID,
           RepresentationFields.CACHE_CONTROL,
           RepresentationFields.MD5,
@@ -134,7 +135,7 @@ public final class ObjectFields {
    * Converts the ETags in a condition of S3 to those of the cluster. Clients may leave out the
    * quotes.
    */
-  private static String ofCluster(String etags) {
+  private static String toClusterEtags(String etags) {
     return Splitter.on(',')
         .trimResults()
         .splitToStream(etags)
@@ -158,7 +159,9 @@ public final class ObjectFields {
       if (values.stream().allMatch(String::isBlank) && mayBeEmpty.test(name)) {
         return List.of();
       }
-      return WITH_TAGS.contains(name) ? Lists.transform(values, ObjectFields::ofCluster) : values;
+      return HEADERS_WITH_ETAGS.contains(name)
+          ? Lists.transform(values, ObjectFields::toClusterEtags)
+          : values;
     };
   }
 
@@ -172,7 +175,8 @@ public final class ObjectFields {
 
   /** The conditions on the object that a request copies. */
   public static ReadOptions conditionsOnSource(S3Request request) {
-    return ReadOptions.of(conditions(name -> request.headers(ObjectRoutes.SOURCE + "-" + name)));
+    return ReadOptions.of(
+        conditions(name -> request.headers(ObjectRoutes.COPY_SOURCE_HEADER + "-" + name)));
   }
 
   /** The condition and the idempotency key of a request that stores an object. */
@@ -180,7 +184,7 @@ public final class ObjectFields {
     return new ChangeOptions(
         Conditions.ofPut(conditions(request)),
         idempotencyKey(request),
-        request.signer().holds(),
+        request.signer().mustHoldOldValues(),
         request.signer().author());
   }
 
@@ -195,7 +199,7 @@ public final class ObjectFields {
     return new ChangeOptions(
         Conditions.ofPut(conditions(request)),
         idempotencyKey(request).map(key -> key.forCopy(List.of(source.text(), fields))),
-        request.signer().holds(),
+        request.signer().mustHoldOldValues(),
         request.signer().author(),
         EventType.COPY);
   }
@@ -279,7 +283,7 @@ public final class ObjectFields {
         .map(
             name -> {
               String value = header.apply(name);
-              if (!isHeader(name, value)) {
+              if (!isValidHeader(name, value)) {
                 throw S3Error.invalid(
                     "The metadata " + name + " has a character that no header can have.");
               }
@@ -288,7 +292,7 @@ public final class ObjectFields {
         .collect(Collectors.joining("&"));
   }
 
-  private static boolean isHeader(String name, String value) {
+  private static boolean isValidHeader(String name, String value) {
     return TOKEN.matcher(name).matches()
         && value.chars().noneMatch(it -> (it < ' ' && it != '\t') || it == 0x7f);
   }
@@ -302,7 +306,7 @@ public final class ObjectFields {
             ? Optional.of(new ByteRange.Part(0, value.size()))
             : asked;
     request.status(range.isPresent() ? 206 : 200);
-    ValueHeaders.write(value, range, untranslated(request));
+    ValueHeaders.write(value, range, untranslatedHeaderWriter(request));
     translate(request, value.validators(), parameters, settings);
     if (value.fields().tags().isPresent()) {
       request.header("x-amz-tagging-count", Integer.toString(Tags.of(value).values().size()));
@@ -334,7 +338,7 @@ public final class ObjectFields {
   /** Answers with 304 a client that already has the value. */
   static void answerNotModified(S3Request request, Validators value, S3Settings settings) {
     request.status(304);
-    ValueHeaders.write(value, untranslated(request));
+    ValueHeaders.write(value, untranslatedHeaderWriter(request));
     translate(request, value, request.parameters(), settings);
   }
 
@@ -352,10 +356,10 @@ public final class ObjectFields {
                     : Optional.of(ValueHeaders.DEFAULT_CACHE_CONTROL))
         .ifPresent(it -> request.header(RepresentationFields.CACHE_CONTROL, it));
     value.s3Expires().ifPresent(it -> request.header(EXPIRES, it));
-    replaceAsAsked(request, parameters);
+    applyResponseOverrides(request, parameters);
   }
 
-  private static BiConsumer<String, String> untranslated(S3Request request) {
+  private static BiConsumer<String, String> untranslatedHeaderWriter(S3Request request) {
     return (name, text) -> {
       if (!TRANSLATED.contains(name)) {
         request.header(name, text);
@@ -363,7 +367,7 @@ public final class ObjectFields {
     };
   }
 
-  private static void replaceAsAsked(S3Request request, Parameters parameters) {
+  private static void applyResponseOverrides(S3Request request, Parameters parameters) {
     if (!parameters.values().isEmpty()) {
       for (String name : REPLACEABLE) {
         replacement(parameters, name)
@@ -373,7 +377,7 @@ public final class ObjectFields {
   }
 
   /** Whether a URL has {@code response-…} parameters, which override headers of the response. */
-  public static boolean areReplacedBy(Parameters parameters) {
+  public static boolean hasResponseOverrides(Parameters parameters) {
     return REPLACEABLE.stream().anyMatch(name -> replacement(parameters, name).isPresent());
   }
 
@@ -390,7 +394,7 @@ public final class ObjectFields {
     try {
       String name = PercentDecoding.decode(field.substring(0, Math.max(0, equals)), "metadata");
       String value = PercentDecoding.decode(field.substring(equals + 1), "metadata");
-      if (isHeader(name, value)) {
+      if (isValidHeader(name, value)) {
         // Earlier releases stored metadata from URLs as text, not as bytes.
         header.accept(
             META + name,

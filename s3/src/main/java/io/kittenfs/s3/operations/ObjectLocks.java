@@ -48,7 +48,7 @@ public record ObjectLocks(
       throw S3Error.invalid("The end of a lock must be in the future.");
     }
     if (period.until().isAfter(now.plus(settings.maxRetention()))) {
-      throw S3Error.invalid(LockRule.tooLong(settings.maxRetention()));
+      throw S3Error.invalid(LockRule.tooLongMessage(settings.maxRetention()));
     }
   }
 
@@ -66,7 +66,8 @@ public record ObjectLocks(
     String root = "Retention";
     requireEnabled(target);
     if (request.method().equals("GET")) {
-      ObjectLock.Period period = read(request, target).period().orElseThrow(ObjectLocks::none);
+      ObjectLock.Period period =
+          read(request, target).period().orElseThrow(ObjectLocks::noSuchLock);
       Xml.of(root)
           .add("Mode", LockFields.MODES.inverse().get(period.mode()))
           .add("RetainUntilDate", LockFields.text(period.until()))
@@ -94,14 +95,16 @@ public record ObjectLocks(
     String root = "LegalHold";
     requireEnabled(target);
     if (request.method().equals("GET")) {
-      boolean isOn = read(request, target).legalHold().orElseThrow(ObjectLocks::none);
-      Xml.of(root).add("Status", LockFields.HOLDS.inverse().get(isOn)).write(request, 200);
+      boolean isOn = read(request, target).legalHold().orElseThrow(ObjectLocks::noSuchLock);
+      Xml.of(root)
+          .add("Status", LockFields.LEGAL_HOLD_STATUSES.inverse().get(isOn))
+          .write(request, 200);
       return;
     }
     Optional<Boolean> hold =
         document(request, root, "Status")
             .text("Status")
-            .map(status -> LockFields.HOLDS.get(status.strip()));
+            .map(status -> LockFields.LEGAL_HOLD_STATUSES.get(status.strip()));
     if (!hold.orElseThrow(XmlBody::malformed)) {
       request.signer().token().ifPresent(token -> control.requireAdmin(request, token));
     }
@@ -115,7 +118,7 @@ public record ObjectLocks(
     return document;
   }
 
-  private static S3Error none() {
+  private static S3Error noSuchLock() {
     return new S3Error(404, "NoSuchObjectLockConfiguration", "This version has no such lock.");
   }
 
@@ -136,7 +139,7 @@ public record ObjectLocks(
             .lock(target.key(), id, change, LockFields.bypassesGovernance(request))
             .orElseThrow(() -> Versions.missing(id));
     if (locked.isMarker()) {
-      throw Versions.ofMarker(locked, id);
+      throw Versions.deleteMarkerError(locked, id);
     }
     request.status(200);
   }

@@ -67,15 +67,15 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
    * listing the object's versions.
    */
   public Optional<VersionId> version(Target object, String id) {
-    if (!isOfMinio(id)) {
+    if (!isMinioVersionId(id)) {
       return Versions.parse(id);
     }
-    String author = GivenOrigin.ofMinio(Ascii.toLowerCase(id));
+    String author = GivenOrigin.minioAuthorName(Ascii.toLowerCase(id));
     return Optional.of(
         new VersionListing(
                 keys,
                 new ListScope(object.text(), "")
-                    .as(ListScope.Kind.VERSIONS)
+                    .withKind(ListScope.Kind.VERSIONS)
                     .below(object.key(), Long.MAX_VALUE))
             .entries()
             .filter(entry -> author.equals(entry.storedBy()))
@@ -85,7 +85,7 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
   }
 
   /** Whether an id has the form that MinIO uses. */
-  public static boolean isOfMinio(String id) {
+  public static boolean isMinioVersionId(String id) {
     return !id.isEmpty() && id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   }
 

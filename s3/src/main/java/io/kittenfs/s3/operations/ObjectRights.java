@@ -51,7 +51,7 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
     require(signer, action, object);
     if (action == Action.DELETE_OBJECT
         && !versionId.isEmpty()
-        && (mayBeOld(object, versionId)
+        && (mayBeOldVersion(object, versionId)
             || signer.isDenied(Action.DELETE_OBJECT_VERSION, object.text()))) {
       require(signer, Action.DELETE_OBJECT_VERSION, object);
     }
@@ -91,7 +91,7 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
    * lacks {@code s3:DeleteObjectVersion}, the id {@code null} becomes an ordinary deletion. That
    * keeps the version if the bucket has versioning and this node does not know it yet.
    */
-  static Optional<VersionId> toRemove(Signer signer, Target object, Optional<VersionId> id) {
+  static Optional<VersionId> versionToRemove(Signer signer, Target object, Optional<VersionId> id) {
     return id.filter(
         named ->
             !named.isNull()
@@ -102,7 +102,7 @@ public record ObjectRights(AccessControl control, S3Settings settings) {
   }
 
   /** Whether an id may name an old version, judged by this node's versioning setting. */
-  private boolean mayBeOld(Target object, String id) {
+  private boolean mayBeOldVersion(Target object, String id) {
     return !id.equals(VersionId.NULL.text())
         || control.rules().ofBucket(object.bucket()).versioning() != Versioning.OFF;
   }

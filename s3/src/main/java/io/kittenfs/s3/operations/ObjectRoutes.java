@@ -39,7 +39,7 @@ import java.util.function.Predicate;
 
 /** Stores, copies and tags objects. Safe for use by many threads. */
 public final class ObjectRoutes {
-  static final String SOURCE = "x-amz-copy-source";
+  static final String COPY_SOURCE_HEADER = "x-amz-copy-source";
 
   private final ClusterKeys keys;
   private final ObjectNames names;
@@ -121,7 +121,7 @@ public final class ObjectRoutes {
   }
 
   public static boolean isCopy(Exchange request) {
-    return request.header(SOURCE).isPresent();
+    return request.header(COPY_SOURCE_HEADER).isPresent();
   }
 
   /**
@@ -130,10 +130,10 @@ public final class ObjectRoutes {
    * @throws KittenException FORBIDDEN when the signer may not read it
    */
   public CopySource source(S3Request request) {
-    CopySource source = names.source(request.fields().text(SOURCE).orElseThrow());
+    CopySource source = names.source(request.fields().text(COPY_SOURCE_HEADER).orElseThrow());
     request
         .notes()
-        .copies(source.object().text(), source.version().map(VersionId::text).orElse(""));
+        .noteCopySource(source.object().text(), source.version().map(VersionId::text).orElse(""));
     ObjectRights rights = new ObjectRights(control, names.settings());
     rights.require(request.signer(), Action.GET_OBJECT, source.object());
     rights.requireForRead(
@@ -268,7 +268,7 @@ public final class ObjectRoutes {
       VersionTag tagged =
           cluster.tag(target.key(), id, tags).orElseThrow(() -> buckets.missing(target, id));
       if (tagged.isMarker()) {
-        throw Versions.ofMarker(tagged, id);
+        throw Versions.deleteMarkerError(tagged, id);
       }
       Versions.setVersionHeaders(
           request, Optional.of(tagged).filter(version -> hasVersions || !version.id().isNull()));

@@ -29,7 +29,7 @@ public record StoredChecksum(String algorithm, String text) {
   /**
    * The bytes needed for the longest checksum with its name, and for the MD5 that the store adds.
    */
-  private static final int ROOM_BYTES = 101 + 32;
+  private static final int RESERVED_BYTES = 101 + 32;
 
   /**
    * The checksum in the fields of an object; empty if there is none, or if a client of {@code /kv}
@@ -65,13 +65,13 @@ public record StoredChecksum(String algorithm, String text) {
         .map(
             algorithm ->
                 algorithm + body.expected(algorithm).map(sum -> "=" + base64(sum)).orElse(""))
-        .map(field -> ifThereIsRoom(fields, field))
+        .map(field -> addIfItFits(fields, field))
         .orElse(fields);
   }
 
   /** Returns the given fields with this checksum added, or unchanged if it does not fit. */
   public RepresentationFields addTo(RepresentationFields fields) {
-    return ifThereIsRoom(fields, algorithm + "=" + text);
+    return addIfItFits(fields, algorithm + "=" + text);
   }
 
   public void addTo(Xml answer) {
@@ -82,8 +82,8 @@ public record StoredChecksum(String algorithm, String text) {
    * Adds the checksum only if it fits. SDKs send checksums unasked, so a checksum must not make an
    * upload fail.
    */
-  private static RepresentationFields ifThereIsRoom(RepresentationFields fields, String field) {
-    return fields.size() + ROOM_BYTES > RepresentationFields.MAX_TOTAL_BYTES
+  private static RepresentationFields addIfItFits(RepresentationFields fields, String field) {
+    return fields.size() + RESERVED_BYTES > RepresentationFields.MAX_TOTAL_BYTES
         ? fields
         : fields.with(FIELD, field);
   }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 /** Refuses requests for features of S3 that KittenFS lacks, and that it must not just ignore. */
 public final class Unsupported {
   /** Parameters that ask for operations that KittenFS lacks. */
-  private static final Set<String> UNKNOWN =
+  private static final Set<String> UNSUPPORTED_PARAMETERS =
       Set.of(
           "analytics",
           "annotation",
@@ -37,14 +37,14 @@ public final class Unsupported {
    * Parameters that ask for unsupported operations only on a bucket. A link to an object may use
    * these names for its own purposes.
    */
-  private static final Set<String> UNKNOWN_OF_BUCKETS =
+  private static final Set<String> UNSUPPORTED_BUCKET_PARAMETERS =
       Set.of("abac", "default-storage-class", "metadataConfiguration", "metadataTable", "session");
 
   /**
    * The prefixes of header fields that ask for an unsupported feature on which the client would
    * rely.
    */
-  private static final List<String> DEMANDS =
+  private static final List<String> UNSUPPORTED_HEADER_PREFIXES =
       List.of(
           Encryption.HEADER + "-",
           "x-amz-copy-source-server-side-encryption",
@@ -69,13 +69,13 @@ public final class Unsupported {
    *
    * @param ofOperations the parameters of all supported operations
    */
-  public static boolean isDemand(
+  public static boolean isUnsupportedParameter(
       String parameter, Set<String> ofOperations, S3Request request, Target target) {
     if (request.isChange()) {
-      return !WRITE_PARAMETERS.contains(parameter) && !Parameters.isPlain(parameter);
+      return !WRITE_PARAMETERS.contains(parameter) && !Parameters.keepsOperation(parameter);
     }
-    return UNKNOWN.contains(parameter)
-        || (!target.isObject() && UNKNOWN_OF_BUCKETS.contains(parameter))
+    return UNSUPPORTED_PARAMETERS.contains(parameter)
+        || (!target.isObject() && UNSUPPORTED_BUCKET_PARAMETERS.contains(parameter))
         || (ofOperations.contains(parameter) && !IGNORED_BY_READS.contains(parameter));
   }
 
@@ -84,9 +84,9 @@ public final class Unsupported {
    */
   public static void refuseFields(S3Request request) {
     RequestFields fields = request.fields();
-    refuseDemands(fields.names(), fields::nonEmpty);
-    if (fields.inUrl(ObjectRoutes.SOURCE).isPresent()) {
-      throw S3Error.notImplemented("?" + ObjectRoutes.SOURCE);
+    refuseUnsupportedFields(fields.names(), fields::nonEmpty);
+    if (fields.inUrl(ObjectRoutes.COPY_SOURCE_HEADER).isPresent()) {
+      throw S3Error.notImplemented("?" + ObjectRoutes.COPY_SOURCE_HEADER);
     }
   }
 
@@ -96,10 +96,10 @@ public final class Unsupported {
    * @param names in lower case
    * @param values by name; an empty one and {@code false} ask for nothing
    */
-  public static void refuseDemands(
+  public static void refuseUnsupportedFields(
       Iterable<String> names, Function<String, Optional<String>> values) {
     for (String name : names) {
-      if (namesFeature(name)
+      if (isUnsupportedHeader(name)
           && values
               .apply(name)
               .filter(value -> !value.isBlank() && !value.strip().equalsIgnoreCase("false"))
@@ -109,8 +109,8 @@ public final class Unsupported {
     }
   }
 
-  private static boolean namesFeature(String name) {
-    for (String demand : DEMANDS) {
+  private static boolean isUnsupportedHeader(String name) {
+    for (String demand : UNSUPPORTED_HEADER_PREFIXES) {
       if (name.startsWith(demand)) {
         return !name.equals(BUCKET_KEY);
       }

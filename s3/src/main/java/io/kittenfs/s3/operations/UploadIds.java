@@ -21,7 +21,7 @@ public final class UploadIds {
    * A fixed marker after the random digits. It shows that the remaining digits are a hash of the
    * token.
    */
-  private static final String HAS_OWNER = "70ce40";
+  private static final String OWNER_MARKER = "70ce40";
 
   private UploadIds() {}
 
@@ -34,7 +34,7 @@ public final class UploadIds {
   }
 
   /** The id that a request names; empty text for none. */
-  public static String in(S3Request request) {
+  public static String fromRequest(S3Request request) {
     return request.parameters().text("uploadId");
   }
 
@@ -46,12 +46,12 @@ public final class UploadIds {
   /** Whether an id shows that another token began its upload. */
   public static boolean belongsToAnother(String id, Credential token) {
     return isValid(id)
-        && id.startsWith(HAS_OWNER, RANDOM_DIGITS)
+        && id.startsWith(OWNER_MARKER, RANDOM_DIGITS)
         && !id.equals(withOwner(id, token));
   }
 
   private static String withOwner(String id, Credential token) {
-    String start = id.substring(0, RANDOM_DIGITS) + HAS_OWNER;
+    String start = id.substring(0, RANDOM_DIGITS) + OWNER_MARKER;
     return (start + Hashing.sha256().hashString(start + token.id(), StandardCharsets.UTF_8))
         .substring(0, id.length());
   }

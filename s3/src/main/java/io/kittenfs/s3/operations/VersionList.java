@@ -136,14 +136,17 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
     if (afterVersion.isPresent() && after.isEmpty()) {
       throw S3Error.invalid("A version-id-marker needs a key-marker.");
     }
-    ListScope versions = scope.as(ListScope.Kind.VERSIONS);
+    ListScope versions = scope.withKind(ListScope.Kind.VERSIONS);
     Optional<VersionId> place =
         afterVersion.flatMap(
-            id -> id.isNull() ? placeOfNull(versions, after.orElseThrow()) : Optional.of(id));
+            id ->
+                id.isNull()
+                    ? positionOfNullVersion(versions, after.orElseThrow())
+                    : Optional.of(id));
     return new VersionListing(keys, versions, after, place, count).stream().limit(count).toList();
   }
 
-  private Optional<VersionId> placeOfNull(ListScope versions, Key key) {
+  private Optional<VersionId> positionOfNullVersion(ListScope versions, Key key) {
     return new VersionListing(keys, versions.below(key, Long.MAX_VALUE))
         .entries()
         .filter(VersionEntry::nullVersion)

@@ -82,7 +82,7 @@ public final class Versions {
   /** Returns the value that a read has found, and refuses a delete marker. */
   static ValueInfo requireValue(ValueInfo value, Optional<VersionId> named) {
     if (value.isMarker()) {
-      throw ofMarker(value.version().orElseThrow(), named)
+      throw deleteMarkerError(value.version().orElseThrow(), named)
           .with(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
     }
     return value;
@@ -94,7 +94,7 @@ public final class Versions {
         : S3Error.noSuchKey();
   }
 
-  static S3Error ofMarker(VersionTag marker, Optional<VersionId> named) {
+  static S3Error deleteMarkerError(VersionTag marker, Optional<VersionId> named) {
     S3Error refusal =
         named.isEmpty()
             ? S3Error.noSuchKey()

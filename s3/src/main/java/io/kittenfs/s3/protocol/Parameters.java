@@ -43,7 +43,7 @@ public record Parameters(Map<String, String> values) {
   }
 
   /** Whether a parameter or a header field is one of {@code x-amz-…}. */
-  public static boolean isOfAws(String name) {
+  public static boolean hasAmzPrefix(String name) {
     return name.regionMatches(true, 0, AWS_PREFIX, 0, AWS_PREFIX.length());
   }
 
@@ -51,15 +51,15 @@ public record Parameters(Map<String, String> values) {
    * Whether a parameter has no influence on which operation is requested, for example because it
    * stands for a header field or belongs to the signature.
    */
-  public static boolean isPlain(String name) {
+  public static boolean keepsOperation(String name) {
     return RequestFields.mayBeInUrl(name)
         || name.startsWith("response-")
         || Ascii.toLowerCase(name).startsWith(CUSTOM_PREFIX)
         || WITHOUT_EFFECT.contains(name);
   }
 
-  public boolean arePlain() {
-    return values.isEmpty() || values.keySet().stream().allMatch(Parameters::isPlain);
+  public boolean allKeepOperation() {
+    return values.isEmpty() || values.keySet().stream().allMatch(Parameters::keepsOperation);
   }
 
   /** Whether the request with these parameters has a signature of version 2. */

@@ -58,7 +58,7 @@ public final class RequestFields implements RequestHeaders {
   }
 
   static boolean mayBeInUrl(String name) {
-    return Parameters.isOfAws(name) || IN_URLS.contains(Ascii.toLowerCase(name));
+    return Parameters.hasAmzPrefix(name) || IN_URLS.contains(Ascii.toLowerCase(name));
   }
 
   /**

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param signature the signature of the request, in hex
  */
 public record Signer(Optional<Credential> token, HashFunction key, String scope, String signature) {
-  public static final String NOTHING = Hashing.sha256().hashBytes(new byte[0]).toString();
+  public static final String SHA256_OF_EMPTY = Hashing.sha256().hashBytes(new byte[0]).toString();
 
   /** Any client, in a cluster without a secret. */
   public static final Signer ANYBODY = new Signer(Optional.empty(), key("", ""), "", "");
@@ -88,7 +88,15 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
    */
   public String ofChunk(String before, String sha256) {
     return sign(
-        key, "AWS4-HMAC-SHA256-PAYLOAD\n" + scope + "\n" + before + "\n" + NOTHING + "\n" + sha256);
+        key,
+        "AWS4-HMAC-SHA256-PAYLOAD\n"
+            + scope
+            + "\n"
+            + before
+            + "\n"
+            + SHA256_OF_EMPTY
+            + "\n"
+            + sha256);
   }
 
   /**
@@ -119,7 +127,7 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
   }
 
   /** Whether the values that this signer deletes or replaces must be held. */
-  public boolean holds() {
+  public boolean mustHoldOldValues() {
     return token.filter(it -> !it.mayDestroy()).isPresent();
   }
 }

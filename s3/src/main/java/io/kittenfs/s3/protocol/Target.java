@@ -55,7 +55,7 @@ public record Target(String bucket, String object, boolean isInHost) {
   }
 
   /** The target for a key of the cluster, even if S3 cannot name it. */
-  public static Target ofAny(Key key) {
+  public static Target ofClusterKey(Key key) {
     return BucketName.of(key)
         .map(bucket -> new Target(bucket, key.text().substring(bucket.length() + 1), false))
         .orElseGet(() -> new Target(NO_BUCKET, key.text(), false));
@@ -95,7 +95,7 @@ public record Target(String bucket, String object, boolean isInHost) {
    * Refuses the creation of a bucket with a name that other S3 servers refuse. Objects can still be
    * stored under such a bucket name.
    */
-  public void requireNewBucket() {
+  public void requireValidNameForNewBucket() {
     if (!BucketName.canBeCreated(bucket)) {
       throw invalid(bucket);
     }

@@ -171,7 +171,7 @@ public final class BucketPolicy {
       return Stream.empty();
     }
     List<Action> meant =
-        PolicyStatement.meaning(text).stream()
+        PolicyStatement.actionsMatching(text).stream()
             .filter(
                 action ->
                     (likeMinio

@@ -129,7 +129,7 @@ public final class BucketRules {
       request.status(200);
       return;
     }
-    if (request.signer().holds()) {
+    if (request.signer().mustHoldOldValues()) {
       throw S3Error.denied(
           "The right safe_write changes no settings, because that cannot be undone.");
     }
@@ -158,7 +158,7 @@ public final class BucketRules {
     change(request, SettingsChange.of(bucket.bucket()).lock(rule), 200);
   }
 
-  public void block(S3Request request, Target bucket) throws IOException {
+  public void publicAccessBlock(S3Request request, Target bucket) throws IOException {
     String root = "PublicAccessBlockConfiguration";
     Map<String, Boolean> switches = settings(bucket).get(Setting.PUBLIC_ACCESS_BLOCK).switches();
     SettingsChange change = SettingsChange.of(bucket.bucket());
@@ -192,7 +192,7 @@ public final class BucketRules {
   }
 
   private void change(S3Request request, SettingsChange change, int status) {
-    request.notes().administers();
+    request.notes().markAsAdministrative();
     changes.apply(change.by(request.signer().token()));
     request.status(status);
   }

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  */
 public record Lifecycle(List<LifecycleRule> rules) {
   private static final String ROOT = "LifecycleConfiguration";
-  private static final String MARKERS = "ExpiredObjectDeleteMarker";
-  private static final String NEWER = "NewerNoncurrentVersions";
+  private static final String EXPIRED_MARKER_ELEMENT = "ExpiredObjectDeleteMarker";
+  private static final String NEWER_VERSIONS_ELEMENT = "NewerNoncurrentVersions";
   private static final String DATE = "Date";
   private static final int MAX_ID_LENGTH = 255;
 
@@ -33,7 +33,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
    * Unsupported actions. They are accepted if they are switched off, because some clients always
    * send them.
    */
-  private static final Set<String> EXTENSIONS =
+  private static final Set<String> UNSUPPORTED_ACTIONS =
       Set.of(
           "ExpiredObjectAllVersions",
           "DelMarkerExpiration",
@@ -71,8 +71,8 @@ public record Lifecycle(List<LifecycleRule> rules) {
 
     private int parse(Element action) {
       switch (this) {
-        case EXPIRE -> requireOnly(action, days, MARKERS, DATE);
-        case EXPIRE_NONCURRENT -> requireOnly(action, days, NEWER);
+        case EXPIRE -> requireOnly(action, days, EXPIRED_MARKER_ELEMENT, DATE);
+        case EXPIRE_NONCURRENT -> requireOnly(action, days, NEWER_VERSIONS_ELEMENT);
         case ABORT -> requireOnly(action, days);
       }
       long others =
@@ -84,7 +84,9 @@ public record Lifecycle(List<LifecycleRule> rules) {
       }
       if (others > 1 || action.child(days).isPresent()) {
         throw new S3Error(
-            400, "MalformedXML", "An Expiration has one of Days, Date and " + MARKERS + ".");
+            400,
+            "MalformedXML",
+            "An Expiration has one of Days, Date and " + EXPIRED_MARKER_ELEMENT + ".");
       }
       return 0;
     }
@@ -110,7 +112,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
   }
 
   private static boolean removesMarkers(Element expiration) {
-    return expiration.flag(MARKERS);
+    return expiration.flag(EXPIRED_MARKER_ELEMENT);
   }
 
   public Lifecycle {
@@ -131,12 +133,15 @@ public record Lifecycle(List<LifecycleRule> rules) {
         answer.add("Prefix", prefix);
       }
       Action.EXPIRE.addTo(
-          answer, rule.days(), MARKERS, Optional.of(true).filter(any -> rule.expiredMarkers()));
+          answer,
+          rule.days(),
+          EXPIRED_MARKER_ELEMENT,
+          Optional.of(true).filter(any -> rule.expiredMarkers()));
       Action.EXPIRE.addTo(answer, 0, DATE, rule.date().map(Instant::toString));
       Action.EXPIRE_NONCURRENT.addTo(
           answer,
           rule.noncurrentDays(),
-          NEWER,
+          NEWER_VERSIONS_ELEMENT,
           Optional.of(rule.newerVersions()).filter(count -> count > 0));
       Action.ABORT.addTo(answer, rule.abortUploadsAfterDays(), "", Optional.empty());
       answer.end("Rule");
@@ -190,9 +195,9 @@ public record Lifecycle(List<LifecycleRule> rules) {
     Instant date =
         rule.child(Action.EXPIRE.element)
             .flatMap(it -> it.text(DATE))
-            .map(Lifecycle::midnight)
+            .map(Lifecycle::parseMidnight)
             .orElse(null);
-    if (selection.conditions() > 0 && (removesMarkers || Action.ABORT.in(rule) > 0)) {
+    if (selection.conditionCount() > 0 && (removesMarkers || Action.ABORT.in(rule) > 0)) {
       throw S3Error.invalid(
           "A rule for delete markers or unfinished uploads cannot select by tags or size, since those have none.");
     }
@@ -210,11 +215,11 @@ public record Lifecycle(List<LifecycleRule> rules) {
         Action.EXPIRE_NONCURRENT.in(rule),
         Action.ABORT.in(rule),
         rule.child(Action.EXPIRE_NONCURRENT.element)
-            .filter(action -> action.child(NEWER).isPresent())
-            .map(action -> Action.EXPIRE_NONCURRENT.number(action, NEWER))
+            .filter(action -> action.child(NEWER_VERSIONS_ELEMENT).isPresent())
+            .map(action -> Action.EXPIRE_NONCURRENT.number(action, NEWER_VERSIONS_ELEMENT))
             .orElse(0),
         removesMarkers,
-        selection.conditions() == 0 && date == null
+        selection.conditionCount() == 0 && date == null
             ? null
             : new LifecycleRule.Refinement(
                 status.equals("Enabled"),
@@ -224,7 +229,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
                 date));
   }
 
-  private static Instant midnight(String text) {
+  private static Instant parseMidnight(String text) {
     try {
       Instant date = OffsetDateTime.parse(text.strip()).toInstant();
       if (date.equals(date.truncatedTo(ChronoUnit.DAYS)) && date.isAfter(Instant.EPOCH)) {
@@ -250,7 +255,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
     }
     for (Element child : element.children()) {
       if (!List.of(names).contains(child.name())
-          && !(EXTENSIONS.contains(child.name()) && child.isOff())) {
+          && !(UNSUPPORTED_ACTIONS.contains(child.name()) && child.isOff())) {
         throw unsupported(child.name() + ". A rule selects by prefix, tags and size, and deletes");
       }
       if (child.name().equals("Prefix") && !child.children().isEmpty()) {

@@ -72,17 +72,17 @@ record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan,
   }
 
   /** The number of this filter's conditions on tags and size. The prefix is not counted. */
-  int conditions() {
+  int conditionCount() {
     return tags.size() + (largerThan == null ? 0 : 1) + (smallerThan == null ? 0 : 1);
   }
 
   void addTo(Xml rule) {
-    boolean needsAnd = conditions() + (prefix.isEmpty() ? 0 : 1) > 1;
+    boolean needsAnd = conditionCount() + (prefix.isEmpty() ? 0 : 1) > 1;
     rule.begin("Filter");
     if (needsAnd) {
       rule.begin("And");
     }
-    if (!prefix.isEmpty() || conditions() == 0) {
+    if (!prefix.isEmpty() || conditionCount() == 0) {
       rule.add("Prefix", prefix);
     }
     tags.forEach((key, value) -> rule.begin("Tag").add("Key", key).add("Value", value).end("Tag"));

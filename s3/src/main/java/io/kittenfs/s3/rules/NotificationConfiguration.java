@@ -43,7 +43,7 @@ public final class NotificationConfiguration {
             .filter(it -> it.name().equals("Event"))
             .map(it -> it.text().strip())
             .toList();
-    requireSent(events);
+    requireSupportedEvents(events);
     try {
       return new EventRule(
           rule.text("Id").orElse(""),
@@ -63,7 +63,7 @@ public final class NotificationConfiguration {
         filter.child("S3Key").map(XmlBody.Element::children).orElse(List.of())) {
       String name = Ascii.toLowerCase(part.text("Name").orElse("").strip());
       if (!name.matches("prefix|suffix")
-          || parts.put(name, plain(name, part.text("Value").orElse(""))) != null) {
+          || parts.put(name, withoutWildcard(name, part.text("Value").orElse(""))) != null) {
         throw S3Error.invalid("A filter has at most one prefix and one suffix.");
       }
     }
@@ -74,7 +74,7 @@ public final class NotificationConfiguration {
    * Removes a star at the end of a prefix or the start of a suffix, where MinIO's wildcard changes
    * nothing. Refuses any other star.
    */
-  public static String plain(String kind, String value) {
+  public static String withoutWildcard(String kind, String value) {
     String text = value.replaceFirst(kind.equals("prefix") ? "\\*$" : "^\\*", "");
     if (text.contains("*")) {
       throw S3Error.notImplemented("a star inside the " + kind + " of events");
@@ -86,23 +86,23 @@ public final class NotificationConfiguration {
    * Refuses events that KittenFS never sends. Events for reads are accepted only beside all uploads
    * and all removals, which is how {@code mc} asks for everything.
    */
-  public static void requireSent(List<String> events) {
+  public static void requireSupportedEvents(List<String> events) {
     if (events.isEmpty()) {
-      throw S3Error.invalid("Name an event, such as " + EventRule.CREATED + "*.");
+      throw S3Error.invalid("Name an event, such as " + EventRule.CREATED_PREFIX + "*.");
     }
-    boolean hasAllUploads = events.contains(EventRule.CREATED + "*");
+    boolean hasAllUploads = events.contains(EventRule.CREATED_PREFIX + "*");
     for (String event : events) {
-      if (Stream.of(EventType.values()).noneMatch(type -> type.isMeantBy(event))
+      if (Stream.of(EventType.values()).noneMatch(type -> type.matchesName(event))
           && !(event.equals(EventRule.READS)
               && hasAllUploads
-              && events.contains(EventRule.REMOVED + "*"))) {
+              && events.contains(EventRule.REMOVED_PREFIX + "*"))) {
         throw S3Error.notImplemented(
             "the event "
                 + event
                 + ". It sends "
-                + EventRule.CREATED
+                + EventRule.CREATED_PREFIX
                 + "* and "
-                + EventRule.REMOVED
+                + EventRule.REMOVED_PREFIX
                 + "*");
       }
     }

@@ -11,7 +11,7 @@ import org.eclipse.jetty.http.HttpDateTime;
 /** The signature of a request or a form, and the text that it signs. */
 sealed interface Signature permits SignatureV2, SignatureV4 {
   /** How far the clock of a client may be from that of the node. */
-  Duration CLOCKS_APART = Duration.ofMinutes(15);
+  Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
   /** The id of the token that claims to have signed. */
   String accessKey();
@@ -21,7 +21,7 @@ sealed interface Signature permits SignatureV2, SignatureV4 {
 
   /** Refuses a request that was signed in the future, or long ago. */
   static void requireRecent(Instant signed, Instant now) {
-    if (now.isAfter(signed.plus(CLOCKS_APART)) || now.isBefore(signed.minus(CLOCKS_APART))) {
+    if (now.isAfter(signed.plus(MAX_CLOCK_SKEW)) || now.isBefore(signed.minus(MAX_CLOCK_SKEW))) {
       throw new S3Error(
           403,
           "RequestTimeTooSkewed",
@@ -44,12 +44,12 @@ sealed interface Signature permits SignatureV2, SignatureV4 {
   static Instant httpDate(String text) {
     long millis = HttpDateTime.parseToEpoch(text.replaceFirst("[+-]0000$", "GMT"));
     if (millis < 0) {
-      throw withoutTime();
+      throw invalidTimeError();
     }
     return Instant.ofEpochMilli(millis);
   }
 
-  static S3Error withoutTime() {
+  static S3Error invalidTimeError() {
     return S3Error.denied("The signature has no valid time.");
   }
 }

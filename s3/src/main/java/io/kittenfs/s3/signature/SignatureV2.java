@@ -36,7 +36,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   public static final String ACCESS_KEY = Parameters.V2_ACCESS_KEY;
 
   /** The parameter of a URL, or the field of a form, that holds the signature. */
-  public static final String NAME = Parameters.V2_SIGNATURE;
+  public static final String SIGNATURE_PARAMETER = Parameters.V2_SIGNATURE;
 
   /** The parameter with the end of a URL, in seconds since 1970. */
   static final String EXPIRES = Parameters.V2_EXPIRES;
@@ -81,11 +81,13 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
     if (query.has(ACCESS_KEY)) {
       String end = query.text(EXPIRES);
       if (!end.matches("[0-9]{1,11}")) {
-        throw Signature.withoutTime();
+        throw Signature.invalidTimeError();
       }
       Signature.requireBefore(Instant.ofEpochSecond(Long.parseLong(end)), now);
       return new SignatureV2(
-          query.text(ACCESS_KEY), texts(request, all, target, end), query.text(NAME));
+          query.text(ACCESS_KEY),
+          texts(request, all, target, end),
+          query.text(SIGNATURE_PARAMETER));
     }
     String[] parts =
         request
@@ -110,7 +112,9 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   /** The signature of a form's policy, which has its own expiration. */
   static SignatureV2 of(Form form) {
     return new SignatureV2(
-        form.required(ACCESS_KEY), List.of(form.required(Form.POLICY)), form.required(NAME));
+        form.required(ACCESS_KEY),
+        List.of(form.required(Form.POLICY)),
+        form.required(SIGNATURE_PARAMETER));
   }
 
   @Override
@@ -130,7 +134,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
     start.append(Signer.signedValue(request, "Content-MD5")).append('\n');
     start.append(Signer.signedValue(request, "Content-Type")).append('\n');
     start.append(time).append('\n');
-    fieldsOfAws(request, query).forEach((name, value) -> start.append(name + ":" + value + "\n"));
+    amzFields(request, query).forEach((name, value) -> start.append(name + ":" + value + "\n"));
     StringJoiner end = new StringJoiner("&", "?", "").setEmptyValue("");
     query
         .values()
@@ -148,10 +152,10 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   }
 
   /** The fields x-amz-…, which a URL has as parameters. A client may send both, if they agree. */
-  private static Map<String, String> fieldsOfAws(S3Request request, Parameters query) {
+  private static Map<String, String> amzFields(S3Request request, Parameters query) {
     Map<String, String> fields = new TreeMap<>();
     for (String name : request.headerNames()) {
-      if (Parameters.isOfAws(name)) {
+      if (Parameters.hasAmzPrefix(name)) {
         fields.put(Ascii.toLowerCase(name), Signer.signedValue(request, name));
       }
     }
@@ -159,7 +163,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
         .values()
         .forEach(
             (name, value) -> {
-              if (Parameters.isOfAws(name)) {
+              if (Parameters.hasAmzPrefix(name)) {
                 fields.merge(
                     Ascii.toLowerCase(name),
                     value,

@@ -53,7 +53,7 @@ public record SignatureV4(
     Cache<List<String>, HashFunction> keys)
     implements Signature {
   /** The parameter of a URL, or the field of a form, that holds the signature. */
-  public static final String NAME = "X-Amz-Signature";
+  public static final String SIGNATURE_PARAMETER = "X-Amz-Signature";
 
   private static final int PARTS_OF_SCOPE = 4;
   private static final String ALGORITHM = "AWS4-HMAC-SHA256";
@@ -76,7 +76,8 @@ public record SignatureV4(
       String credential, String headers, String signature, String time, List<String> payloads) {}
 
   static boolean isIn(S3Request request, Parameters query) {
-    return query.has(NAME) || request.header("Authorization").orElse("").startsWith("AWS");
+    return query.has(SIGNATURE_PARAMETER)
+        || request.header("Authorization").orElse("").startsWith("AWS");
   }
 
   /**
@@ -86,7 +87,7 @@ public record SignatureV4(
    */
   static SignatureV4 of(
       S3Request request, Parameters query, Instant now, Cache<List<String>, HashFunction> keys) {
-    boolean isUrl = query.has(NAME);
+    boolean isUrl = query.has(SIGNATURE_PARAMETER);
     Parts parts = isUrl ? ofUrl(request, query) : ofHeader(request);
     Instant signed = instant(parts.time());
     if (isUrl) {
@@ -135,7 +136,7 @@ public record SignatureV4(
 
   /** The signature of a form's policy, which has its own expiration. */
   static SignatureV4 of(Form form, Cache<List<String>, HashFunction> keys) {
-    String signature = form.required(NAME);
+    String signature = form.required(SIGNATURE_PARAMETER);
     String credential = form.required("X-Amz-Credential");
     String time = form.required("X-Amz-Date");
     return new SignatureV4(
@@ -194,7 +195,7 @@ public record SignatureV4(
   private static void requireSigned(S3Request request, List<String> signed) {
     boolean isWhole = signed.contains("host");
     for (String name : request.headerNames()) {
-      if (Parameters.isOfAws(name) && !name.equalsIgnoreCase(Checks.SHA256)) {
+      if (Parameters.hasAmzPrefix(name) && !name.equalsIgnoreCase(Checks.SHA256)) {
         String lowerCase = Ascii.toLowerCase(name);
         isWhole &=
             signed.contains(lowerCase)
@@ -215,7 +216,7 @@ public record SignatureV4(
     return new Parts(
         query.text("X-Amz-Credential"),
         query.text("X-Amz-SignedHeaders"),
-        query.text(NAME),
+        query.text(SIGNATURE_PARAMETER),
         query.text("X-Amz-Date"),
         Stream.concat(Stream.of(Checks.UNSIGNED), request.fields().header(Checks.SHA256).stream())
             .toList());
@@ -248,7 +249,7 @@ public record SignatureV4(
             () ->
                 CheckedBody.isSent(request)
                     ? List.of(Checks.UNSIGNED)
-                    : List.of(Signer.NOTHING, Checks.UNSIGNED));
+                    : List.of(Signer.SHA256_OF_EMPTY, Checks.UNSIGNED));
   }
 
   /** The time in the field Date, in the form that is signed. */
@@ -263,7 +264,7 @@ public record SignatureV4(
    */
   private static Instant instant(String time) {
     if (time.length() != 16 || time.charAt(8) != 'T' || time.charAt(15) != 'Z') {
-      throw Signature.withoutTime();
+      throw Signature.invalidTimeError();
     }
     try {
       int day = Integer.parseUnsignedInt(time, 0, 8, 10);
@@ -272,7 +273,7 @@ public record SignatureV4(
               day / 10_000, day / 100 % 100, day % 100, hour / 10_000, hour / 100 % 100, hour % 100)
           .toInstant(ZoneOffset.UTC);
     } catch (DateTimeException | NumberFormatException e) {
-      throw Signature.withoutTime();
+      throw Signature.invalidTimeError();
     }
   }
 
@@ -281,7 +282,7 @@ public record SignatureV4(
     try {
       lifetime = Duration.ofSeconds(Long.parseLong(query.text("X-Amz-Expires")));
     } catch (NumberFormatException e) {
-      throw Signature.withoutTime();
+      throw Signature.invalidTimeError();
     }
     if (lifetime.isNegative() || lifetime.compareTo(MAX_TTL) > 0) {
       throw new S3Error(
@@ -296,7 +297,7 @@ public record SignatureV4(
         .query()
         .forEach(
             (name, value) -> {
-              if (!name.equals(NAME)) {
+              if (!name.equals(SIGNATURE_PARAMETER)) {
                 sorted.add(Map.entry(PercentEncoding.encode(name), PercentEncoding.encode(value)));
               }
             });

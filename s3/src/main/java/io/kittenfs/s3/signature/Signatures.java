@@ -20,7 +20,7 @@ import java.util.function.Function;
 /** Finds out who signed a request. Safe for use by many threads. */
 public final class Signatures {
   /** The size of the cache of signing keys: one for each token that a cluster can have. */
-  private static final int KEPT_KEYS = 1_000;
+  private static final int MAX_CACHED_KEYS = 1_000;
 
   private static final String SESSION = "x-amz-security-token";
 
@@ -29,18 +29,18 @@ public final class Signatures {
    * cached because deriving one takes four HMACs.
    */
   private final Cache<List<String>, HashFunction> keys =
-      CacheBuilder.newBuilder().maximumSize(KEPT_KEYS).build();
+      CacheBuilder.newBuilder().maximumSize(MAX_CACHED_KEYS).build();
 
   private final AccessControl control;
   private final InstantSource clock;
 
-  private final Set<String> ofOperations;
+  private final Set<String> operationParameters;
 
   /**
-   * @param ofOperations the parameters that choose an operation
+   * @param operationParameters the parameters that choose an operation
    */
-  public Signatures(AccessControl control, Set<String> ofOperations, InstantSource clock) {
-    this.ofOperations = ofOperations;
+  public Signatures(AccessControl control, Set<String> operationParameters, InstantSource clock) {
+    this.operationParameters = operationParameters;
     this.control = control;
     this.clock = clock;
   }
@@ -62,7 +62,7 @@ public final class Signatures {
         request,
         request.fields()::header,
         parameters.isSignedWithV2(request)
-            ? SignatureV2.of(request, ofOperations, target, clock.instant())
+            ? SignatureV2.of(request, operationParameters, target, clock.instant())
             : SignatureV4.of(request, parameters, clock.instant(), keys));
   }
 
@@ -97,7 +97,7 @@ public final class Signatures {
             .filter(it -> it.session().accessKey().equals(accessKey))
             .orElseThrow(
                 () ->
-                    counted(
+                    countedFailure(
                         request,
                         "InvalidToken",
                         "This session was changed, or has ended with its parent."));
@@ -124,7 +124,7 @@ public final class Signatures {
                         .map(text -> session(request, text, signature.accessKey())))
             .orElseThrow(
                 () ->
-                    counted(
+                    countedFailure(
                         request,
                         "InvalidAccessKeyId",
                         "No valid token has the access key \""
@@ -135,7 +135,7 @@ public final class Signatures {
             .verify(request, token, () -> signature.signer(token))
             .orElseThrow(
                 () ->
-                    counted(
+                    countedFailure(
                         request,
                         "SignatureDoesNotMatch",
                         "The request was changed, or signed with another secret key. A password that was set in the console is none; make a key under My keys."));
@@ -143,7 +143,7 @@ public final class Signatures {
     return signer;
   }
 
-  private S3Error counted(S3Request request, String code, String message) {
+  private S3Error countedFailure(S3Request request, String code, String message) {
     control.countFailure(request);
     return new S3Error(403, code, message);
   }

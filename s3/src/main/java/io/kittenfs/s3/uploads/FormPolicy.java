@@ -23,7 +23,8 @@ final class FormPolicy {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Fields that cannot change what is stored. */
-  private static final Pattern HARMLESS = Pattern.compile("(?i)x-(ignore|amz-checksum)-.*");
+  private static final Pattern FIELDS_WITHOUT_EFFECT =
+      Pattern.compile("(?i)x-(ignore|amz-checksum)-.*");
 
   private final Map<String, String> fields;
 
@@ -40,7 +41,11 @@ final class FormPolicy {
   private FormPolicy(Map<String, String> fields) {
     this.fields = fields;
     allowed.addAll(
-        List.of(Form.POLICY, SignatureV2.ACCESS_KEY, SignatureV2.NAME, SignatureV4.NAME));
+        List.of(
+            Form.POLICY,
+            SignatureV2.ACCESS_KEY,
+            SignatureV2.SIGNATURE_PARAMETER,
+            SignatureV4.SIGNATURE_PARAMETER));
   }
 
   /**
@@ -63,7 +68,7 @@ final class FormPolicy {
     FormPolicy check = new FormPolicy(fields);
     document.path("conditions").forEach(check::require);
     for (String name : fields.keySet()) {
-      if (!check.allowed.contains(name) && !HARMLESS.matcher(name).matches()) {
+      if (!check.allowed.contains(name) && !FIELDS_WITHOUT_EFFECT.matcher(name).matches()) {
         throw S3Error.denied("The policy has no condition for the field " + name + ".");
       }
     }

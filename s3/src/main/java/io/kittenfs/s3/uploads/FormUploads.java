@@ -83,13 +83,15 @@ public final class FormUploads {
     }
     Signer signer = signatures.of(request, form);
     Target target = names.resolve(named);
-    request.notes().about("POST_OBJECT", target.text());
+    request.notes().noteS3Operation("POST_OBJECT", target.text());
     new ObjectRights(control, names.settings()).require(signer, Action.PUT_OBJECT, target);
-    Unsupported.refuseDemands(
+    Unsupported.refuseUnsupportedFields(
         form.fields().keySet().stream().map(Ascii::toLowerCase).toList(), form::field);
     buckets.require(request, bucket);
     // Reserves memory for the fields, because the policy and the tags are parsed as documents.
-    form.fields().values().forEach(field -> request.reserve(MEMORY_PER_CHARACTER * field.length()));
+    form.fields()
+        .values()
+        .forEach(field -> request.reserveMemory(MEMORY_PER_CHARACTER * field.length()));
     FormExchange put = new FormExchange(request, form, allowedLengths(form, named));
     S3Request asPut = new S3Request(put);
     asPut.setSigner(signer);
@@ -97,8 +99,8 @@ public final class FormUploads {
     locks.requirePossible(asPut, target);
     encryption.admit(request, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
     objects.put(asPut, target, EventType.POST);
-    put.answered().forEach(field -> request.header(field.getName(), field.getValue()));
-    answer(request, form, target, put.answered().get("ETag"));
+    put.responseHeaders().forEach(field -> request.header(field.getName(), field.getValue()));
+    answer(request, form, target, put.responseHeaders().get("ETag"));
   }
 
   private FormPolicy.Lengths allowedLengths(Form form, Target target) {

@@ -78,14 +78,14 @@ import org.slf4j.LoggerFactory;
 public final class MultipartUploads {
   private static final Logger LOG = LoggerFactory.getLogger(MultipartUploads.class);
 
-  private static final String PLACE = PartKey.PREFIX;
-  private static final String COMPLETED = PLACE + "done/";
+  private static final String UPLOADS_PREFIX = PartKey.PREFIX;
+  private static final String COMPLETED_PREFIX = UPLOADS_PREFIX + "done/";
 
   /**
    * The suffix of the key {@code .s3/ID/done}, with which earlier releases recorded that an upload
    * was completed.
    */
-  private static final String DONE = "/done";
+  private static final String LEGACY_COMPLETED_SUFFIX = "/done";
 
   private static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
 
@@ -93,7 +93,8 @@ public final class MultipartUploads {
    * How long the marker of a completed upload is kept in a bucket with a quota. The time is short
    * because the quota does not count these markers.
    */
-  private static final Optional<Duration> TIME_TO_REPEAT = Optional.of(Duration.ofMinutes(10));
+  private static final Optional<Duration> COMPLETED_MARKER_TTL_WITH_QUOTA =
+      Optional.of(Duration.ofMinutes(10));
 
   /** The most bytes that are read from an upload's own keys: more than a key and an ETag take. */
   private static final int MAX_TEXT_BYTES = 4096;
@@ -150,7 +151,7 @@ public final class MultipartUploads {
   }
 
   private static Key part(String id, int number, Target target) {
-    return new PartKey(PLACE + id + "/", number).in(target.key().slot());
+    return new PartKey(UPLOADS_PREFIX + id + "/", number).keyInSlot(target.key().slot());
   }
 
   /**
@@ -162,16 +163,16 @@ public final class MultipartUploads {
     Quota quota = buckets.settings(bucket).quota();
     if (!quota.equals(Quota.NONE)) {
       Usage used = keys.usage(bucket, 1).buckets().getOrDefault(bucket, Usage.ZERO);
-      quota.require(bucket, used, Usage.of(0, bytes - freedBy(request, target)));
+      quota.require(bucket, used, Usage.of(0, bytes - bytesFreedBy(request, target)));
     }
   }
 
   /** The bytes of a quota that become free when an upload replaces its target. */
-  private long freedBy(S3Request request, Target target) {
+  private long bytesFreedBy(S3Request request, Target target) {
     BucketSettings bucket = buckets.settings(target.bucket());
     return bucket.quota().bytes() == null
             || bucket.versioning() == Versioning.ENABLED
-            || request.signer().holds()
+            || request.signer().mustHoldOldValues()
         ? 0
         : keys.head(target.key())
             .filter(value -> value.version().filter(it -> !it.id().isNull()).isEmpty())
@@ -186,7 +187,7 @@ public final class MultipartUploads {
     var unused = algorithm.map(Ascii::toLowerCase).map(Checksum::of);
     String id = UploadIds.next(random, request.signer());
     keys.put(
-        Key.of(PLACE + id),
+        Key.of(UPLOADS_PREFIX + id),
         ObjectFields.stored(request)
             .withTtl(
                 Optional.of(
@@ -207,7 +208,7 @@ public final class MultipartUploads {
    */
   private ValueInfo upload(String id, Target target) {
     if (UploadIds.isValid(id)) {
-      Optional<Value> upload = keys.get(Key.of(PLACE + id), ReadOptions.NONE);
+      Optional<Value> upload = keys.get(Key.of(UPLOADS_PREFIX + id), ReadOptions.NONE);
       if (upload.isPresent() && text(upload.get()).equals(target.text())) {
         return upload.get().info();
       }
@@ -222,15 +223,15 @@ public final class MultipartUploads {
 
   /** Stores a part, from the body or another object. */
   public void put(S3Request request, Target target) throws IOException {
-    String id = UploadIds.in(request);
+    String id = UploadIds.fromRequest(request);
     int number = request.parameters().number("partNumber", 0, 1, MAX_PARTS);
-    PutOptions options = ofPart(upload(id, target), target, freedBy(request, target));
+    PutOptions options = optionsForPart(upload(id, target), target, bytesFreedBy(request, target));
     Key part = part(id, number, target);
     if (!ObjectRoutes.isCopy(request)) {
       CheckedBody body = CheckedBody.of(request);
       WriteResult stored = keys.forRequest(request.requestId()).put(part, options, body);
       partChecksums.save(part, stored.tags().etag(), body.checksums());
-      refuseIfLate(id, part);
+      refuseIfUploadEnded(id, part);
       ObjectRoutes.answerStored(request, stored.tags());
       return;
     }
@@ -246,7 +247,7 @@ public final class MultipartUploads {
                   .add(source.object().key(), value, range(range.get(), value.size()))
               : source.body(keys).add(source.object().key(), value);
       String etag = ObjectFields.etag(answer.await(() -> keys.put(part, options, body)));
-      refuseIfLate(id, part);
+      refuseIfUploadEnded(id, part);
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
       answer.refuse(objects.refusalOfCopy(request, e, source).about(target));
@@ -258,9 +259,9 @@ public final class MultipartUploads {
    * upload deletes its key and then lists its parts, so either that listing or this check finds
    * each part.
    */
-  private void refuseIfLate(String id, Key part) {
+  private void refuseIfUploadEnded(String id, Key part) {
     try {
-      if (keys.head(Key.of(PLACE + id)).isPresent()) {
+      if (keys.head(Key.of(UPLOADS_PREFIX + id)).isPresent()) {
         return;
       }
     } catch (KittenException e) {
@@ -276,7 +277,7 @@ public final class MultipartUploads {
    * The options for storing a part. A part expires with its upload, because afterwards it would
    * still count against the quota and nobody could delete it.
    */
-  private PutOptions ofPart(ValueInfo upload, Target target, long credit) {
+  private PutOptions optionsForPart(ValueInfo upload, Target target, long credit) {
     Optional<Duration> left =
         upload
             .expires()
@@ -308,7 +309,7 @@ public final class MultipartUploads {
 
   /** Joins the parts that the body lists. */
   public void complete(S3Request request, Target target) throws IOException {
-    String id = UploadIds.in(request);
+    String id = UploadIds.fromRequest(request);
     List<Map<String, String>> wanted =
         XmlBody.read(
             CheckedBody.list(request, Checks.ofBody(request)),
@@ -336,7 +337,7 @@ public final class MultipartUploads {
     List<ObjectChecksum> checksums = ObjectChecksum.of(request);
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
-      List<Part> parts = chosen(parts(id), wanted);
+      List<Part> parts = requireListedParts(parts(id), wanted);
       RepresentationFields all = withMd5Of(parts, fields);
       long bytes = parts.stream().mapToLong(part -> part.entry().size()).sum();
       Optional<String> size = request.header("x-amz-mp-object-size");
@@ -403,8 +404,8 @@ public final class MultipartUploads {
     if (!UploadIds.isValid(id)) {
       return Optional.empty();
     }
-    return text(Key.of(COMPLETED + id))
-        .or(() -> text(Key.of(PLACE + id + DONE)))
+    return text(Key.of(COMPLETED_PREFIX + id))
+        .or(() -> text(Key.of(UPLOADS_PREFIX + id + LEGACY_COMPLETED_SUFFIX)))
         .filter(text -> text.endsWith('"' + target.text()))
         .map(text -> text.substring(0, text.length() - target.text().length()));
   }
@@ -413,7 +414,7 @@ public final class MultipartUploads {
    * Returns the stored parts that the client lists. Refuses the list if it is out of order, or if a
    * part is missing or has another ETag.
    */
-  private static List<Part> chosen(List<Part> there, List<Map<String, String>> wanted) {
+  private static List<Part> requireListedParts(List<Part> there, List<Map<String, String>> wanted) {
     Map<Integer, Part> byNumber = new HashMap<>();
     there.forEach(part -> byNumber.put(part.number(), part));
     List<Part> chosen = new ArrayList<>();
@@ -459,11 +460,11 @@ public final class MultipartUploads {
 
   /** Aborts an upload: deletes it and its parts, and stores no object. */
   public void abort(S3Request request, Target target) throws IOException {
-    String id = UploadIds.in(request);
+    String id = UploadIds.fromRequest(request);
     var unused = upload(id, target);
     // The upload is deleted after its parts, so that an abort can be repeated after a failure.
     deleteAll(keysOfParts(id));
-    keys.delete(Key.of(PLACE + id), ChangeOptions.NONE, true);
+    keys.delete(Key.of(UPLOADS_PREFIX + id), ChangeOptions.NONE, true);
     tryDeleteParts(id);
     request.status(204);
   }
@@ -476,13 +477,14 @@ public final class MultipartUploads {
     boolean hasQuota = !buckets.settings(target.bucket()).quota().equals(Quota.NONE);
     try {
       keys.put(
-          Key.of(COMPLETED + id),
-          PutOptions.ofType(MediaTypes.BYTES).withTtl(hasQuota ? TIME_TO_REPEAT : A_WEEK),
+          Key.of(COMPLETED_PREFIX + id),
+          PutOptions.ofType(MediaTypes.BYTES)
+              .withTtl(hasQuota ? COMPLETED_MARKER_TTL_WITH_QUOTA : A_WEEK),
           ReplayableBody.of((etag + target.text()).getBytes(StandardCharsets.UTF_8)));
     } catch (KittenException e) {
       LOG.info("The completion of the upload {} cannot be repeated: {}", id, e.getMessage());
     }
-    tryDelete(id, List.of(Key.of(PLACE + id)));
+    tryDelete(id, List.of(Key.of(UPLOADS_PREFIX + id)));
     cleanup.execute(() -> tryDeleteParts(id));
   }
 
@@ -528,7 +530,7 @@ public final class MultipartUploads {
 
   /** Lists at most {@code count} parts whose numbers are above {@code after}. */
   private List<Part> parts(String id, int after, int count) throws IOException {
-    String folder = PLACE + id + "/";
+    String folder = UPLOADS_PREFIX + id + "/";
     Key start = new PartKey(folder, Math.min(after, MAX_PARTS)).end();
     KeyListing listing = keys.list(ListScope.of(folder), Optional.of(start), count);
     List<Part> parts = new ArrayList<>();
@@ -546,7 +548,7 @@ public final class MultipartUploads {
 
   /** Lists the parts of an upload. */
   public void list(S3Request request, Target target) throws IOException {
-    String id = UploadIds.in(request);
+    String id = UploadIds.fromRequest(request);
     var unused = upload(id, target);
     Parameters parameters = request.parameters();
     int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);

@@ -71,7 +71,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
         ofWhole.add(
             new StoredChecksum(
                 algorithm,
-                full(algorithm, parts, sums)
+                fullObjectChecksum(algorithm, parts, sums)
                     .filter(any -> type.equals("FULL_OBJECT") || algorithm.equals("crc64nvme"))
                     .map(ObjectChecksum::base64)
                     .orElse(composite(algorithm, sums) + "-" + sums.size())));
@@ -90,7 +90,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
    * The checksum of all bytes. Empty unless the algorithm is a CRC, which can be computed from the
    * checksums of the parts.
    */
-  private static Optional<byte[]> full(
+  private static Optional<byte[]> fullObjectChecksum(
       String algorithm, List<ListingEntry> parts, List<byte[]> sums) {
     return Crc.of(algorithm)
         .map(
@@ -130,7 +130,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
     for (ListingEntry part : parts) {
       sums.add(checksums.of(part, algorithm));
     }
-    Optional<byte[]> whole = full(algorithm, parts, sums);
+    Optional<byte[]> whole = fullObjectChecksum(algorithm, parts, sums);
     String ofParts = composite(algorithm, sums);
     if (!type.equals("FULL_OBJECT")
         && (expected.equals(ofParts) || expected.equals(ofParts + "-" + parts.size()))) {

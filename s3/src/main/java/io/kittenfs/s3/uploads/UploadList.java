@@ -42,7 +42,7 @@ public final class UploadList {
     try {
       found = new Search(bucket, parameters).inIndex();
     } catch (NoIndexException e) {
-      found = new Search(bucket, parameters).amongAll();
+      found = new Search(bucket, parameters).withoutIndex();
     }
     UploadPages.page(bucket, parameters, found).write(request, 200);
   }
@@ -136,14 +136,14 @@ public final class UploadList {
      * Searches all uploads without the index, which is needed until every group has built its
      * index.
      */
-    Set<Upload> amongAll() {
+    Set<Upload> withoutIndex() {
       UploadDescription.all(keys).forEach(this::add);
       return found;
     }
 
     private void readLater(Key description, Instant initiated) {
       unread.put(description, initiated);
-      if (unread.size() == ClusterKeys.KEYS_PER_STEP) {
+      if (unread.size() == ClusterKeys.KEYS_PER_BATCH) {
         readTargets();
       }
     }

@@ -92,7 +92,7 @@ final class UploadPages {
         .map(
             it ->
                 scope
-                    .beginning(it.key())
+                    .commonPrefixOf(it.key())
                     .map(folder -> new Upload(folder, "", Instant.EPOCH))
                     .orElse(it))
         .filter(it -> isAfterMarker(it, parameters));

@@ -20,7 +20,8 @@ public final class EarlierImport {
       Files.createDirectories(drives.get(i).resolve(MinioDrives.SYSTEM));
     }
     List<String> names = drives.stream().map(Path::toString).toList();
-    new ImportRecord(names, 0, MinioDrives.stamp(drives), true, "", null, null).writeTo(directory);
+    new ImportRecord(names, 0, MinioDrives.changeStamp(drives), true, "", null, null)
+        .writeTo(directory);
     ImportAtStart state = ImportAtStart.of(List.of(directory), List.of()).orElseThrow();
     state.review(warning -> {});
     return state;

@@ -4,7 +4,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.body.ClientStream;
-import io.kittenfs.http.jetty.LastingFields;
+import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +27,7 @@ import org.eclipse.jetty.util.BufferUtil;
 public final class ExchangeInMemory implements ServedExchange {
   private static final int SMALL_BYTES = 64 << 10;
 
-  private final RequestNotes notes = RequestNotes.ofSender();
+  private final RequestNotes notes = RequestNotes.recordingOnlySender();
   private final Head head;
   private final Client client;
   private final Query query;
@@ -231,7 +231,7 @@ public final class ExchangeInMemory implements ServedExchange {
 
   @Override
   public void reset() {
-    List<HttpField> lasting = LastingFields.of(fields);
+    List<HttpField> lasting = FieldsKeptOnReset.of(fields);
     fields.clear();
     lasting.forEach(fields::put);
     status = 200;

@@ -113,7 +113,7 @@ public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockEr
 
     assertThat(response.reply().text())
         .as(response.request())
-        .doesNotContain(KittenException.DEFECT);
+        .doesNotContain(KittenException.INTERNAL_ERROR_DETAIL);
     return response;
   }
 

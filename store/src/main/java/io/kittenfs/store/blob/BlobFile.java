@@ -21,7 +21,7 @@ final class BlobFile implements BlobReader {
   private long end;
 
   /** The position up to which {@link #block} has the bytes of the current block. */
-  private long summed;
+  private long checksummedUpTo;
 
   private BlobFile(FileChannel file, BlobId id) throws IOException {
     long length = file.size();
@@ -61,7 +61,7 @@ final class BlobFile implements BlobReader {
   public void select(long offset, long length) {
     position = offset;
     end = offset + length;
-    summed = offset - offset % BlobTrailer.BLOCK_BYTES;
+    checksummedUpTo = offset - offset % BlobTrailer.BLOCK_BYTES;
     block.reset();
   }
 
@@ -78,14 +78,15 @@ final class BlobFile implements BlobReader {
     int count = (int) Math.min(target.remaining(), Math.min(end, blockEnd) - position);
     ByteBuffer bytes = fill(file, position, target.slice(target.position(), count));
     if (hasChecksums) {
-      if (summed % BlobTrailer.BLOCK_BYTES == 0 && position + count < Math.min(end, blockEnd)) {
+      if (checksummedUpTo % BlobTrailer.BLOCK_BYTES == 0
+          && position + count < Math.min(end, blockEnd)) {
         checkAhead(number, blockEnd);
       }
-      sumUpTo(position);
+      checksumUpTo(position);
       block.update(bytes);
-      summed += count;
-      if (summed == end || summed == blockEnd) {
-        sumUpTo(blockEnd);
+      checksummedUpTo += count;
+      if (checksummedUpTo == end || checksummedUpTo == blockEnd) {
+        checksumUpTo(blockEnd);
         check(number);
       }
     }
@@ -98,19 +99,19 @@ final class BlobFile implements BlobReader {
    * Checks a whole block that the caller reads in pieces, before the caller gets the first piece.
    */
   private void checkAhead(long number, long blockEnd) throws IOException {
-    sumUpTo(blockEnd);
+    checksumUpTo(blockEnd);
     check(number);
-    summed = number * BlobTrailer.BLOCK_BYTES;
+    checksummedUpTo = number * BlobTrailer.BLOCK_BYTES;
   }
 
   /** Adds the bytes of a block that lie outside the selected range to its checksum. */
-  private void sumUpTo(long limit) throws IOException {
-    if (summed < limit) {
+  private void checksumUpTo(long limit) throws IOException {
+    if (checksummedUpTo < limit) {
       ByteBuffer skipped = ByteBuffer.allocate(SKIP_BYTES);
-      while (summed < limit) {
-        int count = (int) Math.min(SKIP_BYTES, limit - summed);
-        block.update(fill(file, summed, skipped.clear().limit(count)));
-        summed += count;
+      while (checksummedUpTo < limit) {
+        int count = (int) Math.min(SKIP_BYTES, limit - checksummedUpTo);
+        block.update(fill(file, checksummedUpTo, skipped.clear().limit(count)));
+        checksummedUpTo += count;
       }
     }
   }

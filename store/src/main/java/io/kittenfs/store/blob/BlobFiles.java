@@ -36,10 +36,10 @@ public final class BlobFiles {
   private final Path directory;
   private final Path staging;
   private final Path damaged;
-  private final Set<Path> durable = new HashSet<>();
+  private final Set<Path> syncedDirectories = new HashSet<>();
 
   /** The joined blobs that are open. Their readers open each part when they reach it. */
-  private final Multiset<BlobId> reading = HashMultiset.create();
+  private final Multiset<BlobId> openJoinedBlobs = HashMultiset.create();
 
   private final Multiset<BlobId> pinned = ConcurrentHashMultiset.create();
 
@@ -47,7 +47,7 @@ public final class BlobFiles {
    * Complete blobs that remain in the staging directory, because the disk accepted no writes when
    * they should have been renamed.
    */
-  private final Set<BlobId> unmoved = ConcurrentHashMap.newKeySet();
+  private final Set<BlobId> stuckInStaging = ConcurrentHashMap.newKeySet();
 
   /**
    * @param directory used only for these files; its parent exists
@@ -88,7 +88,7 @@ public final class BlobFiles {
         completeDurably(new BlobId(name));
       } catch (FileSystemException e) {
         if (Files.exists(staged)) {
-          unmoved.add(new BlobId(name));
+          stuckInStaging.add(new BlobId(name));
         }
       }
     } else {
@@ -171,12 +171,12 @@ public final class BlobFiles {
    * before it synced.
    */
   private void makeDurable(Path fanOut) throws IOException {
-    synchronized (durable) {
-      if (!durable.contains(fanOut)) {
+    synchronized (syncedDirectories) {
+      if (!syncedDirectories.contains(fanOut)) {
         requireDisk();
         Files.createDirectories(fanOut);
         Directories.sync(directory);
-        durable.add(fanOut);
+        syncedDirectories.add(fanOut);
       }
     }
   }
@@ -238,9 +238,9 @@ public final class BlobFiles {
         throw e;
       }
     }
-    synchronized (reading) {
+    synchronized (openJoinedBlobs) {
       JoinedBlob blob = JoinedBlob.open(path, () -> release(id));
-      reading.add(id);
+      openJoinedBlobs.add(id);
       return blob;
     }
   }
@@ -254,8 +254,8 @@ public final class BlobFiles {
   }
 
   private void release(BlobId id) {
-    synchronized (reading) {
-      reading.remove(id);
+    synchronized (openJoinedBlobs) {
+      openJoinedBlobs.remove(id);
     }
   }
 
@@ -271,8 +271,8 @@ public final class BlobFiles {
 
   /** Whether a blob cannot be removed yet, because it is pinned or a reader needs its name. */
   boolean isInUse(BlobId id) {
-    synchronized (reading) {
-      return reading.contains(id) || pinned.contains(id);
+    synchronized (openJoinedBlobs) {
+      return openJoinedBlobs.contains(id) || pinned.contains(id);
     }
   }
 
@@ -307,8 +307,8 @@ public final class BlobFiles {
     }
     // Rename the directory away in one step, because an existing blob must be complete.
     Path removed = staging.resolve(id.hex() + ".removed");
-    synchronized (reading) {
-      if (reading.contains(id)) {
+    synchronized (openJoinedBlobs) {
+      if (openJoinedBlobs.contains(id)) {
         throw new IOException("blob " + id.hex() + " is being read");
       }
       Files.move(path(id), removed, StandardCopyOption.ATOMIC_MOVE);
@@ -359,7 +359,7 @@ public final class BlobFiles {
   }
 
   private Path path(BlobId id) {
-    return (unmoved.contains(id) ? staging : directory.resolve(id.hex().substring(0, 2)))
+    return (stuckInStaging.contains(id) ? staging : directory.resolve(id.hex().substring(0, 2)))
         .resolve(id.hex());
   }
 

@@ -53,10 +53,10 @@ public final class BlobKeeper implements AutoCloseable {
    * The delay before a missing file is fetched, because a record may overtake the leader's request
    * that brings its file.
    */
-  private static final Duration GRACE = Duration.ofMillis(500);
+  private static final Duration FETCH_DELAY = Duration.ofMillis(500);
 
   /** How long a reader waits for a file before its request is refused. */
-  private static final Duration WAIT = Duration.ofSeconds(10);
+  private static final Duration READER_TIMEOUT = Duration.ofSeconds(10);
 
   private final BlobFiles files;
   private final BlobPeers peers;
@@ -82,7 +82,7 @@ public final class BlobKeeper implements AutoCloseable {
   private final Queue<Reader> awaiting = new ConcurrentLinkedQueue<>();
 
   /** Limits the waiting readers, since they hold threads that other nodes may need. */
-  private final Semaphore readers = new Semaphore(ThreadBudget.MISSING_FILES);
+  private final Semaphore readers = new Semaphore(ThreadBudget.THREADS_FOR_MISSING_FILES);
 
   private final Job readersTask;
 
@@ -95,7 +95,7 @@ public final class BlobKeeper implements AutoCloseable {
   private volatile boolean scanAgain;
 
   /** How many missing files the running search has counted beyond those that it has listed. */
-  private volatile long unlisted;
+  private volatile long unlistedMissingCount;
 
   /**
    * A reader that waits for a file.
@@ -151,7 +151,7 @@ public final class BlobKeeper implements AutoCloseable {
     } else if (receiver.isReceiving(blob.id())) {
       Future<?> unused = receiver.endOfTransfer(blob.id()).thenRun(task::wake);
     } else {
-      task.wakeWithin(GRACE);
+      task.wakeWithin(FETCH_DELAY);
     }
   }
 
@@ -164,7 +164,7 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /** The number of locked versions whose file no copy has. */
-  public long lost() {
+  public long lostCount() {
     lost.removeIf(id -> !reaper.isLive(id) || files.has(id));
     return lost.size();
   }
@@ -202,12 +202,12 @@ public final class BlobKeeper implements AutoCloseable {
    * The number of files that are known to be missing: at least 1 until the whole store has been
    * searched after opening.
    */
-  public long missing() {
+  public long missingCount() {
     // A search clears scanned before it clears scanAgain, and adds the files that it finds before
     // it sets scanned. Reading the fields in the opposite order means that this never returns 0
     // while a search is pending.
     return peers.hasOthers()
-        ? (!scanAgain && scanned ? 0 : Math.max(1, unlisted)) + missing.count()
+        ? (!scanAgain && scanned ? 0 : Math.max(1, unlistedMissingCount)) + missing.count()
         : 0;
   }
 
@@ -220,7 +220,7 @@ public final class BlobKeeper implements AutoCloseable {
     try {
       return files.read(blob.id());
     } catch (IOException e) {
-      if (!peers.hasOthers() || files.has(blob.id()) || !reaper.isNamed(blob.id())) {
+      if (!peers.hasOthers() || files.has(blob.id()) || !reaper.isStillNeeded(blob.id())) {
         throw e;
       }
     }
@@ -243,7 +243,7 @@ public final class BlobKeeper implements AutoCloseable {
   public OpenValue openValue(StoredRecord record) throws IOException {
     BlobContent blob = BlobContent.of(record).orElseThrow();
     BlobReader file = open(blob);
-    Runnable damaged = () -> damaged(record);
+    Runnable damaged = () -> handleDamagedFile(record);
     return peers.hasOthers() && file.hasChecksums()
         ? new OpenBlob(
             record.metadata(), new RepairingReader(file, damaged, () -> open(blob)), () -> {})
@@ -262,13 +262,13 @@ public final class BlobKeeper implements AutoCloseable {
     try {
       BlobReader file = files.read(blob.get().id());
       if (file.hasChecksums()) {
-        return Optional.of(new OpenBlob(record.metadata(), file, () -> damaged(record)));
+        return Optional.of(new OpenBlob(record.metadata(), file, () -> handleDamagedFile(record)));
       }
       file.close();
     } catch (IOException e) {
       // The caller reads from another copy.
     }
-    missing(record);
+    handleUnopenedFile(record);
     return Optional.empty();
   }
 
@@ -276,14 +276,14 @@ public final class BlobKeeper implements AutoCloseable {
    * Sets a damaged file aside, so that it is not read again, and fetches it from another copy. The
    * file of the only copy stays, because a part of it may be intact.
    */
-  public void damaged(StoredRecord record) {
+  public void handleDamagedFile(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
-    if (!reaper.isNamed(blob.id())) {
+    if (!reaper.isStillNeeded(blob.id())) {
       return;
     }
     if (!peers.hasOthers()) {
       lost.remove(blob.id());
-      damage.value(record);
+      damage.recordDamagedValue(record);
       return;
     }
     LOGGER.error(
@@ -301,12 +301,12 @@ public final class BlobKeeper implements AutoCloseable {
    * another copy, or the value is reported as damaged if this is the only copy. An existing file is
    * left alone, because opening can fail for other reasons.
    */
-  public void missing(StoredRecord record) {
+  public void handleUnopenedFile(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
     if (peers.hasOthers()) {
       committed(blob);
     } else if (!files.has(blob.id(), blob.size())) {
-      damaged(record);
+      handleDamagedFile(record);
     }
   }
 
@@ -323,7 +323,7 @@ public final class BlobKeeper implements AutoCloseable {
       CompletableFuture<Void> ended =
           reader.fetched().thenCompose(here -> receiver.endOfTransfer(blob.id()));
       return !readersTask.isClosed()
-          && scheduler.awaitUninterruptibly(ended, WAIT)
+          && scheduler.awaitUninterruptibly(ended, READER_TIMEOUT)
           && (reader.fetched().getNow(false) || files.has(blob.id(), blob.size()));
     } finally {
       // Leave the queue even after a timeout. Otherwise other readers would wait for the fetch of
@@ -340,7 +340,7 @@ public final class BlobKeeper implements AutoCloseable {
       BlobContent blob = first.blob();
       boolean here = false;
       try {
-        here = fetch(blob, () -> readersTask.isClosed() || isInTheWay(blob));
+        here = fetch(blob, () -> readersTask.isClosed() || onlyDelaysReaders(blob));
         if (!here) {
           // Leave the file to the background task, which fetches it without a time limit.
           committed(blob);
@@ -356,7 +356,7 @@ public final class BlobKeeper implements AutoCloseable {
    * Whether the fetch of this file should be abandoned, because readers are waiting and all of them
    * need other files.
    */
-  private boolean isInTheWay(BlobContent blob) {
+  private boolean onlyDelaysReaders(BlobContent blob) {
     return !awaiting.isEmpty() && awaiting.stream().noneMatch(reader -> reader.blob().equals(blob));
   }
 
@@ -379,17 +379,17 @@ public final class BlobKeeper implements AutoCloseable {
       found.forEach(this::committed);
       // The remaining missing files are counted only once; later steps subtract the files that they
       // list.
-      unlisted =
-          unlisted > found.size() && !scan.hasEnded()
-              ? unlisted - found.size()
+      unlistedMissingCount =
+          unlistedMissingCount > found.size() && !scan.hasEnded()
+              ? unlistedMissingCount - found.size()
               : scan.countRest(task::isClosed);
       scanned = scan.hasEnded();
     }
-    if (missing() > 0) {
+    if (missingCount() > 0) {
       return false;
     }
     retryLost();
-    return missing() == 0;
+    return missingCount() == 0;
   }
 
   /**
@@ -422,7 +422,7 @@ public final class BlobKeeper implements AutoCloseable {
           break;
         }
         if (!receiver.isReceiving(blob.id())) {
-          fetches.start(blob, () -> (settle(blob) ? fetched : failed).incrementAndGet());
+          fetches.start(blob, () -> (fetchOrMarkLost(blob) ? fetched : failed).incrementAndGet());
         }
       }
     }
@@ -431,7 +431,7 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /** Fetches a missing file; returns whether it no longer counts as missing. */
-  private boolean settle(BlobContent blob) {
+  private boolean fetchOrMarkLost(BlobContent blob) {
     if (!reaper.isLive(blob.id()) || fetch(blob, task::isClosed)) {
       missing.remove(blob.id());
       return true;
@@ -475,7 +475,7 @@ public final class BlobKeeper implements AutoCloseable {
       return false;
     }
     missing.remove(blob.id());
-    if (!reaper.isNamed(blob.id())) {
+    if (!reaper.isStillNeeded(blob.id())) {
       // Its last row was removed during the fetch, so nothing else would remove the file.
       reaper.remove(List.of(blob.id()));
     }

@@ -39,19 +39,19 @@ public final class BlobReaper implements AutoCloseable {
   private final BlobFiles files;
   private final InstantSource clock;
   private final Runnable makeDurable;
-  private final BooleanSupplier sparesOrphans;
+  private final BooleanSupplier mustKeepOrphans;
   private final BooleanSupplier isCaughtUp;
   private final Job task;
   private final Set<BlobId> dropped = new LinkedHashSet<>();
 
   /** Held while files are removed. */
-  private final Object removing = new Object();
+  private final Object removalLock = new Object();
 
   private Instant orphansDue = Instant.MIN;
 
   /**
    * @param makeDurable waits until everything committed so far survives a loss of power
-   * @param sparesOrphans whether files without a record must stay for now, because they may be
+   * @param mustKeepOrphans whether files without a record must stay for now, because they may be
    *     about to get one
    * @param isCaughtUp whether this copy has all records that were committed before the call; if
    *     not, an orphan here may belong to a record that has not arrived yet
@@ -61,14 +61,14 @@ public final class BlobReaper implements AutoCloseable {
       BlobFiles files,
       InstantSource clock,
       Runnable makeDurable,
-      BooleanSupplier sparesOrphans,
+      BooleanSupplier mustKeepOrphans,
       BooleanSupplier isCaughtUp,
       Upkeep upkeep) {
     this.database = database;
     this.files = files;
     this.clock = clock;
     this.makeDurable = makeDurable;
-    this.sparesOrphans = sparesOrphans;
+    this.mustKeepOrphans = mustKeepOrphans;
     this.isCaughtUp = isCaughtUp;
     this.task = upkeep.job("blob-reaper", this::run);
   }
@@ -87,7 +87,7 @@ public final class BlobReaper implements AutoCloseable {
 
   /** Runs an action that changes which files are needed. No file is removed meanwhile. */
   public void whileRemovingNone(IoAction action) throws IOException {
-    synchronized (removing) {
+    synchronized (removalLock) {
       action.run();
     }
   }
@@ -112,7 +112,7 @@ public final class BlobReaper implements AutoCloseable {
   }
 
   /** Whether this file must stay: a record names it, or it may still be read. */
-  public boolean isNamed(BlobId id) {
+  public boolean isStillNeeded(BlobId id) {
     return isLive(id) || database.get(RowKeys.deadBlob(id)) != null;
   }
 
@@ -200,8 +200,8 @@ public final class BlobReaper implements AutoCloseable {
    * @return whether the file was removed
    */
   private boolean removeUnlessNamed(BlobId id) throws IOException {
-    synchronized (removing) {
-      if (isNamed(id)) {
+    synchronized (removalLock) {
+      if (isStillNeeded(id)) {
         return false;
       }
       files.delete(id);
@@ -214,7 +214,7 @@ public final class BlobReaper implements AutoCloseable {
     files.visitOlderThan(
         before,
         id -> {
-          if (!task.isClosed() && !isNamed(id)) {
+          if (!task.isClosed() && !isStillNeeded(id)) {
             orphans.add(id);
           }
           if (orphans.size() == ORPHANS_PER_BATCH) {
@@ -232,7 +232,7 @@ public final class BlobReaper implements AutoCloseable {
       makeDurable.run();
     }
     for (BlobId id : orphans) {
-      if (!task.isClosed() && !sparesOrphans.getAsBoolean()) {
+      if (!task.isClosed() && !mustKeepOrphans.getAsBoolean()) {
         removeOrphan(id);
       }
     }

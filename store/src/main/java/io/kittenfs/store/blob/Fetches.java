@@ -8,13 +8,13 @@ import io.kittenfs.tasks.TaskGroup;
  * two large ones, which leaves clients their share of the link. Used by one thread.
  */
 public final class Fetches implements AutoCloseable {
-  private static final int PLACES = 16;
-  private static final long BYTES_PER_PLACE = 256 << 10;
+  private static final int MAX_TOTAL_WEIGHT = 16;
+  private static final long BYTES_PER_WEIGHT = 256 << 10;
 
   private final TaskGroup tasks;
 
   public Fetches(Scheduler scheduler) {
-    this.tasks = new TaskGroup(scheduler, "blob-fetch", PLACES);
+    this.tasks = new TaskGroup(scheduler, "blob-fetch", MAX_TOTAL_WEIGHT);
   }
 
   /**
@@ -22,7 +22,7 @@ public final class Fetches implements AutoCloseable {
    * size. Throws instead if an earlier fetch has failed.
    */
   public void start(BlobContent blob, Runnable fetch) {
-    tasks.start((int) Math.min(PLACES / 2, 1 + blob.size() / BYTES_PER_PLACE), fetch);
+    tasks.start((int) Math.min(MAX_TOTAL_WEIGHT / 2, 1 + blob.size() / BYTES_PER_WEIGHT), fetch);
   }
 
   /** Waits for all fetches, and throws the first failure. */

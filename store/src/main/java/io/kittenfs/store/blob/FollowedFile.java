@@ -57,7 +57,7 @@ final class FollowedFile implements OutgoingBlob {
     changed.raise();
   }
 
-  void giveUp() {
+  void abandon() {
     isGivenUp = true;
     changed.raise();
   }

@@ -130,7 +130,7 @@ public final class IncomingBlobs {
   public boolean takeRelayed(BlobContent blob, BlobId name) throws IOException {
     RelayedValue value = relayed.get(name);
     if (value != null) {
-      create(blob, () -> value.become(blob));
+      create(blob, () -> value.turnIntoBlob(blob));
     }
     return files.has(blob.id(), blob.size());
   }

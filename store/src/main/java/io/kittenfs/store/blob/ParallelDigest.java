@@ -14,7 +14,7 @@ public final class ParallelDigest {
 
   private final MessageDigest digest;
   private final Semaphore cores;
-  private long digestedAtOnce;
+  private long bytesHashedInline;
 
   /**
    * The block that is being filled; the next field is the block that the hashing task reads. Null
@@ -38,13 +38,13 @@ public final class ParallelDigest {
 
   /** Adds the next bytes. */
   public void update(byte[] bytes, int offset, int length) {
-    if (filling == null && digestedAtOnce >= BLOCK_BYTES && cores.tryAcquire()) {
+    if (filling == null && bytesHashedInline >= BLOCK_BYTES && cores.tryAcquire()) {
       filling = new byte[BLOCK_BYTES];
       digesting = new byte[BLOCK_BYTES];
     }
     if (filling == null) {
       digest.update(bytes, offset, length);
-      digestedAtOnce += length;
+      bytesHashedInline += length;
     } else {
       collect(bytes, offset, length);
     }

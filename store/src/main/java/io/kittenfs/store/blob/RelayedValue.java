@@ -42,7 +42,7 @@ public final class RelayedValue implements AutoCloseable {
    * @param length negative if it is unknown
    */
   public void expect(long length, boolean hasSha256, Optional<HashCode> checkedSha256) {
-    attempt(
+    runOrDiscard(
         () -> {
           writer.useSha256(hasSha256);
           checkedSha256.ifPresent(writer::useCheckedDigest);
@@ -51,10 +51,10 @@ public final class RelayedValue implements AutoCloseable {
   }
 
   public void write(byte[] bytes, int offset, int length) {
-    attempt(() -> writer.write(bytes, offset, length));
+    runOrDiscard(() -> writer.write(bytes, offset, length));
   }
 
-  private void attempt(Runnable step) {
+  private void runOrDiscard(Runnable step) {
     lock.run(
         () -> {
           try {
@@ -68,7 +68,7 @@ public final class RelayedValue implements AutoCloseable {
   }
 
   /** Turns the kept bytes into this blob, durably, unless they differ from it or were lost. */
-  void become(BlobContent blob) throws IOException {
+  void turnIntoBlob(BlobContent blob) throws IOException {
     lock.run(
         () -> {
           try {

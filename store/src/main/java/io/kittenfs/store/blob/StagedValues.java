@@ -120,8 +120,8 @@ public final class StagedValues {
 
     @Override
     public void givenUp() {
-      file.giveUp();
-      discardElsewhere(file.id());
+      file.abandon();
+      discardOnOtherCopies(file.id());
     }
   }
 
@@ -228,7 +228,7 @@ public final class StagedValues {
   /** Removes a staged value that will have no record, also from the other copies. */
   public void discard(StagedValue value) {
     if (value instanceof BlobValue blob) {
-      discardElsewhere(blob.id());
+      discardOnOtherCopies(blob.id());
       try {
         files.delete(blob.id());
       } catch (IOException e) {
@@ -237,7 +237,7 @@ public final class StagedValues {
     }
   }
 
-  private void discardElsewhere(BlobId id) {
+  private void discardOnOtherCopies(BlobId id) {
     BlobPeers.Replication replication = replications.remove(id);
     if (replication != null) {
       replication.cancel();

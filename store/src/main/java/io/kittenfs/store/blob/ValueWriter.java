@@ -140,9 +140,9 @@ public final class ValueWriter extends OutputStream {
     }
     size += length;
     if (file == null && size <= inlineMax) {
-      keep(bytes, offset, length);
+      appendToBuffer(bytes, offset, length);
     } else {
-      spill(bytes, offset, length);
+      appendToFile(bytes, offset, length);
     }
   }
 
@@ -189,7 +189,7 @@ public final class ValueWriter extends OutputStream {
   }
 
   /** Sets where other copies may have the bytes already. Call this before the first byte. */
-  public void comesFrom(ValueSource where) {
+  public void setSource(ValueSource where) {
     source = Optional.of(where);
   }
 
@@ -218,7 +218,7 @@ public final class ValueWriter extends OutputStream {
     return knownDigest;
   }
 
-  private void keep(byte[] bytes, int offset, int length) {
+  private void appendToBuffer(byte[] bytes, int offset, int length) {
     if (size > buffer.length) {
       buffer = Arrays.copyOf(buffer, (int) Math.min(inlineMax, Math.max(size, 2L * buffer.length)));
     }
@@ -226,7 +226,7 @@ public final class ValueWriter extends OutputStream {
     buffered += length;
   }
 
-  private void spill(byte[] bytes, int offset, int length) {
+  private void appendToFile(byte[] bytes, int offset, int length) {
     try {
       if (size >= nextSpaceCheck) {
         sizeCheck.accept(size);
@@ -242,7 +242,7 @@ public final class ValueWriter extends OutputStream {
       file.append(bytes, offset, length);
       listener.grewTo(size);
     } catch (IOException e) {
-      throw failed(e);
+      throw diskError(e);
     }
   }
 
@@ -262,7 +262,7 @@ public final class ValueWriter extends OutputStream {
       isFinished = true;
       return new BlobValue(file.id(), size, digest(), clock.millis());
     } catch (IOException e) {
-      throw failed(e);
+      throw diskError(e);
     }
   }
 
@@ -286,7 +286,7 @@ public final class ValueWriter extends OutputStream {
     }
   }
 
-  private KittenException failed(IOException cause) {
+  private KittenException diskError(IOException cause) {
     room.writeFailed(cause);
     room.require(0);
     return new KittenException(

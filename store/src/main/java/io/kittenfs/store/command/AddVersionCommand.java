@@ -48,7 +48,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
    */
   public static final int MAX_MILLIS_AHEAD = 2_000;
 
-  private static final Set<Layer> UNDO = Sets.immutableEnumSet(Layer.KEPT, Layer.HELD);
+  private static final Set<Layer> UNDO_LAYERS = Sets.immutableEnumSet(Layer.KEPT, Layer.HELD);
 
   /** Checks what is read from a log. */
   public AddVersionCommand {
@@ -56,7 +56,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
         put instanceof PutCommand && times.version().isPresent(), "not a saved version");
   }
 
-  private GivenVersion place() {
+  private GivenVersion givenVersion() {
     return times.version().orElseThrow();
   }
 
@@ -126,12 +126,15 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     PutCommand value = (PutCommand) put;
     History history = History.of(transaction, value.slot(), value.key(), value.nowMillis());
     value.condition().require(history.present().map(StoredRecord::metadata));
-    requirePossible(transaction.view(), value);
-    StoredRecord given = saved(value, origin(transaction, value, isHeldVersion), storedMillis);
+    requireAcceptableVersion(transaction.view(), value);
+    StoredRecord given =
+        buildSavedRecord(value, origin(transaction, value, isHeldVersion), storedMillis);
     StoredRecord saved =
-        isOfFormat7 ? history.newLocks().ofAnySaved(given) : history.newLocks().ofSaved(given);
+        isOfFormat7
+            ? history.newLocks().checkLockFromBackupInAnyMode(given)
+            : history.newLocks().checkLockFromBackup(given);
     boolean hasFormat6 = transaction.view().hasFormat6();
-    Optional<HistoryEntry> known = known(history.entries(), saved.metadata());
+    Optional<HistoryEntry> known = findExistingEntry(history.entries(), saved.metadata());
     if (known.isPresent()) {
       Metadata there = history.entries().withBytes(known.get()).readable().metadata();
       if (hasFormat6) {
@@ -143,29 +146,31 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
       requireNoLockBelow(history, transaction.locks());
     }
 
-    long id = place().id().value();
+    long id = givenVersion().id().value();
     long next = isOfFormat7 ? freeIdAfter(history.entries(), id) : id + 1;
     transaction.raiseVersion(next);
     transaction.usage().enforceQuotas();
     boolean isNewest =
-        place().kind() != GivenVersion.Kind.HELD
+        givenVersion().kind() != GivenVersion.Kind.HELD
             && history
                 .entries()
-                .newest(KeyHistory.VERSIONS)
+                .newest(KeyHistory.VERSION_LAYERS)
                 .filter(newest -> newest.id() > id)
                 .isEmpty();
-    if (place().kind() == GivenVersion.Kind.HELD) {
+    if (givenVersion().kind() == GivenVersion.Kind.HELD) {
       history.add(
           Layer.HELD,
-          transaction.dated(saved.withVersion(transaction.nextVersion(value.nowMillis()))));
+          transaction.withDatesOfCommand(
+              saved.withVersion(transaction.nextVersion(value.nowMillis()))));
     } else if (isNewest) {
       insertNewest(history, saved, next);
     } else {
       StoredRecord old =
-          asOld(saved, place().ended().orElse(Instant.ofEpochMilli(value.nowMillis())));
-      Optional<HistoryEntry> twin = twin(history.entries(), saved.metadata());
+          asOldVersion(
+              saved, givenVersion().ended().orElse(Instant.ofEpochMilli(value.nowMillis())));
+      Optional<HistoryEntry> twin = findVersionWithSameBytes(history.entries(), saved.metadata());
       history.add(
-          Layer.VERSIONS, twin.map(member -> history.twins().join(member, old)).orElse(old));
+          Layer.VERSIONS, twin.map(member -> history.twins().joinRing(member, old)).orElse(old));
       if (twin.isPresent()) {
         // The new entry shares the bytes of an existing version, so no record refers to the bytes
         // that were sent. Report the write as a repeat, so that the caller discards them.
@@ -175,7 +180,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     assert history.isConsistent() : value.key();
     Optional<StoredRecord> present =
         history.present().filter(record -> record.metadata().id() == id);
-    return new PutOutcome(present.orElse(saved).metadata(), isNewest && place().ended().isEmpty());
+    return new PutOutcome(
+        present.orElse(saved).metadata(), isNewest && givenVersion().ended().isEmpty());
   }
 
   /**
@@ -196,7 +202,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
   private void requireNoLockBelow(History history, LockGuard locks) {
     if (history
         .entries()
-        .below(place().id().value(), KeyHistory.VERSIONS)
+        .below(givenVersion().id().value(), KeyHistory.VERSION_LAYERS)
         .anyMatch(older -> locks.protects(older.layer(), older.metadata()))) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
@@ -204,15 +210,15 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     }
   }
 
-  private Optional<HistoryEntry> twin(KeyHistory entries, Metadata saved) {
-    return VersionId.parse(place().origin().sameAs())
-        .flatMap(id -> entries.find(id, KeyHistory.VERSIONS))
+  private Optional<HistoryEntry> findVersionWithSameBytes(KeyHistory entries, Metadata saved) {
+    return VersionId.parse(givenVersion().origin().sameAs())
+        .flatMap(id -> entries.find(id, KeyHistory.VERSION_LAYERS))
         .filter(
             other ->
                 !saved.isMarker()
                     && !other.isMarker()
                     && other.metadata().hasId()
-                    && entries.holder(other).metadata().digest().equals(saved.digest()));
+                    && entries.entryWithBytesOf(other).metadata().digest().equals(saved.digest()));
   }
 
   /**
@@ -221,7 +227,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
    */
   private static long freeIdAfter(KeyHistory entries, long id) {
     long next = id + 1;
-    while (entries.find(new VersionId(next), UNDO).isPresent()) {
+    while (entries.find(new VersionId(next), UNDO_LAYERS).isPresent()) {
       next++;
     }
     return next;
@@ -232,13 +238,13 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
    */
   private void insertNewest(History history, StoredRecord saved, long next) {
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
-    if (place().ended().isEmpty()) {
+    if (givenVersion().ended().isEmpty()) {
       history.insertNewest(saved);
       return;
     }
     // The version has ended, but its successor is missing. A delete marker keeps it from becoming
     // the present value.
-    history.add(Layer.VERSIONS, asOld(saved, place().ended().get()));
+    history.add(Layer.VERSIONS, asOldVersion(saved, givenVersion().ended().get()));
     if (!saved.metadata().isMarker()) {
       history.add(
           Layer.VERSIONS,
@@ -250,8 +256,8 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     }
   }
 
-  private StoredRecord asOld(StoredRecord saved, Instant ended) {
-    long version = LongMath.saturatedMultiply(ended.toEpochMilli(), Metadata.PER_MILLI);
+  private StoredRecord asOldVersion(StoredRecord saved, Instant ended) {
+    long version = LongMath.saturatedMultiply(ended.toEpochMilli(), Metadata.VERSIONS_PER_MILLI);
     StoredRecord old =
         saved.withVersion(Math.max(version, saved.metadata().id())).withExpiry(Optional.empty());
     if (!saved.metadata().hasOwnDates()) {
@@ -263,14 +269,14 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
   }
 
   private long idMillis() {
-    return place().id().value() / Metadata.PER_MILLI;
+    return givenVersion().id().value() / Metadata.VERSIONS_PER_MILLI;
   }
 
   private Origin origin(StoreTransaction transaction, PutCommand value, boolean isHeldVersion) {
-    long id = place().id().value();
-    boolean isHeld = place().kind() == GivenVersion.Kind.HELD;
+    long id = givenVersion().id().value();
+    boolean isHeld = givenVersion().kind() == GivenVersion.Kind.HELD;
     String author = transaction.retention().author();
-    GivenOrigin given = place().origin();
+    GivenOrigin given = givenVersion().origin();
     return transaction
         .view()
         .gapState()
@@ -286,27 +292,29 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
                     new Origin.Added(author, value.nowMillis()),
                     Origin.Dates.NONE))
         .orElseGet(() -> new Origin(id, Set.of(), author, ""))
-        .with(Trait.HAS_ID, !isHeld && !place().isNull())
+        .with(Trait.HAS_ID, !isHeld && !givenVersion().isNull())
         .with(Trait.HELD, isHeld || isHeldVersion)
-        .with(Trait.UNDONE, given.undone() && place().kind() == GivenVersion.Kind.MARKER);
+        .with(Trait.UNDONE, given.undone() && givenVersion().kind() == GivenVersion.Kind.MARKER);
   }
 
   private List<Span> spansBefore(long founded) {
     List<Span> spans =
-        place().origin().spans().isEmpty()
+        givenVersion().origin().spans().isEmpty()
             ? List.of(
-                new Span(idMillis(), place().ended().map(Instant::toEpochMilli).orElse(Span.OPEN)))
-            : place().origin().spans();
+                new Span(
+                    idMillis(),
+                    givenVersion().ended().map(Instant::toEpochMilli).orElse(Span.OPEN)))
+            : givenVersion().origin().spans();
     return spans.stream()
         .map(span -> span.before(founded))
         .filter(span -> !span.isEmpty())
         .toList();
   }
 
-  private StoredRecord saved(PutCommand value, Origin origin, long date) {
-    long id = place().id().value();
+  private StoredRecord buildSavedRecord(PutCommand value, Origin origin, long date) {
+    long id = givenVersion().id().value();
     Instant modified = times.modified().orElse(Instant.ofEpochMilli(date));
-    return place().kind() == GivenVersion.Kind.MARKER
+    return givenVersion().kind() == GivenVersion.Kind.MARKER
         ? StoredRecord.marker(value.key(), id, origin, Instant.ofEpochMilli(date))
         : value
             .record(id, modified, modified, times.expires())
@@ -314,21 +322,21 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
             .withDates(date, date);
   }
 
-  private void requirePossible(StoreView view, PutCommand value) {
-    long id = place().id().value();
+  private void requireAcceptableVersion(StoreView view, PutCommand value) {
+    long id = givenVersion().id().value();
     if (id > view.lastVersion().version()
-        && id / Metadata.PER_MILLI > value.nowMillis() + MAX_MILLIS_AHEAD) {
+        && id / Metadata.VERSIONS_PER_MILLI > value.nowMillis() + MAX_MILLIS_AHEAD) {
       throw new Refusal(
           ErrorCode.INVALID_REQUEST,
           "This version is from "
               + Metadata.timeOf(id)
               + ", later than the clock of this worker. Nothing was stored.");
     }
-    if (place().kind() == GivenVersion.Kind.MARKER && value.value().size() > 0) {
+    if (givenVersion().kind() == GivenVersion.Kind.MARKER && value.value().size() > 0) {
       throw new Refusal(
           ErrorCode.INVALID_REQUEST, "A delete marker has no bytes. Nothing was stored.");
     }
-    if (place().kind() != GivenVersion.Kind.HELD
+    if (givenVersion().kind() != GivenVersion.Kind.HELD
         && view.versioning(value.key()) == Versioning.OFF) {
       throw new Refusal(
           ErrorCode.CONFLICT,
@@ -340,20 +348,20 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
    * The existing entry with the id of the saved version, if any. Refuses the command if that entry
    * has other content.
    */
-  private Optional<HistoryEntry> known(KeyHistory entries, Metadata saved) {
+  private Optional<HistoryEntry> findExistingEntry(KeyHistory entries, Metadata saved) {
     Optional<HistoryEntry> known =
         entries
-            .find(place().id(), KeyHistory.ALL)
+            .find(givenVersion().id(), KeyHistory.ALL_LAYERS)
             .or(
                 () ->
-                    place().kind() != GivenVersion.Kind.HELD && place().isNull()
-                        ? entries.find(VersionId.NULL, KeyHistory.VERSIONS)
+                    givenVersion().kind() != GivenVersion.Kind.HELD && givenVersion().isNull()
+                        ? entries.find(VersionId.NULL, KeyHistory.VERSION_LAYERS)
                         : Optional.empty());
     if (known
         .filter(
             entry ->
                 entry.isMarker() != saved.isMarker()
-                    || !entries.holder(entry).metadata().digest().equals(saved.digest()))
+                    || !entries.entryWithBytesOf(entry).metadata().digest().equals(saved.digest()))
         .isPresent()) {
       throw new PreconditionFailedException(
           Optional.of(known.get().readable().metadata().etag()),

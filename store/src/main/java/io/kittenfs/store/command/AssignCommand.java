@@ -32,12 +32,12 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
       return null;
     }
     if (state.role() != SlotRole.NONE) {
-      transaction.drop(slot, state.generation());
+      transaction.dropGeneration(slot, state.generation());
     }
-    if (epoch >= EpochSteps.GOING_ON) {
-      transaction.gaps().loseAll();
+    if (epoch >= EpochSteps.WITH_REMAINING_DATA) {
+      transaction.gaps().recordUnknownLoss();
     }
-    transaction.arrived(slot);
+    transaction.reportSlotArrival(slot);
     transaction.putSlot(
         slot,
         transaction

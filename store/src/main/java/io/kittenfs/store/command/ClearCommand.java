@@ -21,8 +21,8 @@ public record ClearCommand(int slot) implements StoreCommand<Long> {
       throw state.conflict(slot, "be cleared");
     }
     long keys = transaction.view().counters(slot).keys();
-    if (keys > 0 || transaction.view().keysAside(slot) > 0) {
-      transaction.dropOwned(slot, state.generation());
+    if (keys > 0 || transaction.view().recordsInOtherLayers(slot) > 0) {
+      transaction.dropOwnedGeneration(slot, state.generation());
       transaction.putSlot(
           slot, transaction.withNewGeneration(slot, state, GenerationState.Status.VISIBLE));
     }

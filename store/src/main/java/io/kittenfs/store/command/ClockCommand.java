@@ -51,7 +51,7 @@ public final class ClockCommand {
       implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
-      SlotState state = transaction.view().writable(slot);
+      SlotState state = transaction.view().requireWritable(slot);
       redating(transaction.view(), earliest)
           .ifPresent(dates -> hashes.forEach(hash -> redate(transaction, state, hash, dates)));
       return null;
@@ -64,11 +64,12 @@ public final class ClockCommand {
       if (found.isEmpty()) {
         return;
       }
-      StoredRecord right = dates.of(new HistoryEntry(layer, found.get()));
+      StoredRecord right = dates.corrected(new HistoryEntry(layer, found.get()));
       if (!right.metadata().equals(found.get().metadata())) {
-        transaction.writeKeepingValue(slot, layer.in(state.generation()), hash, found.get(), right);
+        transaction.writeKeepingValue(
+            slot, layer.generationNumber(state.generation()), hash, found.get(), right);
         transaction.logChange(slot, state, hash);
-        if (KeyHistory.ALL.contains(layer)) {
+        if (KeyHistory.ALL_LAYERS.contains(layer)) {
           transaction.gaps().redated(right.metadata().key(), dates.unknown());
         }
       }

@@ -45,7 +45,7 @@ final class CommandParts {
   private static final byte REMOVAL = 0;
 
   /** A kind is written as its index in its list, so add new ones at the end. */
-  private static final ImmutableList<Removal.Kind> REMOVALS =
+  private static final ImmutableList<Removal.Kind> REMOVAL_KINDS =
       ImmutableList.of(
           Removal.Kind.PRESENT,
           Removal.Kind.MARK,
@@ -55,12 +55,12 @@ final class CommandParts {
           Removal.Kind.OLD_VERSION,
           Removal.Kind.PURGE);
 
-  private static final ImmutableList<GivenVersion.Kind> SAVED_VERSIONS =
+  private static final ImmutableList<GivenVersion.Kind> GIVEN_VERSION_KINDS =
       ImmutableList.of(GivenVersion.Kind.VERSION, GivenVersion.Kind.MARKER, GivenVersion.Kind.HELD);
 
-  private static final int BYPASS = 0x40;
-  private static final int WITH_ORIGIN = 0x40;
-  private static final long FOREVER = 0;
+  private static final int BYPASS_GOVERNANCE_BIT = 0x40;
+  private static final int HAS_ORIGIN_BIT = 0x40;
+  private static final long NO_TTL = 0;
   private static final long NO_TIME = -1;
 
   /** The maximum number of UTF-8 bytes for each char of a string. */
@@ -70,7 +70,7 @@ final class CommandParts {
    * The codec for each type that a record component of a command can have. A component of type
    * Optional is always a time to live.
    */
-  static final Map<Class<?>, PartCodec<?>> BY_TYPE =
+  static final Map<Class<?>, PartCodec<?>> CODECS_BY_TYPE =
       Maps.uniqueIndex(
           List.of(
               new PartCodec<>(
@@ -99,9 +99,9 @@ final class CommandParts {
                   any -> 1 + 2 * Long.BYTES),
               new PartCodec<>(
                   GivenTimes.class,
-                  CommandParts::putSaved,
-                  CommandParts::saved,
-                  CommandParts::weightOfSaved),
+                  CommandParts::putGivenTimes,
+                  CommandParts::readGivenTimes,
+                  CommandParts::weightOfGivenTimes),
               new PartCodec<>(
                   Key.class,
                   (out, key) -> putBytes(out, key.utf8()),
@@ -194,12 +194,12 @@ final class CommandParts {
   }
 
   static void putTtl(ByteBuffer out, Optional<?> ttl) {
-    out.putLong(ttl.map(Duration.class::cast).map(Duration::toMillis).orElse(FOREVER));
+    out.putLong(ttl.map(Duration.class::cast).map(Duration::toMillis).orElse(NO_TTL));
   }
 
   static Optional<Duration> ttl(ByteBuffer in) {
     long millis = in.getLong();
-    return millis == FOREVER ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
+    return millis == NO_TTL ? Optional.empty() : Optional.of(Duration.ofMillis(millis));
   }
 
   static void putCondition(ByteBuffer out, Precondition condition) {
@@ -236,7 +236,10 @@ final class CommandParts {
   }
 
   private static void putRemoval(ByteBuffer out, Removal removal) {
-    out.put((byte) (REMOVALS.indexOf(removal.kind()) | (removal.bypassesGovernance() ? BYPASS : 0)))
+    out.put(
+            (byte)
+                (REMOVAL_KINDS.indexOf(removal.kind())
+                    | (removal.bypassesGovernance() ? BYPASS_GOVERNANCE_BIT : 0)))
         .putLong(removal.version().value())
         .putLong(removal.since().toEpochMilli());
   }
@@ -244,17 +247,17 @@ final class CommandParts {
   private static Removal removal(ByteBuffer in) {
     int kind = in.get();
     return new Removal(
-        REMOVALS.get(kind & ~BYPASS),
+        REMOVAL_KINDS.get(kind & ~BYPASS_GOVERNANCE_BIT),
         new VersionId(in.getLong()),
         Instant.ofEpochMilli(in.getLong()),
-        (kind & BYPASS) != 0);
+        (kind & BYPASS_GOVERNANCE_BIT) != 0);
   }
 
   /**
    * Writes the times that a client supplied for a value from a backup. They must include a version,
    * because every command that carries such times has one.
    */
-  private static void putSaved(ByteBuffer out, GivenTimes times) {
+  private static void putGivenTimes(ByteBuffer out, GivenTimes times) {
     GivenVersion place = times.version().orElseThrow();
     for (Optional<Instant> time : List.of(times.modified(), times.expires(), place.ended())) {
       out.putLong(time.map(Instant::toEpochMilli).orElse(NO_TIME));
@@ -262,7 +265,7 @@ final class CommandParts {
     GivenOrigin origin = place.origin();
     boolean hasOrigin = !origin.equals(GivenOrigin.NONE);
     out.putLong(place.id().value())
-        .put((byte) (SAVED_VERSIONS.indexOf(place.kind()) | (hasOrigin ? WITH_ORIGIN : 0)))
+        .put((byte) (GIVEN_VERSION_KINDS.indexOf(place.kind()) | (hasOrigin ? HAS_ORIGIN_BIT : 0)))
         .put((byte) (place.isNull() ? 1 : 0));
     if (hasOrigin) {
       putText(out, origin.storedBy());
@@ -273,7 +276,7 @@ final class CommandParts {
     }
   }
 
-  private static int weightOfSaved(GivenTimes times) {
+  private static int weightOfGivenTimes(GivenTimes times) {
     GivenOrigin origin = times.version().orElseThrow().origin();
     return 3
         + (4 + 2 * origin.spans().size()) * Long.BYTES
@@ -292,7 +295,7 @@ final class CommandParts {
         flag(in));
   }
 
-  private static GivenTimes saved(ByteBuffer in) {
+  private static GivenTimes readGivenTimes(ByteBuffer in) {
     GivenTimes times = new GivenTimes(time(in), time(in));
     Optional<Instant> ended = time(in);
     VersionId id = new VersionId(in.getLong());
@@ -300,10 +303,10 @@ final class CommandParts {
     return times.with(
         new GivenVersion(
             id,
-            SAVED_VERSIONS.get(kind & ~WITH_ORIGIN),
+            GIVEN_VERSION_KINDS.get(kind & ~HAS_ORIGIN_BIT),
             flag(in),
             ended,
-            (kind & WITH_ORIGIN) == 0 ? GivenOrigin.NONE : origin(in)));
+            (kind & HAS_ORIGIN_BIT) == 0 ? GivenOrigin.NONE : origin(in)));
   }
 
   private static Optional<Instant> time(ByteBuffer in) {

@@ -28,8 +28,8 @@ public final class CountCommand {
   public record Begin(boolean isAgain) implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
-      if (isAgain || !transaction.view().counted().hasBegun()) {
-        transaction.putCounted(
+      if (isAgain || !transaction.view().countProgress().hasBegun()) {
+        transaction.putCountProgress(
             !isAgain && transaction.isEmpty()
                 ? CountProgress.COMPLETE
                 : new CountProgress(RowKeys.counters()));
@@ -48,7 +48,7 @@ public final class CountCommand {
       if (transaction.view().mayLackOverhead()) {
         transaction.putOverheadCounted();
         if (!transaction.isEmpty()) {
-          transaction.putCounted(new CountProgress(RowKeys.counters()));
+          transaction.putCountProgress(new CountProgress(RowKeys.counters()));
         }
       }
       return null;
@@ -62,7 +62,7 @@ public final class CountCommand {
   public record Step() implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
-      CountProgress progress = transaction.view().counted();
+      CountProgress progress = transaction.view().countProgress();
       if (!progress.hasBegun() || progress.isComplete()) {
         return null;
       }
@@ -79,7 +79,7 @@ public final class CountCommand {
                   RowKeys.records(),
                   progress,
                   (key, row) -> count(transaction, key, row));
-      transaction.putCounted(
+      transaction.putCountProgress(
           rest.map(CountProgress::new)
               .orElse(removes ? new CountProgress(RowKeys.records()) : CountProgress.COMPLETE));
       return null;

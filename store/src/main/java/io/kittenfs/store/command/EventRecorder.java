@@ -26,20 +26,25 @@ final class EventRecorder {
 
   private final StoreView view;
   private final List<Event> events = new ArrayList<>();
-  private EventType creation = EventType.PUT;
+  private EventType creationEventType = EventType.PUT;
 
   EventRecorder(StoreView view) {
     this.view = view;
   }
 
   /** Sets the type of the event for a value that the command stores. */
-  void createAs(EventType type) {
-    creation = type;
+  void setCreationEventType(EventType type) {
+    creationEventType = type;
   }
 
   /** Notes that a value has become the present one. */
   void created(int slot, Metadata object, long nowMillis) {
-    add(slot, object.key(), creation, () -> EventRows.created(creation, object), nowMillis);
+    add(
+        slot,
+        object.key(),
+        creationEventType,
+        () -> EventRows.created(creationEventType, object),
+        nowMillis);
   }
 
   /**
@@ -83,7 +88,7 @@ final class EventRecorder {
           event.slot(),
           state.generation(),
           name.hash(),
-          transaction.dated(EventRows.record(name, sequence, event.content())));
+          transaction.withDatesOfCommand(EventRows.record(name, sequence, event.content())));
       transaction.logChange(event.slot(), state, name.hash());
     }
   }

@@ -22,13 +22,13 @@ public record ExpireCommand(int slot, List<KeyHash> hashes, long nowMillis)
 
   @Override
   public Boolean apply(StoreTransaction transaction) {
-    SlotState state = transaction.view().owned(slot);
-    ExpiryTime time = transaction.view().time(nowMillis);
+    SlotState state = transaction.view().requireOwned(slot);
+    ExpiryTime time = transaction.view().expiryTime(nowMillis);
     boolean gone = true;
     boolean expired = false;
     for (KeyHash hash : hashes) {
       Optional<StoredRecord> record = transaction.view().record(slot, state.generation(), hash);
-      if (record.isPresent() && time.isOver(record.get())) {
+      if (record.isPresent() && time.hasExpired(record.get())) {
         if (!expired) {
           transaction.nextVersion(time.millis());
         }

@@ -21,12 +21,12 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
     implements StoreCommand<Void> {
   @Override
   public Void apply(StoreTransaction transaction) {
-    SlotState state = transaction.view().owned(slot);
+    SlotState state = transaction.view().requireOwned(slot);
     // The destination of a move must learn of these removals: its digest covers the history, and it
     // would send an old event after newer ones.
     boolean isExact =
         layer == Layer.EVENTS
-            || (Layer.FORMER.contains(layer) && transaction.view().needsFormat5());
+            || (Layer.FORMER.contains(layer) && transaction.view().hasFormat5Rows());
     if (isExact && state.role() == SlotRole.FROZEN) {
       return null;
     }

@@ -38,8 +38,8 @@ public final class Format4Commands {
 
     @Override
     public Optional<Metadata> apply(StoreTransaction transaction) {
-      SlotState state = transaction.view().writable(slot);
-      ExpiryTime time = transaction.view().time(nowMillis);
+      SlotState state = transaction.view().requireWritable(slot);
+      ExpiryTime time = transaction.view().expiryTime(nowMillis);
       Optional<StoredRecord> before = transaction.view().record(slot, state.generation(), hash);
       Optional<History> history =
           before.map(
@@ -48,7 +48,8 @@ public final class Format4Commands {
       condition.require(present);
       Retention retention = transaction.retention();
       if (retention.holds() && present.isPresent()) {
-        requireRoom(transaction.view().held(slot, state.generation(), hash), present.get());
+        requireNoOtherHeldValue(
+            transaction.view().heldInFormat4(slot, state.generation(), hash), present.get());
       }
 
       Optional<StoredRecord> forgotten =
@@ -114,17 +115,18 @@ public final class Format4Commands {
 
     @Override
     public Optional<Metadata> apply(StoreTransaction transaction) {
-      SlotState state = transaction.view().writable(slot);
-      ExpiryTime time = transaction.view().time(nowMillis);
+      SlotState state = transaction.view().requireWritable(slot);
+      ExpiryTime time = transaction.view().expiryTime(nowMillis);
       int generation = state.generation();
       Optional<StoredRecord> before = transaction.view().record(slot, generation, hash);
-      condition.require(before.filter(record -> !time.isOver(record)).map(StoredRecord::metadata));
+      condition.require(
+          before.filter(record -> !time.hasExpired(record)).map(StoredRecord::metadata));
       Optional<StoredRecord> kept =
           transaction
               .view()
               .record(Layer.KEPT, slot, generation, hash)
-              .or(() -> transaction.view().held(slot, generation, hash))
-              .filter(record -> !time.isOver(record));
+              .or(() -> transaction.view().heldInFormat4(slot, generation, hash))
+              .filter(record -> !time.hasExpired(record));
       if (kept.isEmpty()) {
         return Optional.empty();
       }
@@ -150,16 +152,16 @@ public final class Format4Commands {
   /** Refuses a put within a {@link HoldingCommand} that would lose the value that it replaces. */
   static void requireSafePut(Optional<StoredRecord> held, Metadata present, boolean willExpire) {
     if (willExpire) {
-      throw PutCommand.wouldExpire();
+      throw PutCommand.safeWriteTtlRefusal();
     }
-    requireRoom(held, present);
+    requireNoOtherHeldValue(held, present);
   }
 
   /**
    * Refuses the change if a different value is already held for the key. Format 4 can hold only one
    * value per key, and either of the two might be needed later.
    */
-  private static void requireRoom(Optional<StoredRecord> held, Metadata present) {
+  private static void requireNoOtherHeldValue(Optional<StoredRecord> held, Metadata present) {
     if (held.isPresent() && !isSame(held.get().metadata(), present)) {
       throw new Refusal(
           ErrorCode.CONFLICT,
@@ -184,7 +186,7 @@ public final class Format4Commands {
     Retention retention = transaction.retention();
     int generation = transaction.view().slot(slot).generation();
     KeyHash hash = value.metadata().key().hash();
-    Optional<StoredRecord> held = transaction.view().held(slot, generation, hash);
+    Optional<StoredRecord> held = transaction.view().heldInFormat4(slot, generation, hash);
     if (held.isEmpty()) {
       if (retention.holds()) {
         transaction.remove(Layer.KEPT, slot, generation, hash);
@@ -193,7 +195,7 @@ public final class Format4Commands {
     } else if (retention.holds()) {
       transaction.writeKeepingValue(
           slot,
-          Layer.HELD.in(generation),
+          Layer.HELD.generationNumber(generation),
           hash,
           held.get(),
           held.get().withVersion(value.metadata().version()));

@@ -39,7 +39,7 @@ final class GapRecorder {
   private final StoreView view;
   private final List<KeySpan> removed = new ArrayList<>();
   private final List<KeySpan> written = new ArrayList<>();
-  private boolean namesKeys;
+  private boolean recordsGapsPerKey;
 
   private record KeySpan(Key key, Span span) {}
 
@@ -52,8 +52,8 @@ final class GapRecorder {
    * Records the gaps of this command under the full key. By default a gap is recorded under the
    * key's folder, so that the name of a removed key does not stay in the store.
    */
-  void nameKeys() {
-    namesKeys = true;
+  void recordGapsPerKey() {
+    recordsGapsPerKey = true;
   }
 
   /**
@@ -63,10 +63,10 @@ final class GapRecorder {
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
     Layer layer = Layer.of(generation);
-    if (!KeyHistory.ALL.contains(layer)) {
+    if (!KeyHistory.ALL_LAYERS.contains(layer)) {
       return;
     }
-    if (before.isPresent() && view.slot(slot).showsAsOwner(generation)) {
+    if (before.isPresent() && view.slot(slot).ownsVisibleGeneration(generation)) {
       visit(
           new HistoryEntry(layer, before.get()),
           span -> {
@@ -108,7 +108,7 @@ final class GapRecorder {
 
   private void add(Key key, Span span) {
     String text = key.text();
-    add(Gap.of(namesKeys ? text : text.substring(0, text.lastIndexOf('/') + 1), span));
+    add(Gap.of(recordsGapsPerKey ? text : text.substring(0, text.lastIndexOf('/') + 1), span));
   }
 
   /**
@@ -133,7 +133,7 @@ final class GapRecorder {
       redate(rowOf(gaps.get(0)), gaps, dates);
     }
     redate(RowKeys.gapsOfRecoveries(), view.gapsOfRecoveries(), dates);
-    view.gapState().ifPresent(state -> put(state.withTimes(dates::latest)));
+    view.gapState().ifPresent(state -> put(state.withTimes(dates::latestPossible)));
   }
 
   void addGapsOfRecoveries(List<Gap> gaps) {
@@ -161,7 +161,7 @@ final class GapRecorder {
     List<Gap> after = Gap.add(before, gap);
     if (!after.equals(before)) {
       if (before.isEmpty()) {
-        makeRoom();
+        limitGapRows();
       }
       txn.put(rowOf(gap), GapRows.encode(after));
     }
@@ -175,7 +175,7 @@ final class GapRecorder {
    * Limits the number of rows with gaps, since any first segment of a key may be a folder. The
    * oldest rows of folders without versions are merged into one shared time.
    */
-  private void makeRoom() {
+  private void limitGapRows() {
     GapState state = view.gapState().orElseThrow();
     if (state.newRows() < MAX_FOLDERS) {
       put(state.withNewRows(state.newRows() + 1, 0));
@@ -205,7 +205,7 @@ final class GapRecorder {
    * Records that unknown keys were lost, so that the history of the whole store counts as
    * incomplete.
    */
-  void loseAll() {
+  void recordUnknownLoss() {
     view.gapState().ifPresent(state -> put(state.withLoss(Span.OPEN, 0)));
   }
 

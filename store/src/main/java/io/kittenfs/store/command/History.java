@@ -71,7 +71,7 @@ final class History {
     boolean hasVersions =
         setting != Versioning.OFF
             || row.filter(record -> record.metadata().hasId()).isPresent()
-            || has(Layer.VERSIONS);
+            || hasEntryIn(Layer.VERSIONS);
     boolean isLocked = row.filter(record -> !ObjectLock.of(record.metadata()).isNone()).isPresent();
     // Twins are entries that share their bytes, and only versions can be twins. So a present value
     // that is a twin must become an old version when it is displaced, even if it has no version
@@ -91,14 +91,15 @@ final class History {
    */
   static History of(StoreTransaction transaction, int slot, Key key, long nowMillis) {
     StoreView view = transaction.view();
-    ExpiryTime time = view.time(nowMillis);
-    Optional<StoredRecord> row = view.record(slot, view.writable(slot).generation(), key.hash());
+    ExpiryTime time = view.expiryTime(nowMillis);
+    Optional<StoredRecord> row =
+        view.record(slot, view.requireWritable(slot).generation(), key.hash());
     History history = new History(transaction, slot, key, row, time);
     if (row.isPresent() && history.present().isEmpty() && history.hasVersions()) {
       new History(transaction.with(Retention.NONE), slot, key, row, time)
           .delete(transaction.nextVersion(time.millis()));
       history.row = Optional.empty();
-      transaction.removals().periodEnded();
+      transaction.removals().ignoreRemovalsSoFar();
     }
     return history;
   }
@@ -109,7 +110,7 @@ final class History {
 
   /** The value that readers find. */
   Optional<StoredRecord> present() {
-    return row.filter(record -> !time.isOver(record));
+    return row.filter(record -> !time.hasExpired(record));
   }
 
   /** Whether the key has a present value, even one that has expired. */
@@ -122,13 +123,13 @@ final class History {
     return versioning != Versioning.OFF;
   }
 
-  boolean has(Layer former) {
-    return view.has(former, slot, generation, key);
+  boolean hasEntryIn(Layer former) {
+    return view.hasEntryIn(former, slot, generation, key);
   }
 
   /** The entries of the history as they are now. */
   KeyHistory entries() {
-    return KeyHistory.of(view, transaction::first, slot, generation, key);
+    return KeyHistory.of(view, transaction::firstRowFrom, slot, generation, key);
   }
 
   /**
@@ -143,9 +144,9 @@ final class History {
     long version = value.metadata().version();
     verify(value.metadata().key().equals(key), "a history must have only values of its key");
     StoredRecord stored =
-        transaction.dated(
+        transaction.withDatesOfCommand(
             newLocks()
-                .ofNew(isRestored ? value.with(ObjectLock.NONE) : value)
+                .lockNewValue(isRestored ? value.with(ObjectLock.NONE) : value)
                 .withOrigin(
                     newOrigin(version)
                         .withTimeline(timeline)
@@ -161,10 +162,10 @@ final class History {
   /** Moves a value that is kept or held into the place of the present one. */
   StoredRecord restoreFromUndo(HistoryEntry former, long version) {
     remove(former);
-    return store(former.record().withVersion(version), true, resumed(former, version));
+    return store(former.record().withVersion(version), true, resumedTimeline(former, version));
   }
 
-  private Timeline resumed(HistoryEntry former, long version) {
+  private Timeline resumedTimeline(HistoryEntry former, long version) {
     return view.hasFormat6()
         ? former.timeline().resumed(former.spans(), transaction.dateOf(version))
         : Timeline.PLAIN;
@@ -179,11 +180,12 @@ final class History {
     }
     StoredRecord copy =
         newLocks()
-            .ofRestored(old.record())
+            .lockRestoredVersion(old.record())
             .withVersion(version)
             .withOrigin(new Origin(version, Set.of(Trait.HAS_ID), retention.author(), ""));
-    HistoryEntry holder = entries().holder(old);
-    StoredRecord restored = twins().moveBytes(holder, twins().join(old, transaction.dated(copy)));
+    HistoryEntry holder = entries().entryWithBytesOf(old);
+    StoredRecord restored =
+        twins().moveBytes(holder, twins().joinRing(old, transaction.withDatesOfCommand(copy)));
     create(restored);
     restored.blob().ifPresent(transaction::forgetDeadBlob);
     return restored;
@@ -201,7 +203,11 @@ final class History {
   /** Replaces the record of an entry, in a way that readers do not notice. */
   void replace(HistoryEntry entry, StoredRecord changed) {
     transaction.write(
-        slot, entry.layer().in(generation), entry.address(), Optional.of(entry.record()), changed);
+        slot,
+        entry.layer().generationNumber(generation),
+        entry.address(),
+        Optional.of(entry.record()),
+        changed);
     changed.blob().ifPresent(transaction::forgetDeadBlob);
     transaction.logChange(slot, state, entry.address());
     if (entry.layer() == Layer.VALUES) {
@@ -213,23 +219,23 @@ final class History {
    * Replaces the record of the present value. It keeps its id, and gets a new version, so that its
    * ETag changes and the feed reports it.
    */
-  void revise(HistoryEntry present, StoredRecord changed) {
+  void revisePresent(HistoryEntry present, StoredRecord changed) {
     Origin origin = changed.metadata().origin().withEnd(present.id(), "");
     replace(
         present,
-        transaction.dated(
+        transaction.withDatesOfCommand(
             changed.withOrigin(origin).withVersion(transaction.nextVersion(time.millis()))));
-    transaction.changed(slot, state, key.hash(), key);
+    transaction.reportChange(slot, state, key.hash(), key);
     transaction.events().created(slot, row.orElseThrow().metadata(), time.millis());
   }
 
   /** Gives a version other fields. Its bytes and its id stay. */
   void rewrite(HistoryEntry entry, StoredRecord changed) {
     transaction.writeKeepingValue(
-        slot, entry.layer().in(generation), entry.address(), entry.record(), changed);
+        slot, entry.layer().generationNumber(generation), entry.address(), entry.record(), changed);
     if (entry.layer() == Layer.VALUES) {
       row = Optional.of(changed);
-      transaction.changed(slot, state, key.hash(), key, ChangeMark.TOUCHED, time.millis());
+      transaction.reportChange(slot, state, key.hash(), key, ChangeMark.TOUCHED, time.millis());
     } else {
       transaction.logChange(slot, state, entry.address());
     }
@@ -241,11 +247,11 @@ final class History {
   }
 
   /**
-   * Makes a record the present value with {@link #show}, and records the webhook event for its
-   * creation.
+   * Makes a record the present value with {@link #replacePresent}, and records the webhook event
+   * for its creation.
    */
   private void create(StoredRecord record) {
-    show(record);
+    replacePresent(record);
     transaction.events().created(slot, record.metadata(), time.millis());
   }
 
@@ -254,12 +260,12 @@ final class History {
   }
 
   /** Makes a record the key's present value, and retires the value that it replaces. */
-  private void show(StoredRecord record) {
+  private void replacePresent(StoredRecord record) {
     Optional<StoredRecord> replaced = present();
     transaction.write(slot, generation, key.hash(), row, record);
     row = Optional.of(record);
     replaced.ifPresent(value -> retire(value, record.metadata().version()));
-    transaction.changed(slot, state, key.hash(), key);
+    transaction.reportChange(slot, state, key.hash(), key);
   }
 
   /** Deletes the key, and returns the new delete marker if the key has versions. */
@@ -268,7 +274,7 @@ final class History {
     displaceNullVersion(version);
     Optional<StoredRecord> deleted = hasVersions() ? row : present();
     boolean hadRow = hasRow();
-    hide();
+    removePresent();
     deleted.ifPresent(value -> retire(value, version));
     if (!hasVersions()) {
       if (hadRow) {
@@ -276,7 +282,7 @@ final class History {
       }
       return Optional.empty();
     }
-    StoredRecord marker = mark(version);
+    StoredRecord marker = addDeleteMarker(version);
     reportRemoval(EventType.DELETE_MARKER_CREATED, Optional.of(marker.metadata().versionId()));
     return Optional.of(marker);
   }
@@ -285,27 +291,27 @@ final class History {
    * Removes the key's present record, if there is one, without keeping it as an old version or for
    * undo.
    */
-  void drop() {
+  void dropPresent() {
     row.ifPresent(
         record -> {
-          twins().leave(new HistoryEntry(Layer.VALUES, record), same -> hide());
+          twins().removeFromRing(new HistoryEntry(Layer.VALUES, record), same -> removePresent());
           reportRemoval(
               EventType.DELETE,
               Optional.of(record.metadata().versionId()).filter(any -> hasVersions()));
         });
   }
 
-  private void hide() {
+  private void removePresent() {
     if (row.isPresent()) {
       ChangeMark mark = present().isPresent() ? ChangeMark.DELETED : ChangeMark.EXPIRED;
       transaction.remove(slot, generation, key.hash(), row.get());
       row = Optional.empty();
-      transaction.changed(slot, state, key.hash(), key, mark, time.millis());
+      transaction.reportChange(slot, state, key.hash(), key, mark, time.millis());
     }
   }
 
   /** Adds a delete marker as the newest version. */
-  StoredRecord mark(long version) {
+  StoredRecord addDeleteMarker(long version) {
     Origin origin = new Origin(version, Set.of(), retention.author(), "");
     StoredRecord marker =
         StoredRecord.marker(
@@ -332,7 +338,7 @@ final class History {
               old -> {
                 remove(new HistoryEntry(Layer.VERSIONS, old));
                 if (!old.metadata().isMarker() && old.metadata().origin().twin() == 0) {
-                  retire(closed(new HistoryEntry(Layer.VERSIONS, old)), version);
+                  retire(withClosedSpans(new HistoryEntry(Layer.VERSIONS, old)), version);
                 }
               });
     }
@@ -346,13 +352,15 @@ final class History {
   private void retire(StoredRecord value, long version) {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
       StoredRecord dated =
-          time.isOver(value) ? closed(new HistoryEntry(Layer.VALUES, value)) : value;
-      add(Layer.VERSIONS, ended(newLocks().ofRetired(dated), version).withExpiry(Optional.empty()));
+          time.hasExpired(value) ? withClosedSpans(new HistoryEntry(Layer.VALUES, value)) : value;
+      add(
+          Layer.VERSIONS,
+          withEndAt(newLocks().lockRetiredValue(dated), version).withExpiry(Optional.empty()));
     } else if (retention.keeps() && retention.isOfFormat4()) {
       Format4Commands.keep(
           transaction, this, slot, value.withOrigin(Origin.NONE).withVersion(version));
     } else if (retention.keeps()) {
-      add(retention.keptIn().orElseThrow(), ended(value, version));
+      add(retention.keptIn().orElseThrow(), withEndAt(value, version));
     }
   }
 
@@ -361,15 +369,15 @@ final class History {
    * value that stopped being present before the change that retires it, because its end cannot be
    * derived from that change.
    */
-  private StoredRecord closed(HistoryEntry entry) {
+  private StoredRecord withClosedSpans(HistoryEntry entry) {
     return view.hasFormat6()
         ? entry.record().with(entry.timeline().closed(entry.spans()))
         : entry.record();
   }
 
-  private StoredRecord ended(StoredRecord value, long version) {
+  private StoredRecord withEndAt(StoredRecord value, long version) {
     Origin origin = value.metadata().origin().withEnd(value.metadata().id(), retention.author());
-    return transaction.dated(
+    return transaction.withDatesOfCommand(
         value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version));
   }
 
@@ -382,11 +390,11 @@ final class History {
         "an entry of a history must not be overwritten");
     transaction.write(
         slot,
-        layer.in(generation),
+        layer.generationNumber(generation),
         address,
         displaced,
         displaced.isPresent() && view.hasFormat6()
-            ? displacing(new HistoryEntry(layer, displaced.get()), record)
+            ? withLostSpanOf(new HistoryEntry(layer, displaced.get()), record)
             : record);
     record.blob().ifPresent(transaction::forgetDeadBlob);
     transaction.logChange(slot, state, address);
@@ -397,13 +405,13 @@ final class History {
    * present. Recording a gap instead would mark the history of the whole folder as incomplete, and
    * cost a database row.
    */
-  private static StoredRecord displacing(HistoryEntry old, StoredRecord record) {
+  private static StoredRecord withLostSpanOf(HistoryEntry old, StoredRecord record) {
     return record.with(
         record
             .metadata()
             .origin()
             .timeline()
-            .losing(old.spans().stream().reduce(old.timeline().lost(), Span::hull)));
+            .withLostSpan(old.spans().stream().reduce(old.timeline().lost(), Span::hull)));
   }
 
   /**
@@ -411,7 +419,7 @@ final class History {
    * #isConsistent}.
    */
   void remove(HistoryEntry former) {
-    twins().leave(former, this::removeRow);
+    twins().removeFromRing(former, this::removeRow);
   }
 
   /**
@@ -426,7 +434,8 @@ final class History {
   }
 
   private void removeRow(HistoryEntry former) {
-    transaction.remove(slot, former.layer().in(generation), former.address(), former.record());
+    transaction.remove(
+        slot, former.layer().generationNumber(generation), former.address(), former.record());
     transaction.logChange(slot, state, former.address());
   }
 
@@ -437,7 +446,7 @@ final class History {
     boolean wasNewest = entry.layer() == Layer.VALUES || (row.isEmpty() && isNewestVersion(entry));
     if (entry.layer() == Layer.VALUES) {
       transaction.nextVersion(time.millis());
-      drop();
+      dropPresent();
     } else {
       destroy(entry);
     }
@@ -447,7 +456,7 @@ final class History {
   }
 
   /** Whether removing an entry would change the value that readers find. */
-  boolean isNeeded(HistoryEntry entry) {
+  boolean affectsPresentValue(HistoryEntry entry) {
     return entry.layer() == Layer.VALUES
         || (row.isEmpty()
             && isNewestVersion(entry)
@@ -475,17 +484,19 @@ final class History {
           "The locked version below this one has come back too often to record when it was present. Nothing was changed; kittenfs undo restores it.");
     }
     StoredRecord value =
-        old.isLink() ? twins().moveBytes(entries().holder(old), old.record()) : old.record();
+        old.isLink()
+            ? twins().moveBytes(entries().entryWithBytesOf(old), old.record())
+            : old.record();
     removeRow(old);
     long version = transaction.nextVersion(time.millis());
     Origin was = value.metadata().origin();
-    show(
-        transaction.dated(
+    replacePresent(
+        transaction.withDatesOfCommand(
             value
                 .withOrigin(
                     was.withEnd(was.born(), "")
                         .with(Trait.HELD, false)
-                        .withTimeline(resumed(old, version).expiringFrom(0)))
+                        .withTimeline(resumedTimeline(old, version).expiringFrom(0)))
                 .withVersion(version)));
     value.blob().ifPresent(transaction::forgetDeadBlob);
   }
@@ -495,22 +506,22 @@ final class History {
    * keeps its id.
    */
   void insertNewest(StoredRecord saved) {
-    drop();
+    dropPresent();
     if (saved.metadata().isMarker()) {
       add(Layer.VERSIONS, saved.withVersion(saved.metadata().id()));
     } else {
       long version = transaction.nextVersion(time.millis());
       create(
-          transaction.dated(
+          transaction.withDatesOfCommand(
               saved
-                  .with(resumed(new HistoryEntry(Layer.VERSIONS, saved), version))
+                  .with(resumedTimeline(new HistoryEntry(Layer.VERSIONS, saved), version))
                   .withVersion(version)));
     }
   }
 
   /** For assertions: whether the newest version is the present value, or else a delete marker. */
   boolean isConsistent() {
-    if (!has(Layer.VERSIONS)) {
+    if (!hasEntryIn(Layer.VERSIONS)) {
       return true;
     }
     HistoryEntry newest = entries().newest(Set.of(Layer.VERSIONS)).orElseThrow();

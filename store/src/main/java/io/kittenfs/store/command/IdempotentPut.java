@@ -23,7 +23,7 @@ public record IdempotentPut(
    * How long the result of a request is remembered, so that a repeat of the request gets the same
    * result.
    */
-  public static final Duration REMEMBERED = Duration.ofMinutes(10);
+  public static final Duration RESULT_RETENTION = Duration.ofMinutes(10);
 
   /** Checks what is read from a log. */
   public IdempotentPut {

@@ -64,7 +64,7 @@ public final class ImportCommand {
             generation,
             incoming.hash(),
             transaction.view().record(slot, generation, incoming.hash()),
-            transaction.dated(
+            transaction.withDatesOfCommand(
                 record.withOrigin(Origin.NONE).withVersion(transaction.nextVersion(nowMillis))));
       }
       return null;
@@ -95,8 +95,8 @@ public final class ImportCommand {
       if (state.role() != SlotRole.OWNED) {
         throw state.conflict(slot, "be replaced");
       }
-      transaction.dropOwned(slot, state.generation());
-      transaction.show(slot, generation);
+      transaction.dropOwnedGeneration(slot, state.generation());
+      transaction.markVisible(slot, generation);
       transaction.putSlot(slot, state.withGeneration(generation));
       return imported.counters();
     }
@@ -113,7 +113,7 @@ public final class ImportCommand {
     public Void apply(StoreTransaction transaction) {
       if (transaction.view().generation(slot, generation).status()
           == GenerationState.Status.IMPORTING) {
-        transaction.drop(slot, generation);
+        transaction.dropGeneration(slot, generation);
       }
       return null;
     }

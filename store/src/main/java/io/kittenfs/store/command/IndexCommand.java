@@ -35,7 +35,7 @@ public final class IndexCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       if (transaction.view().indexes() == IndexState.BUILDING) {
-        former.forEach(transaction.indexes()::addFormer);
+        former.forEach(transaction.indexes()::indexIfDeleted);
         uploads.forEach(transaction.indexes()::addUpload);
       }
       return null;

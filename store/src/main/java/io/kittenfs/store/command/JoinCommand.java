@@ -21,7 +21,8 @@ public record JoinCommand(Key part, Key target, StoreCommand<PutOutcome> put)
         .ifPresent(
             of ->
                 BucketName.of(target)
-                    .ifPresent(bucket -> transaction.usage().join(of.upload(), bucket)));
+                    .ifPresent(
+                        bucket -> transaction.usage().markUploadJoined(of.upload(), bucket)));
     return put.apply(transaction);
   }
 

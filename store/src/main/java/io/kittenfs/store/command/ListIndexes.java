@@ -38,25 +38,29 @@ record ListIndexes(Transaction txn, StoreView view) {
     Key key = before.or(() -> after).orElseThrow().metadata().key();
     Layer layer = Layer.of(generation);
     if (layer == Layer.VALUES) {
-      before.flatMap(ListIndexes::uploadRow).ifPresent(row -> set(row, slot, generation, false));
-      after.flatMap(ListIndexes::uploadRow).ifPresent(row -> set(row, slot, generation, true));
-      if (lasts(before) != lasts(after)) {
-        setDeleted(slot, generation, key, !lasts(after));
+      before
+          .flatMap(ListIndexes::uploadRow)
+          .ifPresent(row -> setInIndexRow(row, slot, generation, false));
+      after
+          .flatMap(ListIndexes::uploadRow)
+          .ifPresent(row -> setInIndexRow(row, slot, generation, true));
+      if (existsWithoutExpiry(before) != existsWithoutExpiry(after)) {
+        setDeleted(slot, generation, key, !existsWithoutExpiry(after));
       }
     } else if (Layer.FORMER.contains(layer) && before.isPresent() != after.isPresent()) {
       boolean hasAny =
           after.isPresent() || (layer != Layer.KEPT && view.formerName(slot, key).isIn(generation));
       boolean isDeleted = hasAny && isDeleted(slot, generation, key);
-      set(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
+      setInIndexRow(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
     }
   }
 
   /** Adds a key to the index of deleted keys, if it has a former value and counts as deleted. */
-  void addFormer(Key key) {
+  void indexIfDeleted(Key key) {
     forEachGeneration(
-        RowKeys.keptName(key.utf8()),
+        RowKeys.formerName(key.utf8()),
         (slot, generation) ->
-            set(
+            setInIndexRow(
                 RowKeys.deletedName(key.utf8()),
                 slot,
                 generation,
@@ -70,7 +74,7 @@ record ListIndexes(Transaction txn, StoreView view) {
         (slot, generation) ->
             view.record(slot, generation, key.hash())
                 .flatMap(ListIndexes::uploadRow)
-                .ifPresent(row -> set(row, slot, generation, true)));
+                .ifPresent(row -> setInIndexRow(row, slot, generation, true)));
   }
 
   private void forEachGeneration(byte[] name, BiConsumer<Integer, Integer> slotAndGeneration) {
@@ -82,17 +86,18 @@ record ListIndexes(Transaction txn, StoreView view) {
   }
 
   private boolean isDeleted(int slot, int ofFormer, Key key) {
-    return !lasts(view.record(slot, Layer.valuesOf(ofFormer), key.hash()));
+    return !existsWithoutExpiry(view.record(slot, Layer.valuesOf(ofFormer), key.hash()));
   }
 
-  private static boolean lasts(Optional<StoredRecord> present) {
+  private static boolean existsWithoutExpiry(Optional<StoredRecord> present) {
     return present.filter(record -> record.metadata().expires().isEmpty()).isPresent();
   }
 
   private void setDeleted(int slot, int ofValues, Key key, boolean isDeleted) {
     for (Layer layer : Layer.FORMER) {
-      if (view.has(layer, slot, ofValues, key)) {
-        set(RowKeys.deletedName(key.utf8()), slot, layer.in(ofValues), isDeleted);
+      if (view.hasEntryIn(layer, slot, ofValues, key)) {
+        setInIndexRow(
+            RowKeys.deletedName(key.utf8()), slot, layer.generationNumber(ofValues), isDeleted);
       }
     }
   }
@@ -111,7 +116,7 @@ record ListIndexes(Transaction txn, StoreView view) {
    * Adds a generation to the set of generations that an index row lists, or removes it. A row that
    * lists none is deleted.
    */
-  private void set(byte[] row, int slot, int generation, boolean isIn) {
+  private void setInIndexRow(byte[] row, int slot, int generation, boolean isIn) {
     NameEntry entry = view.name(row).orElseGet(() -> NameEntry.empty(slot));
     if (entry.isIn(generation) == isIn) {
       return;

@@ -26,16 +26,16 @@ public record LockCommand(
     History history = History.of(transaction, slot, key, nowMillis);
     Optional<HistoryEntry> found =
         id < 0
-            ? history.entries().newest(KeyHistory.VERSIONS)
-            : history.entries().find(new VersionId(id), KeyHistory.VERSIONS);
+            ? history.entries().newest(KeyHistory.VERSION_LAYERS)
+            : history.entries().find(new VersionId(id), KeyHistory.VERSION_LAYERS);
     if (found.isEmpty() || found.get().isMarker()) {
       return found.map(HistoryEntry::metadata);
     }
     ObjectLock wanted = ObjectLock.parse(change);
     if (wanted.legalHold().equals(Optional.of(false))) {
-      transaction.locks().releaseHolds();
+      transaction.locks().allowLegalHoldRelease();
     } else {
-      history.newLocks().requirePossible(wanted);
+      history.newLocks().requireValidLock(wanted);
     }
     boolean isMinimum = wanted.daysAfter() > 0 && transaction.view().hasFormat6();
     // Raising a lock to a minimum may change its mode from governance to compliance, which the

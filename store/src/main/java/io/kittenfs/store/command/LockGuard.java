@@ -30,15 +30,15 @@ final class LockGuard {
   private final StoreView view;
 
   /** The locked versions that the command has touched, as they were before it. */
-  private final Map<Version, Place> before = new LinkedHashMap<>();
+  private final Map<Version, Place> lockedBefore = new LinkedHashMap<>();
 
   /** The locked versions that the command has written, and not removed again. */
-  private final Map<Version, Place> after = new HashMap<>();
+  private final Map<Version, Place> lockedAfter = new HashMap<>();
 
   private LockTimes times = LockTimes.UNKNOWN;
   private boolean bypassesGovernance;
-  private boolean releasesHolds;
-  private boolean isOverruled;
+  private boolean mayReleaseLegalHolds;
+  private boolean ignoresAllLocks;
 
   private record Version(Key key, long id) {
     Version(Metadata value) {
@@ -56,7 +56,7 @@ final class LockGuard {
     this.view = view;
   }
 
-  void use(LockTimes ofCommand) {
+  void setLockTimes(LockTimes ofCommand) {
     times = ofCommand;
   }
 
@@ -70,13 +70,13 @@ final class LockGuard {
   }
 
   /** Lets this command turn a legal hold off. */
-  void releaseHolds() {
-    releasesHolds = true;
+  void allowLegalHoldRelease() {
+    mayReleaseLegalHolds = true;
   }
 
   /** Lets this command remove any version, because the operator has ordered it. */
-  void overrule() {
-    isOverruled = true;
+  void ignoreAllLocks() {
+    ignoresAllLocks = true;
   }
 
   /**
@@ -86,30 +86,30 @@ final class LockGuard {
   void changed(
       int slot, int generation, Optional<StoredRecord> removed, Optional<StoredRecord> written) {
     removed
-        .flatMap(record -> place(slot, generation, record))
+        .flatMap(record -> lockedEntryOf(slot, generation, record))
         .ifPresent(
             place -> {
-              if (after.remove(new Version(place.value())) == null) {
-                before.putIfAbsent(new Version(place.value()), place);
+              if (lockedAfter.remove(new Version(place.value())) == null) {
+                lockedBefore.putIfAbsent(new Version(place.value()), place);
               }
             });
     written
-        .flatMap(record -> place(slot, generation, record))
-        .ifPresent(place -> after.put(new Version(place.value()), place));
+        .flatMap(record -> lockedEntryOf(slot, generation, record))
+        .ifPresent(place -> lockedAfter.put(new Version(place.value()), place));
   }
 
   /**
    * Returns the layer, metadata and lock of a record. Empty if the record has no lock, or is not a
    * version in a slot that this store owns.
    */
-  private Optional<Place> place(int slot, int generation, StoredRecord record) {
+  private Optional<Place> lockedEntryOf(int slot, int generation, StoredRecord record) {
     ObjectLock lock = ObjectLock.of(record.metadata());
-    if (lock.isNone() || !KeyHistory.VERSIONS.contains(Layer.of(generation))) {
+    if (lock.isNone() || !KeyHistory.VERSION_LAYERS.contains(Layer.of(generation))) {
       return Optional.empty();
     }
     SlotState state = view.slot(slot);
     return Optional.of(new Place(Layer.of(generation), record.metadata(), lock))
-        .filter(any -> state.showsAsOwner(generation));
+        .filter(any -> state.ownsVisibleGeneration(generation));
   }
 
   /** Whether a lock forbids this command to remove an entry. */
@@ -118,16 +118,16 @@ final class LockGuard {
   }
 
   private boolean protects(Place place) {
-    if (isOverruled) {
+    if (ignoresAllLocks) {
       return false;
     }
     return place.lock().isHeld()
-        || period(place).isPresent()
+        || bindingPeriod(place).isPresent()
         || (place.isPresent() && place.lock().daysAfter() > 0);
   }
 
   /** The retention period that binds this command; empty if it has ended or is bypassed. */
-  private Optional<ObjectLock.Period> period(Place place) {
+  private Optional<ObjectLock.Period> bindingPeriod(Place place) {
     return place
         .lock()
         .periodAt(Instant.ofEpochMilli(times.passed()))
@@ -136,15 +136,15 @@ final class LockGuard {
 
   /** Throws a {@link Refusal} with FORBIDDEN if the command has broken a lock. */
   void check() {
-    before.forEach(
+    lockedBefore.forEach(
         (version, was) -> {
-          if (protects(was) && !stays(was, after.get(version))) {
+          if (protects(was) && !isLockPreserved(was, lockedAfter.get(version))) {
             throw refusal(was.layer(), was.value());
           }
         });
   }
 
-  private boolean stays(Place was, Place is) {
+  private boolean isLockPreserved(Place was, Place is) {
     if (is == null) {
       return false;
     }
@@ -155,11 +155,11 @@ final class LockGuard {
     boolean isLink =
         is.value().origin().is(Origin.Trait.LINK) || was.value().origin().is(Origin.Trait.LINK);
     return (isLink || is.value().digest().equals(was.value().digest()))
-        && (is.lock().isHeld() || !was.lock().isHeld() || releasesHolds)
+        && (is.lock().isHeld() || !was.lock().isHeld() || mayReleaseLegalHolds)
         && is.lock().daysAfter() >= was.lock().daysAfter()
         && (was.lock().daysAfter() == 0
             || next.filter(it -> it.mode() == ObjectLock.Mode.COMPLIANCE).isPresent())
-        && period(was)
+        && bindingPeriod(was)
             .map(
                 period ->
                     next.filter(

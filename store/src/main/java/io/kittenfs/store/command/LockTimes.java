@@ -30,7 +30,7 @@ public record LockTimes(long passed, long cautious, long maxRetention, long held
    * The end of a period that begins now. Refused if a wrong clock would make it too short, or
    * longer than the limit.
    */
-  Instant after(Duration length, long nowMillis) {
+  Instant endOfNewPeriod(Duration length, long nowMillis) {
     if (cautious - nowMillis > MAX_BEHIND_MILLIS) {
       throw clocksDiffer(nowMillis);
     }
@@ -43,7 +43,7 @@ public record LockTimes(long passed, long cautious, long maxRetention, long held
   void requireWithinLimit(Instant end, long nowMillis) {
     if (end.toEpochMilli() - Math.max(nowMillis, cautious) > maxRetention) {
       throw new Refusal(
-          ErrorCode.INVALID_REQUEST, LockRule.tooLong(Duration.ofMillis(maxRetention)));
+          ErrorCode.INVALID_REQUEST, LockRule.tooLongMessage(Duration.ofMillis(maxRetention)));
     }
     // The cautious clock falls behind while the machine is off. Allow it a lag of one day, so that
     // a short downtime does not cause periods near the limit to be refused.

@@ -47,7 +47,7 @@ public final class MoveInCommand {
         throw state.conflict(slot, "be imported with epoch " + epoch);
       }
       if (state.role() != SlotRole.NONE) {
-        transaction.drop(slot, state.generation());
+        transaction.dropGeneration(slot, state.generation());
       }
       transaction.putSlot(
           slot,
@@ -78,7 +78,7 @@ public final class MoveInCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       new Begin(slot, epoch, move, peer).apply(transaction);
-      transaction.show(slot, transaction.view().slot(slot).generation());
+      transaction.markVisible(slot, transaction.view().slot(slot).generation());
       return null;
     }
   }
@@ -95,7 +95,7 @@ public final class MoveInCommand {
       implements StoreCommand<Void> {
     @Override
     public Void apply(StoreTransaction transaction) {
-      int generation = transaction.view().importing(slot, epoch, move).generation();
+      int generation = transaction.view().requireImporting(slot, epoch, move).generation();
       if (transaction.view().generation(slot, generation).status()
           != GenerationState.Status.IMPORTING) {
         throw new Refusal(
@@ -138,8 +138,8 @@ public final class MoveInCommand {
   public record Seal(int slot, long epoch, long move) implements StoreCommand<SlotDigest> {
     @Override
     public SlotDigest apply(StoreTransaction transaction) {
-      int generation = transaction.view().importing(slot, epoch, move).generation();
-      transaction.show(slot, generation);
+      int generation = transaction.view().requireImporting(slot, epoch, move).generation();
+      transaction.markVisible(slot, generation);
       return transaction.view().digest(slot, generation);
     }
   }
@@ -173,7 +173,7 @@ public final class MoveInCommand {
         }
         transaction.raiseVersion(lastVersion);
         transaction.putSlot(slot, state.withRole(SlotRole.OWNED).withHorizon(horizon));
-        transaction.arrived(slot);
+        transaction.reportSlotArrival(slot);
         return true;
       }
       if (state.epoch() > epoch || (state.role().isOwner() && state.epoch() == epoch)) {
@@ -211,7 +211,7 @@ public final class MoveInCommand {
         throw state.conflict(slot, "abandon this move");
       }
       if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
-        transaction.drop(slot, state.generation());
+        transaction.dropGeneration(slot, state.generation());
         transaction.putSlot(slot, state.withRole(SlotRole.NONE).withMove(move, SlotState.NOBODY));
       } else {
         fence(transaction, slot, epoch, move);
@@ -226,7 +226,7 @@ public final class MoveInCommand {
     boolean waiting = state.role() == SlotRole.NONE || state.role() == SlotRole.IMPORTING;
     if (waiting && state.isBefore(epoch, move)) {
       if (state.role() == SlotRole.IMPORTING) {
-        transaction.drop(slot, state.generation());
+        transaction.dropGeneration(slot, state.generation());
       }
       transaction.putSlot(
           slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(move, SlotState.NOBODY));

@@ -22,7 +22,7 @@ public final class MoveOutCommand {
   public record Begin(int slot, int peer, long nowMillis) implements StoreCommand<SlotArrival> {
     @Override
     public SlotArrival apply(StoreTransaction transaction) {
-      SlotState state = transaction.view().owned(slot);
+      SlotState state = transaction.view().requireOwned(slot);
       if (state.role() != SlotRole.OWNED) {
         throw state.conflict(slot, "start to move");
       }
@@ -47,7 +47,7 @@ public final class MoveOutCommand {
       SlotState state = transaction.view().slot(slot);
       if (state.role() != SlotRole.OWNED
           || transaction.view().counters(slot).keys() > 0
-          || transaction.view().keysAside(slot) > 0) {
+          || transaction.view().recordsInOtherLayers(slot) > 0) {
         throw state.conflict(slot, "move as an empty slot");
       }
       long move = transaction.nextVersion(nowMillis);
@@ -125,7 +125,7 @@ public final class MoveOutCommand {
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
       if (state.isIn(SlotRole.RELEASED, move)) {
-        transaction.drop(slot, state.generation());
+        transaction.dropGeneration(slot, state.generation());
         transaction.putSlot(slot, state.withRole(SlotRole.NONE));
       } else if (state.role() != SlotRole.NONE && state.role() != SlotRole.IMPORTING) {
         throw state.conflict(slot, "be dropped");

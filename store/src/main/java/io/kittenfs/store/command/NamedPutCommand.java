@@ -14,7 +14,7 @@ public record NamedPutCommand(String type, StoreCommand<PutOutcome> put)
     implements StoreCommand<PutOutcome> {
   @Override
   public PutOutcome apply(StoreTransaction transaction) {
-    transaction.events().createAs(EventType.valueOf(type));
+    transaction.events().setCreationEventType(EventType.valueOf(type));
     return put.apply(transaction);
   }
 

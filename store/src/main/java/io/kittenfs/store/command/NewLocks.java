@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinimum) {
   /** Locks a new value with the period that it asks for, or else with the default of its bucket. */
-  StoredRecord ofNew(StoredRecord value) {
-    StoredRecord asked = ofSaved(value);
+  StoredRecord lockNewValue(StoredRecord value) {
+    StoredRecord asked = checkLockFromBackup(value);
     ObjectLock lock = ObjectLock.of(asked.metadata());
     if (hasMinimum && rule.renews()) {
       return withAtLeast(asked, lockOf(rule));
@@ -30,13 +30,14 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
     }
     return asked.with(
         new ObjectLock(
-            Optional.of(new ObjectLock.Period(rule.mode(), times.after(rule.length(), nowMillis))),
+            Optional.of(
+                new ObjectLock.Period(rule.mode(), times.endOfNewPeriod(rule.length(), nowMillis))),
             lock.legalHold(),
             rule.renews() ? rule.days() : 0));
   }
 
   private ObjectLock lockOf(LockRule wanted) {
-    return wanted.lockUntil(times.after(wanted.length(), nowMillis));
+    return wanted.lockUntil(times.endOfNewPeriod(wanted.length(), nowMillis));
   }
 
   /** Raises the lock of a value to a minimum. */
@@ -55,29 +56,29 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
    * a deletion or replacement (days-after) than the bucket's rule gives now, the version keeps that
    * number: an attacker may have turned this protection off for the bucket.
    */
-  StoredRecord ofRestored(StoredRecord old) {
+  StoredRecord lockRestoredVersion(StoredRecord old) {
     int days = ObjectLock.of(old.metadata()).daysAfter();
     return days > (rule.renews() ? rule.days() : 0)
         ? old.with(lockOf(LockRule.renewing(days)))
-        : ofNew(old.with(ObjectLock.NONE));
+        : lockNewValue(old.with(ObjectLock.NONE));
   }
 
   /**
    * Checks the lock of a version from a backup, which keeps that lock. A lock that has ended is
    * dropped if the bucket has no object lock.
    */
-  StoredRecord ofSaved(StoredRecord value) {
-    StoredRecord saved = ofAnySaved(value);
+  StoredRecord checkLockFromBackup(StoredRecord value) {
+    StoredRecord saved = checkLockFromBackupInAnyMode(value);
     requireCompliance(ObjectLock.of(saved.metadata()));
     return saved;
   }
 
   /**
-   * Checks the lock of a version from a backup like {@link #ofSaved}, but does not require a lock
-   * with days-after to be in compliance mode. The version's retention period may have been changed
-   * after those days had ended.
+   * Checks the lock of a version from a backup like {@link #checkLockFromBackup}, but does not
+   * require a lock with days-after to be in compliance mode. The version's retention period may
+   * have been changed after those days had ended.
    */
-  StoredRecord ofAnySaved(StoredRecord value) {
+  StoredRecord checkLockFromBackupInAnyMode(StoredRecord value) {
     ObjectLock lock = ObjectLock.of(value.metadata());
     if (lock.isNone()) {
       return value;
@@ -93,7 +94,7 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
   }
 
   /** Refuses a lock that its bucket cannot have, or that lasts too long. */
-  void requirePossible(ObjectLock lock) {
+  void requireValidLock(ObjectLock lock) {
     requireAllowed(lock);
     requireCompliance(lock);
   }
@@ -121,12 +122,12 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
   }
 
   /** Starts the period of {@link ObjectLock#daysAfter} for a value that is deleted or replaced. */
-  StoredRecord ofRetired(StoredRecord value) {
+  StoredRecord lockRetiredValue(StoredRecord value) {
     ObjectLock lock = ObjectLock.of(value.metadata());
     if (lock.daysAfter() == 0) {
       return value;
     }
-    Instant end = times.after(Duration.ofDays(lock.daysAfter()), nowMillis);
+    Instant end = times.endOfNewPeriod(Duration.ofDays(lock.daysAfter()), nowMillis);
     return lock.periodAt(end).isPresent()
         ? value
         : value.with(

@@ -55,14 +55,15 @@ public record PutCommand(
     boolean willExpire = ttl.isPresent() || expires.isPresent();
     if (retention.holds() && retention.isOfFormat4() && present.isPresent()) {
       Format4Commands.requireSafePut(
-          transaction.view().held(slot, transaction.view().slot(slot).generation(), hash),
+          transaction.view().heldInFormat4(slot, transaction.view().slot(slot).generation(), hash),
           present.get(),
           willExpire);
     } else if (retention.holds()
         && !retention.isOfFormat4()
         && willExpire
-        && (present.isPresent() || history.entries().former(history.time()).isPresent())) {
-      throw wouldExpire();
+        && (present.isPresent()
+            || history.entries().newestRestorable(history.time()).isPresent())) {
+      throw safeWriteTtlRefusal();
     }
 
     StoredRecord record =
@@ -70,7 +71,7 @@ public record PutCommand(
             transaction.nextVersion(nowMillis),
             present.map(Metadata::created).orElse(modified),
             modified,
-            expires.or(() -> ttl.map(history.time()::after)));
+            expires.or(() -> ttl.map(history.time()::expiryAfter)));
     transaction.usage().enforceQuotas();
     Metadata stored = history.store(record, false).metadata();
     assert history.isConsistent() : key;
@@ -82,7 +83,7 @@ public record PutCommand(
    * Otherwise the token could store the same bytes with a time to live, and nobody would notice the
    * coming loss until the value that undo could restore is gone, too.
    */
-  static Refusal wouldExpire() {
+  static Refusal safeWriteTtlRefusal() {
     return new Refusal(
         ErrorCode.CONFLICT,
         "The right safe_write sets no time to live on a key that exists, or that undo can bring back. Use a new key. Nothing was changed.");

@@ -46,12 +46,14 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
    * @throws Refusal KEY_REUSED when a different request used the same idempotency key
    */
   Optional<PutOutcome> find(StoreTransaction transaction) {
-    int generation = transaction.view().writable(slot).generation();
+    int generation = transaction.view().requireWritable(slot).generation();
     return transaction
         .view()
         .record(Layer.ANSWERS, slot, generation, request.hash())
         .filter(
-            it -> it.metadata().written().plus(IdempotentPut.REMEMBERED).toEpochMilli() > nowMillis)
+            it ->
+                it.metadata().written().plus(IdempotentPut.RESULT_RETENTION).toEpochMilli()
+                    > nowMillis)
         .map(it -> (InlineValue) it.value())
         .map(result -> decode(ByteBuffer.wrap(result.array(), result.offset(), result.length())));
   }
@@ -61,13 +63,13 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
    * from the time of the request.
    */
   void save(StoreTransaction transaction, PutOutcome result, long version) {
-    SlotState state = transaction.view().writable(slot);
+    SlotState state = transaction.view().requireWritable(slot);
     transaction.put(
         Layer.ANSWERS,
         slot,
         state.generation(),
         request.hash(),
-        transaction.dated(record(result, version)));
+        transaction.withDatesOfCommand(record(result, version)));
     transaction.logChange(slot, state, request.hash());
   }
 

@@ -67,13 +67,14 @@ final class RemovalGuard {
    */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
-    if (KeyHistory.ALL.contains(Layer.of(generation)) && view.slot(slot).showsAsOwner(generation)) {
-      before.flatMap(RemovalGuard::bytesOf).ifPresent(removed::add);
-      after.flatMap(RemovalGuard::bytesOf).ifPresent(written::add);
+    if (KeyHistory.ALL_LAYERS.contains(Layer.of(generation))
+        && view.slot(slot).ownsVisibleGeneration(generation)) {
+      before.flatMap(RemovalGuard::digestOfOwnBytes).ifPresent(removed::add);
+      after.flatMap(RemovalGuard::digestOfOwnBytes).ifPresent(written::add);
     }
   }
 
-  private static Optional<HashCode> bytesOf(StoredRecord record) {
+  private static Optional<HashCode> digestOfOwnBytes(StoredRecord record) {
     return Optional.of(record.metadata())
         .filter(value -> !value.isMarker() && !value.origin().is(Origin.Trait.LINK))
         .map(Metadata::digest);
@@ -83,12 +84,12 @@ final class RemovalGuard {
    * Ignores the removals that the command has made so far, because they only removed a value that
    * had expired.
    */
-  void periodEnded() {
+  void ignoreRemovalsSoFar() {
     removed.clear();
   }
 
   /** Notes that the command removes all values of an owned slot. */
-  void dropSlot() {
+  void noteSlotDropped() {
     dropsSlot = true;
   }
 

@@ -29,7 +29,7 @@ public record RemoveCommand(
   public Optional<Metadata> apply(StoreTransaction transaction) {
     History history = History.of(transaction, slot, key, nowMillis);
     if (removal.kind() == Removal.Kind.VERSION) {
-      transaction.gaps().nameKeys();
+      transaction.gaps().recordGapsPerKey();
     }
     if (removal.bypassesGovernance()) {
       transaction.locks().bypassGovernance();
@@ -45,7 +45,7 @@ public record RemoveCommand(
     } else {
       result =
           switch (removal.kind()) {
-            case FOREVER -> forget(transaction, history);
+            case FOREVER -> removeKeyAndHistory(transaction, history);
             case HELD ->
                 new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis)
                     .purge(history)
@@ -80,7 +80,8 @@ public record RemoveCommand(
    * Removes the key with its history. If one command cannot remove everything, this returns the
    * newest entry, below which a {@link PurgeCommand} goes on.
    */
-  private Optional<StoredRecord> forget(StoreTransaction transaction, History history) {
+  private Optional<StoredRecord> removeKeyAndHistory(
+      StoreTransaction transaction, History history) {
     Optional<StoredRecord> present = history.present();
     condition.require(present.map(StoredRecord::metadata));
     PurgeCommand.Step step =
@@ -101,9 +102,9 @@ public record RemoveCommand(
       return step.first();
     }
     long version = transaction.nextVersion(history.time().millis());
-    history.drop();
+    history.dropPresent();
     Optional<StoredRecord> marker =
-        needsMarker ? Optional.of(history.mark(version)) : Optional.empty();
+        needsMarker ? Optional.of(history.addDeleteMarker(version)) : Optional.empty();
     return step.next() > 0 ? marker : present.or(step::first);
   }
 
@@ -111,10 +112,11 @@ public record RemoveCommand(
     Optional<HistoryEntry> entry =
         history
             .entries()
-            .find(removal.version(), KeyHistory.VERSIONS)
+            .find(removal.version(), KeyHistory.VERSION_LAYERS)
             .filter(
                 found ->
-                    removal.kind() == Removal.Kind.VERSION || isUnneeded(locks, history, found));
+                    removal.kind() == Removal.Kind.VERSION
+                        || isRemovableByLifecycle(locks, history, found));
     condition.require(
         entry.filter(found -> !found.isMarker()).map(found -> found.readable().metadata()));
     entry.ifPresent(history::removeVersion);
@@ -129,9 +131,9 @@ public record RemoveCommand(
     Optional<HistoryEntry> entry =
         history
             .entries()
-            .find(removal.version(), KeyHistory.ALL)
+            .find(removal.version(), KeyHistory.ALL_LAYERS)
             .filter(found -> !found.metadata().origin().sender().isEmpty());
-    locks.overrule();
+    locks.ignoreAllLocks();
     entry.ifPresent(history::removeVersion);
     return entry.map(HistoryEntry::readable);
   }
@@ -140,9 +142,10 @@ public record RemoveCommand(
    * Whether a lifecycle rule may remove an entry. The rule skips entries that must stay, and tries
    * again the next day.
    */
-  private static boolean isUnneeded(LockGuard locks, History history, HistoryEntry entry) {
+  private static boolean isRemovableByLifecycle(
+      LockGuard locks, History history, HistoryEntry entry) {
     Metadata old = entry.metadata();
-    return !history.isNeeded(entry)
+    return !history.affectsPresentValue(entry)
         && !locks.protects(entry.layer(), old)
         && !(old.origin().is(Origin.Trait.HELD)
             && old.written().toEpochMilli() > locks.times().heldUpTo());

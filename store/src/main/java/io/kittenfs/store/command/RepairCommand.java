@@ -50,13 +50,13 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
     if (Arrays.equals(wrong.digest().asBytes(), right.value().digest())) {
       return new PutOutcome(wrong, false, true);
     }
-    transaction.locks().overrule();
+    transaction.locks().ignoreAllLocks();
     List<HistoryEntry> sharing = new ArrayList<>(entries.twins(entry));
     sharing.add(entry);
     for (HistoryEntry member : sharing) {
       StoredRecord repaired = repaired(member, right);
       if (member.layer() == Layer.VALUES) {
-        history.revise(member, repaired);
+        history.revisePresent(member, repaired);
       } else {
         history.replace(member, repaired);
       }
@@ -68,7 +68,7 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
 
   private HistoryEntry find(KeyHistory entries) {
     return entries
-        .find(new VersionId(id), KeyHistory.ALL)
+        .find(new VersionId(id), KeyHistory.ALL_LAYERS)
         .filter(entry -> !entry.isMarker())
         .orElseThrow(
             () ->

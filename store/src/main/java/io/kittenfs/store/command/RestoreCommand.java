@@ -32,11 +32,11 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
     condition.require(history.present().map(StoredRecord::metadata));
     Optional<HistoryEntry> wanted =
         id == 0
-            ? history.entries().former(history.time())
+            ? history.entries().newestRestorable(history.time())
             : history
                 .entries()
-                .find(new VersionId(id), KeyHistory.ALL)
-                .filter(entry -> !history.time().isOver(entry.record()));
+                .find(new VersionId(id), KeyHistory.ALL_LAYERS)
+                .filter(entry -> !history.time().hasExpired(entry.record()));
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
@@ -68,7 +68,8 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
     }
     if (!hasFormat6
         || wanted.isMarker()
-        || !Twins.isFree(history.entries(), wanted, transaction.retention().author())) {
+        || !Twins.mayRestoreWithoutCopy(
+            history.entries(), wanted, transaction.retention().author())) {
       throw changedMeanwhile();
     }
     return history.restoreVersion(wanted, transaction.nextVersion(nowMillis));

@@ -24,7 +24,7 @@ public record RevokeCommand(List<SlotRange> ranges) implements StoreCommand<Void
   private static void revoke(StoreTransaction transaction, int slot, long epoch) {
     SlotState state = transaction.view().slot(slot);
     if (state.role().isOwner() && state.epoch() < epoch) {
-      transaction.drop(slot, state.generation());
+      transaction.dropGeneration(slot, state.generation());
       transaction.putSlot(
           slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(0, SlotState.NOBODY));
     }

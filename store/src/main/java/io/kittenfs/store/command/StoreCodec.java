@@ -129,14 +129,15 @@ public final class StoreCodec implements CommandCodec {
   private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);
 
   private static Format format(int version, int tag, Class<? extends Record> type) {
-    return new Format(version, tag, type, PartCodec.ofRecord(type, StoreCodec::part));
+    return new Format(version, tag, type, PartCodec.ofRecord(type, StoreCodec::codecForComponent));
   }
 
   /** How a component of this type is encoded. */
-  private static PartCodec<?> part(Type type) {
+  private static PartCodec<?> codecForComponent(Type type) {
     Class<?> raw = TypeToken.of(type).getRawType();
     if (raw == List.class) {
-      return PartCodec.ofList(part(((ParameterizedType) type).getActualTypeArguments()[0]));
+      return PartCodec.ofList(
+          codecForComponent(((ParameterizedType) type).getActualTypeArguments()[0]));
     }
     return raw == StoreCommand.class
         ? new PartCodec<>(
@@ -144,7 +145,7 @@ public final class StoreCodec implements CommandCodec {
             (out, inner) -> write(inner, out),
             StoreCodec::read,
             inner -> inner.weight())
-        : Objects.requireNonNull(CommandParts.BY_TYPE.get(raw), type::toString);
+        : Objects.requireNonNull(CommandParts.CODECS_BY_TYPE.get(raw), type::toString);
   }
 
   /** Returns an upper bound of a command's encoded size in bytes; see {@link Command#weight}. */

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /** The state machine of a store. Each command implements its own change. */
 public final class StoreStateMachine implements StateMachine {
-  private final Consumer<BlobValue> blobs;
-  private final Consumer<List<BlobId>> forgottenBlobs;
+  private final Consumer<BlobValue> onBlobCommitted;
+  private final Consumer<List<BlobId>> onBlobsUnreferenced;
   private final Checkpoints checkpoints;
   private final ChangeListener changes;
 
@@ -34,19 +34,19 @@ public final class StoreStateMachine implements StateMachine {
   private boolean hasFormat;
 
   /**
-   * @param blobs receives each large value of a committed command, whether or not a record names
-   *     it; must not block
-   * @param forgottenBlobs receives the blobs that no row of the store names; must not block
+   * @param onBlobCommitted receives each large value of a committed command, whether or not a
+   *     record names it; must not block
+   * @param onBlobsUnreferenced receives the blobs that no row of the store names; must not block
    * @param checkpoints is notified of each checkpoint that is applied
    */
   public StoreStateMachine(
-      Consumer<BlobValue> blobs,
-      Consumer<List<BlobId>> forgottenBlobs,
+      Consumer<BlobValue> onBlobCommitted,
+      Consumer<List<BlobId>> onBlobsUnreferenced,
       Checkpoints checkpoints,
       ChangeListener changes) {
     this.changes = changes;
-    this.blobs = blobs;
-    this.forgottenBlobs = forgottenBlobs;
+    this.onBlobCommitted = onBlobCommitted;
+    this.onBlobsUnreferenced = onBlobsUnreferenced;
     this.checkpoints = checkpoints;
   }
 
@@ -90,11 +90,11 @@ public final class StoreStateMachine implements StateMachine {
   public void committed(Command<?> command, Object answer) {
     changes.committed();
     if (command instanceof SweepCommand.Blobs sweep) {
-      forgottenBlobs.accept(sweep.ids());
+      onBlobsUnreferenced.accept(sweep.ids());
     } else if (command instanceof CheckpointCommand reached) {
       checkpoints.reached(reached, (Checkpoint) answer);
     } else if (command instanceof StoreCommand<?> change) {
-      change.blobs().forEach(blobs);
+      change.blobs().forEach(onBlobCommitted);
     }
   }
 }

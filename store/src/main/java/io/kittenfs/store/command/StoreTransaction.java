@@ -150,7 +150,7 @@ final class StoreTransaction {
     return events;
   }
 
-  void putCounted(CountProgress progress) {
+  void putCountProgress(CountProgress progress) {
     txn.put(RowKeys.countProgress(), progress.next());
   }
 
@@ -172,18 +172,18 @@ final class StoreTransaction {
                 txn.put(
                     RowKeys.eventFilters(bucket), EventRows.encode(rules.events().get(bucket))));
     Sets.difference(before.buckets(), rules.buckets())
-        .forEach(bucket -> txn.delete(RowKeys.quota(bucket)));
+        .forEach(bucket -> txn.delete(RowKeys.bucketRules(bucket)));
     for (String bucket : rules.buckets()) {
       byte[] row = BucketRows.encode(rules, bucket);
-      if (!Arrays.equals(row, txn.get(RowKeys.quota(bucket)))) {
+      if (!Arrays.equals(row, txn.get(RowKeys.bucketRules(bucket)))) {
         boolean hadVersions = view.hasVersionsBelow(bucket + "/");
-        txn.put(RowKeys.quota(bucket), row);
+        txn.put(RowKeys.bucketRules(bucket), row);
         if (!hadVersions && rules.versioning().containsKey(bucket)) {
           gaps.beginVersions(bucket);
         }
       }
     }
-    txn.put(RowKeys.writeVersion(), Longs.toByteArray(rules.version()));
+    txn.put(RowKeys.rulesVersion(), Longs.toByteArray(rules.version()));
   }
 
   /**
@@ -198,7 +198,7 @@ final class StoreTransaction {
    * Returns the first row with a prefix at or after {@code from}; null if there is none. Implements
    * {@link KeyHistory.Seek#first}.
    */
-  byte[] first(byte[] prefix, byte[] from) {
+  byte[] firstRowFrom(byte[] prefix, byte[] from) {
     AtomicReference<byte[]> found = new AtomicReference<>();
     txn.scan(prefix, from, (key, row) -> !found.compareAndSet(null, row));
     return found.get();
@@ -267,7 +267,7 @@ final class StoreTransaction {
    * Returns the record with the time of this command as its write time, and also as its storage
    * time if the entry is new. The record's version must have been allocated by this command.
    */
-  StoredRecord dated(StoredRecord record) {
+  StoredRecord withDatesOfCommand(StoredRecord record) {
     Metadata of = record.metadata();
     long now = dateOf(of.version());
     return record.withDates(of.id() == of.version() ? now : of.stored().toEpochMilli(), now);
@@ -281,7 +281,7 @@ final class StoreTransaction {
   }
 
   /** Marks a generation that was filled as visible. */
-  void show(int slot, int generation) {
+  void markVisible(int slot, int generation) {
     putGeneration(
         slot, generation, view.generation(slot, generation).with(GenerationState.Status.VISIBLE));
   }
@@ -300,7 +300,7 @@ final class StoreTransaction {
    * Reports the change of a key to the feed, under the store's last version, and logs it for the
    * destination if the slot is being moved.
    */
-  void changed(int slot, SlotState state, KeyHash hash, Key key) {
+  void reportChange(int slot, SlotState state, KeyHash hash, Key key) {
     logChange(slot, state, hash);
     listener.changed(txn.index(), view.lastVersion().version(), slot, Optional.of(key));
   }
@@ -310,20 +310,21 @@ final class StoreTransaction {
    * the feed tracks the slot (the slot has a horizon), also stores a change mark, so that the feed
    * can find the change later.
    */
-  void changed(int slot, SlotState state, KeyHash hash, Key key, ChangeMark mark, long nowMillis) {
+  void reportChange(
+      int slot, SlotState state, KeyHash hash, Key key, ChangeMark mark, long nowMillis) {
     if (state.horizon() > 0) {
       put(
           Layer.MARKS,
           slot,
           state.generation(),
           hash,
-          dated(mark.record(key, nextVersion(nowMillis))));
+          withDatesOfCommand(mark.record(key, nextVersion(nowMillis))));
     }
-    changed(slot, state, hash, key);
+    reportChange(slot, state, hash, key);
   }
 
   /** Reports that this store has begun to own a slot. */
-  void arrived(int slot) {
+  void reportSlotArrival(int slot) {
     listener.changed(txn.index(), view.lastVersion().version(), slot, Optional.empty());
   }
 
@@ -342,7 +343,7 @@ final class StoreTransaction {
     Counters counters = state.counters();
     if (before.isPresent()) {
       counters = counters.minus(before.get());
-      forget(slot, generation, hash, before.get());
+      releaseTimeIndexAndBlob(slot, generation, hash, before.get());
     } else {
       addName(after.metadata().key(), slot, generation);
     }
@@ -352,11 +353,11 @@ final class StoreTransaction {
     verify(
         Layer.of(generation) != Layer.VALUES || hash.equals(after.metadata().key().hash()),
         "a value must be stored under the hash of its key");
-    claimFile(after);
+    markBlobLive(after);
     locks.changed(slot, generation, before, Optional.of(after));
     gaps.changed(slot, generation, before, Optional.of(after));
     removals.changed(slot, generation, before, Optional.of(after));
-    noteTime(slot, generation, hash, after);
+    addToTimeIndex(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(counters.plus(after)));
     indexes().changed(slot, generation, before, Optional.of(after));
@@ -369,12 +370,12 @@ final class StoreTransaction {
     verify(before.blob().equals(after.blob()), "a rewritten record must keep its blob");
     GenerationState state = view.generation(slot, generation);
     if (ObjectLock.of(before.metadata()).isNone() != ObjectLock.of(after.metadata()).isNone()) {
-      claimFile(after);
+      markBlobLive(after);
     }
     locks.changed(slot, generation, Optional.of(before), Optional.of(after));
     gaps.changed(slot, generation, Optional.of(before), Optional.of(after));
-    forgetTime(slot, generation, hash, before);
-    noteTime(slot, generation, hash, after);
+    removeFromTimeIndex(slot, generation, hash, before);
+    addToTimeIndex(slot, generation, hash, after);
     txn.put(RowKeys.record(slot, generation, hash), after.encode());
     putGeneration(slot, generation, state.with(state.counters().minus(before).plus(after)));
     indexes().changed(slot, generation, Optional.of(before), Optional.of(after));
@@ -389,7 +390,7 @@ final class StoreTransaction {
     removals.changed(slot, generation, Optional.of(record), Optional.empty());
     txn.delete(RowKeys.record(slot, generation, hash));
     removeName(record.metadata().key(), generation);
-    forget(slot, generation, hash, record);
+    releaseTimeIndexAndBlob(slot, generation, hash, record);
     putGeneration(slot, generation, state.with(state.counters().minus(record)));
     indexes().changed(slot, generation, Optional.of(record), Optional.empty());
     usage.changed(slot, generation, hash, Optional.of(record), Optional.empty());
@@ -399,7 +400,7 @@ final class StoreTransaction {
   @CanIgnoreReturnValue
   Optional<StoredRecord> removeKept(int slot, int generation, KeyHash hash) {
     return remove(
-        view.held(slot, generation, hash).isPresent() ? Layer.HELD : Layer.KEPT,
+        view.heldInFormat4(slot, generation, hash).isPresent() ? Layer.HELD : Layer.KEPT,
         slot,
         generation,
         hash);
@@ -407,46 +408,51 @@ final class StoreTransaction {
 
   /** Writes a record to a layer of a generation. */
   void put(Layer layer, int slot, int generation, KeyHash hash, StoredRecord record) {
-    write(slot, layer.in(generation), hash, view.record(layer, slot, generation, hash), record);
+    write(
+        slot,
+        layer.generationNumber(generation),
+        hash,
+        view.record(layer, slot, generation, hash),
+        record);
   }
 
   /** Removes the record of a key from a layer of a generation. Returns it, if there is one. */
   @CanIgnoreReturnValue
   Optional<StoredRecord> remove(Layer layer, int slot, int generation, KeyHash hash) {
     Optional<StoredRecord> found = view.record(layer, slot, generation, hash);
-    found.ifPresent(record -> remove(slot, layer.in(generation), hash, record));
+    found.ifPresent(record -> remove(slot, layer.generationNumber(generation), hash, record));
     return found;
   }
 
   /** Drops the visible generation of an owned slot, which removes all its versions. */
-  void dropOwned(int slot, int generation) {
-    gaps.loseAll();
-    removals.dropSlot();
+  void dropOwnedGeneration(int slot, int generation) {
+    gaps.recordUnknownLoss();
+    removals.noteSlotDropped();
     // Show every version to the lock guard. Skip this in a store that never had write rules,
     // because it cannot have locks.
-    for (Layer layer : view.writeVersion() == 0 ? Set.<Layer>of() : KeyHistory.VERSIONS) {
-      byte[] rows = RowKeys.records(slot, layer.in(generation));
+    for (Layer layer : view.rulesVersion() == 0 ? Set.<Layer>of() : KeyHistory.VERSION_LAYERS) {
+      byte[] rows = RowKeys.records(slot, layer.generationNumber(generation));
       txn.scan(
           rows,
           rows,
           (key, row) -> {
             locks.changed(
                 slot,
-                layer.in(generation),
+                layer.generationNumber(generation),
                 Optional.of(Formats.decode(row, StoredRecord::decode)),
                 Optional.empty());
             return true;
           });
     }
-    drop(slot, generation);
+    dropGeneration(slot, generation);
   }
 
   /**
    * Marks a generation as no longer needed, with all its layers; a sweep removes its records later.
    */
-  void drop(int slot, int generation) {
+  void dropGeneration(int slot, int generation) {
     for (Layer layer : Layer.values()) {
-      int number = layer.in(generation);
+      int number = layer.generationNumber(generation);
       GenerationState state = view.generation(slot, number);
       if (layer == Layer.VALUES || state.counters().keys() > 0) {
         putGeneration(slot, number, state.with(GenerationState.Status.DROPPED));
@@ -458,7 +464,7 @@ final class StoreTransaction {
    * Marks the blob of a record as live. The blob's row has one byte if the record has a lock, and
    * is otherwise empty.
    */
-  private void claimFile(StoredRecord record) {
+  private void markBlobLive(StoredRecord record) {
     record
         .blob()
         .ifPresent(
@@ -473,8 +479,9 @@ final class StoreTransaction {
   }
 
   /** Removes a record from the index by time, and marks its blob as dropped. */
-  private void forget(int slot, int generation, KeyHash hash, StoredRecord record) {
-    forgetTime(slot, generation, hash, record);
+  private void releaseTimeIndexAndBlob(
+      int slot, int generation, KeyHash hash, StoredRecord record) {
+    removeFromTimeIndex(slot, generation, hash, record);
     record
         .blob()
         .ifPresent(
@@ -484,18 +491,18 @@ final class StoreTransaction {
             });
   }
 
-  private void noteTime(int slot, int generation, KeyHash hash, StoredRecord record) {
-    time(generation, record)
+  private void addToTimeIndex(int slot, int generation, KeyHash hash, StoredRecord record) {
+    indexedTime(generation, record)
         .ifPresent(when -> txn.put(RowKeys.time(slot, generation, when, hash), new byte[0]));
   }
 
-  private void forgetTime(int slot, int generation, KeyHash hash, StoredRecord record) {
-    time(generation, record)
+  private void removeFromTimeIndex(int slot, int generation, KeyHash hash, StoredRecord record) {
+    indexedTime(generation, record)
         .ifPresent(when -> txn.delete(RowKeys.time(slot, generation, when, hash)));
   }
 
   /** The time under which the record is listed in an index by time; empty if it is in none. */
-  private static Optional<Instant> time(int generation, StoredRecord record) {
+  private static Optional<Instant> indexedTime(int generation, StoredRecord record) {
     return switch (Layer.of(generation)) {
       case VALUES -> record.metadata().expires();
       case VERSIONS, EVENTS -> Optional.empty();
@@ -507,7 +514,7 @@ final class StoreTransaction {
   private static Optional<byte[]> nameRow(Key key, int generation) {
     return switch (Layer.of(generation)) {
       case VALUES -> Optional.of(RowKeys.name(key.utf8()));
-      case KEPT, HELD, VERSIONS -> Optional.of(RowKeys.keptName(key.utf8()));
+      case KEPT, HELD, VERSIONS -> Optional.of(RowKeys.formerName(key.utf8()));
       case MARKS -> Optional.of(RowKeys.markName(key.utf8()));
       case EVENTS -> Optional.of(RowKeys.eventName(key.utf8()));
       case ANSWERS -> Optional.empty();

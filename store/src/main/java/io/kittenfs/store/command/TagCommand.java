@@ -25,13 +25,13 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
     implements StoreCommand<Optional<Metadata>> {
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
-    SlotState state = transaction.view().writable(slot);
-    ExpiryTime time = transaction.view().time(nowMillis);
+    SlotState state = transaction.view().requireWritable(slot);
+    ExpiryTime time = transaction.view().expiryTime(nowMillis);
     Optional<StoredRecord> present =
         transaction
             .view()
             .record(slot, state.generation(), hash)
-            .filter(record -> !time.isOver(record));
+            .filter(record -> !time.hasExpired(record));
     if (present.isEmpty()) {
       return Optional.empty();
     }
@@ -43,7 +43,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
         hash,
         present.get(),
         new StoredRecord(tagged, present.get().value()));
-    transaction.changed(slot, state, hash, tagged.key(), ChangeMark.TOUCHED, nowMillis);
+    transaction.reportChange(slot, state, hash, tagged.key(), ChangeMark.TOUCHED, nowMillis);
     return Optional.of(tagged);
   }
 
@@ -52,7 +52,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
       RepresentationFields after =
           before.fields().withTags(new String(tags, StandardCharsets.US_ASCII));
       if (tags.length > 0 && !after.equals(before.fields())) {
-        after.without(RepresentationFields.TAGS).values().forEach(TagCommand::requireShort);
+        after.without(RepresentationFields.TAGS).values().forEach(TagCommand::requireShortField);
       }
       return before.withFields(after);
     } catch (KittenException e) {
@@ -64,7 +64,7 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
    * Refuses a header field that is too long for earlier releases. A copy that runs such a release
    * refuses to tag a value with this field, and all copies of a group must reach the same result.
    */
-  private static void requireShort(String name, String value) {
+  private static void requireShortField(String name, String value) {
     if (value.length() > (name.equals(RepresentationFields.METADATA) ? 3072 : 1024)) {
       throw new Refusal(
           ErrorCode.INVALID_REQUEST, "The " + name + " is too long to change tags beside it.");

@@ -21,7 +21,8 @@ public record TagVersionCommand(int slot, Key key, long id, byte[] tags, long no
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
     History history = History.of(transaction, slot, key, nowMillis);
-    Optional<HistoryEntry> found = history.entries().find(new VersionId(id), KeyHistory.VERSIONS);
+    Optional<HistoryEntry> found =
+        history.entries().find(new VersionId(id), KeyHistory.VERSION_LAYERS);
     if (found.isEmpty() || found.get().isMarker()) {
       return found.map(HistoryEntry::metadata);
     }

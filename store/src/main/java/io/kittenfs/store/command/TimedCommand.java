@@ -16,7 +16,7 @@ public record TimedCommand<R>(
 
   @Override
   public R apply(StoreTransaction transaction) {
-    transaction.locks().use(new LockTimes(passed, cautious, maxRetention, heldUpTo));
+    transaction.locks().setLockTimes(new LockTimes(passed, cautious, maxRetention, heldUpTo));
     return change.apply(transaction);
   }
 

@@ -27,18 +27,18 @@ public record TouchCommand(
 
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
-    SlotState state = transaction.view().writable(slot);
-    ExpiryTime time = transaction.view().time(nowMillis);
+    SlotState state = transaction.view().requireWritable(slot);
+    ExpiryTime time = transaction.view().expiryTime(nowMillis);
     Optional<StoredRecord> present =
         transaction
             .view()
             .record(slot, state.generation(), hash)
-            .filter(record -> !time.isOver(record));
+            .filter(record -> !time.hasExpired(record));
     condition.require(present.map(StoredRecord::metadata));
     if (present.isEmpty()) {
       return Optional.empty();
     }
-    StoredRecord touched = present.get().withExpiry(ttl.map(time::after));
+    StoredRecord touched = present.get().withExpiry(ttl.map(time::expiryAfter));
     if (transaction.view().hasFormat6()
         && ttl.isPresent() != present.get().metadata().expires().isPresent()) {
       touched =
@@ -49,13 +49,15 @@ public record TouchCommand(
                   .timeline()
                   .expiringFrom(ttl.isPresent() ? time.millis() : 0));
     }
-    if (time.isOver(touched)) {
+    if (time.hasExpired(touched)) {
       // The store's time has already passed the new expiry time, because a clock was ahead
       // earlier. Give the record a new version, so that this earlier time does not expire it.
-      touched = transaction.dated(touched.withVersion(transaction.nextVersion(nowMillis)));
+      touched =
+          transaction.withDatesOfCommand(touched.withVersion(transaction.nextVersion(nowMillis)));
     }
     transaction.writeKeepingValue(slot, state.generation(), hash, present.get(), touched);
-    transaction.changed(slot, state, hash, touched.metadata().key(), ChangeMark.TOUCHED, nowMillis);
+    transaction.reportChange(
+        slot, state, hash, touched.metadata().key(), ChangeMark.TOUCHED, nowMillis);
     return Optional.of(touched.metadata());
   }
 }

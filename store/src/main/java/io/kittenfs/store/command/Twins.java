@@ -30,7 +30,7 @@ public final class Twins {
   }
 
   /** Whether a token may restore a version without a copy of its bytes. */
-  public static boolean isFree(KeyHistory entries, HistoryEntry old, String author) {
+  public static boolean mayRestoreWithoutCopy(KeyHistory entries, HistoryEntry old, String author) {
     return Stream.concat(Stream.of(old), entries.twins(old).stream())
             .sorted(Comparator.comparingLong(HistoryEntry::id))
             .skip(1)
@@ -43,7 +43,7 @@ public final class Twins {
    * Links a new version into the ring of versions that share the bytes of {@code member}, and
    * returns its record. The caller adds that record to the history.
    */
-  StoredRecord join(HistoryEntry member, StoredRecord added) {
+  StoredRecord joinRing(HistoryEntry member, StoredRecord added) {
     history.replace(member, member.record().withTwin(added.metadata().id()));
     return added
         .asLink()
@@ -55,7 +55,7 @@ public final class Twins {
    * The caller writes that record.
    */
   StoredRecord moveBytes(HistoryEntry holder, StoredRecord link) {
-    HistoryEntry current = current(holder);
+    HistoryEntry current = reread(holder);
     history.replace(current, current.record().asLink());
     return link.withBytesOf(current.record());
   }
@@ -64,9 +64,9 @@ public final class Twins {
    * Removes an entry with the given action, and closes the ring of its twins. If the entry has the
    * bytes, a twin gets them.
    */
-  void leave(HistoryEntry listed, Consumer<HistoryEntry> removal) {
+  void removeFromRing(HistoryEntry listed, Consumer<HistoryEntry> removal) {
     // Read the entry again: the removal of another twin may have changed it.
-    HistoryEntry entry = listed.hasTwins() ? current(listed) : listed;
+    HistoryEntry entry = listed.hasTwins() ? reread(listed) : listed;
     List<HistoryEntry> others = entry.hasTwins() ? history.entries().twins(entry) : List.of();
     removal.accept(entry);
     if (!others.isEmpty()) {
@@ -76,7 +76,10 @@ public final class Twins {
     }
   }
 
-  private HistoryEntry current(HistoryEntry entry) {
-    return history.entries().find(new VersionId(entry.id()), KeyHistory.VERSIONS).orElseThrow();
+  private HistoryEntry reread(HistoryEntry entry) {
+    return history
+        .entries()
+        .find(new VersionId(entry.id()), KeyHistory.VERSION_LAYERS)
+        .orElseThrow();
   }
 }

@@ -38,7 +38,7 @@ final class UsageChanges {
    * The bytes that the quota check deducts from the bucket's usage when this command stores a part
    * of an upload; see {@link PartKey#withCredit}.
    */
-  private long credit;
+  private long quotaCreditBytes;
 
   UsageChanges(Transaction txn) {
     this.txn = txn;
@@ -73,7 +73,7 @@ final class UsageChanges {
       Optional<StoredRecord> after) {
     Layer layer = Layer.of(generation);
     if (BucketShare.countsAgainstQuota(layer)
-        && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
+        && view.countProgress().hasPassed(RowKeys.record(slot, generation, hash))) {
       before.ifPresent(record -> count(layer, record, false));
       after.ifPresent(record -> count(layer, record, true));
     }
@@ -85,7 +85,7 @@ final class UsageChanges {
    */
   void rewritten(int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
     if (BucketShare.countsAgainstQuota(Layer.of(generation))
-        && view.counted().hasPassed(RowKeys.record(slot, generation, hash))) {
+        && view.countProgress().hasPassed(RowKeys.record(slot, generation, hash))) {
       countOverhead(before, false);
       countOverhead(after, true);
     }
@@ -93,7 +93,7 @@ final class UsageChanges {
 
   private void countOverhead(StoredRecord record, boolean isAdded) {
     Overhead overhead = Overhead.of(record);
-    if (!overhead.bucket().equals(BucketShare.OUTSIDE) && view.hasFormat6()) {
+    if (!overhead.bucket().equals(BucketShare.NO_BUCKET) && view.hasFormat6()) {
       add(overhead.bucket(), isAdded ? overhead.usage() : overhead.usage().negated());
     }
   }
@@ -108,9 +108,9 @@ final class UsageChanges {
       return;
     }
     if (isAdded && view.hasFormat6()) {
-      credit = PartKey.creditOf(record.metadata().key(), record.metadata().fields());
+      quotaCreditBytes = PartKey.creditOf(record.metadata().key(), record.metadata().fields());
     }
-    add(BucketShare.OUTSIDE, Usage.of(isAdded ? 1 : -1, 0));
+    add(BucketShare.NO_BUCKET, Usage.of(isAdded ? 1 : -1, 0));
     // A part that arrives after its upload was joined belongs to no object.
     changeUpload(
         share.upload().get(),
@@ -122,8 +122,8 @@ final class UsageChanges {
    * Stops counting the parts of a multipart upload against its bucket, because the command stores
    * the completed object, which counts instead.
    */
-  void join(String upload, String bucket) {
-    if (view.counted().hasPassed(RowKeys.records())) {
+  void markUploadJoined(String upload, String bucket) {
+    if (view.countProgress().hasPassed(RowKeys.records())) {
       changeUpload(upload, bucket, parts -> new UploadUsage(parts.bytes(), true));
     }
   }
@@ -132,7 +132,7 @@ final class UsageChanges {
     UploadUsage before = view.uploadUsage(upload, bucket);
     UploadUsage after = change.apply(before);
     add(bucket, after.inBucket().minus(before.inBucket()));
-    add(BucketShare.OUTSIDE, after.outside().minus(before.outside()));
+    add(BucketShare.NO_BUCKET, after.outsideBuckets().minus(before.outsideBuckets()));
     if (after.bytes() != 0) {
       txn.put(RowKeys.uploadUsage(upload, bucket), after.encode());
     } else if (before.bytes() != 0) {
@@ -157,7 +157,7 @@ final class UsageChanges {
           if (isUndo) {
             view.quota(bucket).requireForUndo(bucket, before, change);
           } else if (enforcesQuotas) {
-            view.quota(bucket).require(bucket, before.minus(Usage.of(0, credit)), change);
+            view.quota(bucket).require(bucket, before.minus(Usage.of(0, quotaCreditBytes)), change);
           }
           // At least zero, because records from before format 6 have added no overhead.
           Usage after =

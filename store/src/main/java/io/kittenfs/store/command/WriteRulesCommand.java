@@ -31,7 +31,7 @@ public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> ro
   }
 
   void apply(StoreTransaction transaction, SortedMap<String, List<EventFilter>> events) {
-    if (version > transaction.view().writeVersion()) {
+    if (version > transaction.view().rulesVersion()) {
       SortedMap<String, byte[]> byBucket = new TreeMap<>();
       for (int i = 0; i < buckets.size(); i++) {
         byBucket.put(buckets.get(i).text(), rows.get(i));

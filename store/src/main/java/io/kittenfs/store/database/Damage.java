@@ -36,12 +36,12 @@ public final class Damage {
    */
   private static final int MAX_VALUES = 100;
 
-  private static final String MENDED = "It will be replaced from another copy";
+  private static final String REPAIR_NOTICE = "It will be replaced from another copy";
 
   /** The placeholder for the id of a record that cannot be read. */
-  private static final long UNKNOWN = -1;
+  private static final long UNKNOWN_ID = -1;
 
-  private final boolean hasOthers;
+  private final boolean hasOtherCopies;
 
   private final StoreDatabases databases;
   private volatile String found;
@@ -64,10 +64,10 @@ public final class Damage {
   /**
    * Reads whether damage was known when the store was last open.
    *
-   * @param hasOthers whether there are other copies to repair it from
+   * @param hasOtherCopies whether there are other copies to repair it from
    */
-  public Damage(boolean hasOthers, StoreDatabases databases) throws IOException {
-    this.hasOthers = hasOthers;
+  public Damage(boolean hasOtherCopies, StoreDatabases databases) throws IOException {
+    this.hasOtherCopies = hasOtherCopies;
     this.databases = databases;
     this.isMarked = Files.exists(databases.damageMark());
     this.isUnverified = isMarked;
@@ -83,7 +83,7 @@ public final class Damage {
 
   /** Whether a table of the database may be unreadable, and not only the file of a value. */
   public boolean mayAffectTables() {
-    return isUnverified || found != null || values.containsValue(UNKNOWN);
+    return isUnverified || found != null || values.containsValue(UNKNOWN_ID);
   }
 
   /** Notes the end of a complete verification, which has recorded all damage. */
@@ -112,10 +112,14 @@ public final class Damage {
   /** A description of the damage; empty if none was found. */
   public Optional<String> found() {
     return Optional.ofNullable(found)
-        .or(() -> Optional.of(values.size()).filter(count -> count > 0).map(Damage::ofValues));
+        .or(
+            () ->
+                Optional.of(values.size())
+                    .filter(count -> count > 0)
+                    .map(Damage::describeValueCount));
   }
 
-  private static String ofValues(int count) {
+  private static String describeValueCount(int count) {
     return "damaged values: " + count;
   }
 
@@ -129,14 +133,15 @@ public final class Damage {
   }
 
   /** Records that the value of a record is damaged. */
-  public void value(StoredRecord record) {
+  public void recordDamagedValue(StoredRecord record) {
     Metadata damaged = record.metadata();
-    if (isNew(new Place(damaged.key().hash(), Layer.VERSIONS.addressOf(damaged)), damaged.id())) {
+    if (addIfNew(
+        new Place(damaged.key().hash(), Layer.VERSIONS.addressOf(damaged)), damaged.id())) {
       LOGGER.error(
           "The value of the key {} is damaged on the disk. {}",
-          visible(record),
-          hasOthers
-              ? MENDED
+          keyForLog(record),
+          hasOtherCopies
+              ? REPAIR_NOTICE
               : !ObjectLock.of(damaged).isNone()
                   ? "It is locked, so it stays listed. Only a backup has its value"
                   : damaged.origin().born() == 0
@@ -155,21 +160,21 @@ public final class Damage {
   }
 
   /** The key of a record, encoded for log lines. */
-  public static String visible(StoredRecord record) {
+  public static String keyForLog(StoredRecord record) {
     return PercentEncoding.encodePath(record.metadata().key().text());
   }
 
   /** Records that the record of a key cannot be read. */
-  public void unreadable(Key key) {
-    if (isNew(new Place(key.hash(), key.hash()), UNKNOWN)) {
+  public void recordUnreadable(Key key) {
+    if (addIfNew(new Place(key.hash(), key.hash()), UNKNOWN_ID)) {
       LOGGER.error(
           "The record of the key {} cannot be read: the disk is damaged. {}",
           PercentEncoding.encodePath(key.text()),
-          hasOthers ? MENDED : "Writing or deleting the key fails, too");
+          hasOtherCopies ? REPAIR_NOTICE : "Writing or deleting the key fails, too");
     }
   }
 
-  private boolean isNew(Place place, long version) {
+  private boolean addIfNew(Place place, long version) {
     boolean isNew =
         values.size() < MAX_VALUES && !Long.valueOf(version).equals(values.put(place, version));
     updateMark();
@@ -209,7 +214,7 @@ public final class Damage {
   }
 
   /** Runs an action that reads rows. If rows cannot be read, that is recorded as damage. */
-  public <T> T watch(Supplier<T> reading) {
+  public <T> T recordReadFailures(Supplier<T> reading) {
     try {
       return reading.get();
     } catch (Refusal e) {

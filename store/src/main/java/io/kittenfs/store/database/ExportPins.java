@@ -23,7 +23,7 @@ public final class ExportPins {
   }
 
   /** Whether no open export can need a blob that the command at this index dropped. */
-  public boolean allows(long droppedAt) {
+  public boolean allowsRemovalOf(long droppedAt) {
     return pins.stream().allMatch(pin -> droppedAt <= pin);
   }
 }

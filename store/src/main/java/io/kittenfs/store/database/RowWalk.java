@@ -15,7 +15,7 @@ public final class RowWalk {
    * The maximum number of rows that one step reads. It also limits the size of a command that
    * removes the rows of one step.
    */
-  public static final int STEP = 512;
+  public static final int MAX_ROWS_PER_STEP = 512;
 
   private final Database database;
   private final byte[] prefix;
@@ -56,7 +56,7 @@ public final class RowWalk {
   public void step(Predicate<Cursor> row) {
     try (Cursor cursor = database.cursor()) {
       cursor.seek(next);
-      for (int rows = 0; rows < STEP; rows++) {
+      for (int rows = 0; rows < MAX_ROWS_PER_STEP; rows++) {
         if (!cursor.nextWithin(prefix)) {
           next = null;
           return;

@@ -69,7 +69,7 @@ public final class SlotReader {
 
   public SlotStatus status(int slot) {
     return atOneMoment(
-        slot, (state, counters) -> status(slot, state, counters, view.keysAside(slot)));
+        slot, (state, counters) -> status(slot, state, counters, view.recordsInOtherLayers(slot)));
   }
 
   /**
@@ -92,7 +92,7 @@ public final class SlotReader {
   }
 
   /** The counters of all slots that can be read here, added up. */
-  public Counters held() {
+  public Counters ownedTotals() {
     return summary().held();
   }
 
@@ -162,7 +162,8 @@ public final class SlotReader {
   private static Reading read(StoreView now, int slot) {
     SlotState state = now.slot(slot);
     Counters counters = now.generation(slot, state.generation()).counters();
-    return new Reading(state, counters, status(slot, state, counters, now.keysAside(slot)));
+    return new Reading(
+        state, counters, status(slot, state, counters, now.recordsInOtherLayers(slot)));
   }
 
   private static SlotStatus status(int slot, SlotState state, Counters held, long aside) {

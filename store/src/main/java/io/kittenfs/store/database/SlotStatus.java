@@ -29,7 +29,7 @@ public record SlotStatus(
   }
 
   /** Whether the {@link #peer} may currently be taking the slot over. */
-  public boolean mayArrive() {
+  public boolean mayBeArrivingAtPeer() {
     return role.isLeaving() || role == SlotRole.RELEASED;
   }
 

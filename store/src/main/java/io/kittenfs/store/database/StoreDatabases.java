@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoreDatabases {
   private static final Logger LOGGER = LoggerFactory.getLogger(StoreDatabases.class);
-  private static final String FIRST = "db";
+  private static final String FIRST_DATABASE_NAME = "db";
 
   /** The file that names a live database that turned out to be damaged, with the reason. */
   private static final String QUARANTINE = "QUARANTINE";
 
   private static final String LIVE = "LIVE";
 
-  private static final Pattern LATER = Pattern.compile("db-([0-9]{1,9})");
+  private static final Pattern LATER_DATABASE_NAME = Pattern.compile("db-([0-9]{1,9})");
 
   private final Path store;
   private final Engine engine;
@@ -79,11 +79,11 @@ public final class StoreDatabases {
   /** The directory of the live database, which only a new store may lack. */
   private Path live() throws IOException {
     Path live = store.resolve(liveName());
-    if (!Files.isDirectory(live) && !(live.endsWith(FIRST) && all().isEmpty())) {
+    if (!Files.isDirectory(live) && !(live.endsWith(FIRST_DATABASE_NAME) && all().isEmpty())) {
       throw new NoSuchFileException(
           live.toString(),
           null,
-          live.endsWith(FIRST)
+          live.endsWith(FIRST_DATABASE_NAME)
               ? "other databases exist, but the file "
                   + LIVE
                   + ", which names the live one, is missing"
@@ -137,14 +137,14 @@ public final class StoreDatabases {
   private String liveName() throws IOException {
     try {
       String name = Files.readString(store.resolve(LIVE), StandardCharsets.ISO_8859_1);
-      if (!LATER.matcher(name).matches()) {
+      if (!LATER_DATABASE_NAME.matcher(name).matches()) {
         throw new IOException(store.resolve(LIVE) + " does not name a database of this store");
       }
       return name;
     } catch (NoSuchFileException e) {
       // Without the file LIVE, no snapshot was ever installed, so the first database is the live
       // one.
-      return FIRST;
+      return FIRST_DATABASE_NAME;
     }
   }
 
@@ -175,10 +175,10 @@ public final class StoreDatabases {
   public Next openNext() throws IOException {
     int last = 0;
     for (Path directory : all()) {
-      Matcher later = LATER.matcher(directory.getFileName().toString());
+      Matcher later = LATER_DATABASE_NAME.matcher(directory.getFileName().toString());
       last = later.matches() ? Math.max(last, Integer.parseInt(later.group(1))) : last;
     }
-    Path directory = store.resolve(FIRST + "-" + (last + 1));
+    Path directory = store.resolve(FIRST_DATABASE_NAME + "-" + (last + 1));
     Directories.create(directory);
     try {
       return new Next(directory, open(directory));
@@ -266,14 +266,15 @@ public final class StoreDatabases {
 
   private List<Path> all() throws IOException {
     List<Path> all = new ArrayList<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(store, StoreDatabases::isOne)) {
+    try (DirectoryStream<Path> entries =
+        Files.newDirectoryStream(store, StoreDatabases::isDatabaseDirectory)) {
       entries.forEach(all::add);
     }
     return all;
   }
 
-  private static boolean isOne(Path entry) {
+  private static boolean isDatabaseDirectory(Path entry) {
     String name = entry.getFileName().toString();
-    return name.equals(FIRST) || LATER.matcher(name).matches();
+    return name.equals(FIRST_DATABASE_NAME) || LATER_DATABASE_NAME.matcher(name).matches();
   }
 }

@@ -11,7 +11,7 @@ import io.kittenfs.log.Transaction;
 public record WatchedMachine(StateMachine machine, Damage damage) implements StateMachine {
   @Override
   public <R> R apply(Command<R> command, Transaction txn) {
-    return damage.watch(() -> machine.apply(command, txn));
+    return damage.recordReadFailures(() -> machine.apply(command, txn));
   }
 
   @Override

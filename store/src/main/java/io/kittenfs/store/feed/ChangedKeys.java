@@ -31,19 +31,19 @@ final class ChangedKeys {
   private static final int BYTES_PER_KEY = 128;
 
   private final Map<Key, ListedKey> found = new LinkedHashMap<>();
-  private final boolean isOfObjects;
-  private final Map<String, Instant> closedUntil;
-  private int room;
+  private final boolean reportsObjectChanges;
+  private final Map<String, Instant> deletionsHiddenUntil;
+  private int remainingEntries;
   private boolean hasClosedDeletion;
 
   ChangedKeys(FeedRequest request) {
-    this.room = request.limit();
-    this.isOfObjects = request.objects();
-    this.closedUntil = request.closedUntil();
+    this.remainingEntries = request.limit();
+    this.reportsObjectChanges = request.objects();
+    this.deletionsHiddenUntil = request.closedUntil();
   }
 
   boolean isFull() {
-    return room <= 0;
+    return remainingEntries <= 0;
   }
 
   /**
@@ -73,26 +73,26 @@ final class ChangedKeys {
       Instant earliest = mark.map(it -> it.metadata().written()).orElse(Metadata.timeOf(above));
       hasClosedDeletion |=
           BucketName.of(key)
-              .map(closedUntil::get)
+              .map(deletionsHiddenUntil::get)
               .filter(end -> !earliest.isAfter(end))
               .isPresent();
       add(
-          isOfObjects
+          reportsObjectChanges
               ? removal(view, generation, key, mark)
               : ListedKey.ofRemoved(key, mark.filter(ChangeMark.EXPIRED::isIn).isPresent()));
-    } else if (!isOfObjects) {
+    } else if (!reportsObjectChanges) {
       add(present(value.get().metadata()));
     }
   }
 
   private void add(ListedKey change) {
     found.put(change.key(), change);
-    room -= 1 + change.key().utf8().length / BYTES_PER_KEY;
+    remainingEntries -= 1 + change.key().utf8().length / BYTES_PER_KEY;
   }
 
   private ListedKey present(Metadata value) {
-    return isOfObjects
-        ? ObjectChange.stored(value, value.version(), dateOf(value)).listed()
+    return reportsObjectChanges
+        ? ObjectChange.stored(value, value.version(), dateOf(value)).toListedKey()
         : ListedKey.of(value);
   }
 
@@ -134,7 +134,7 @@ final class ChangedKeys {
             marker.map(it -> new VersionId(it.hasId() ? it.id() : 0).text()).orElse(null),
             author,
             mark.map(it -> dateOf(it.metadata())).orElse(null))
-        .listed();
+        .toListedKey();
   }
 
   private static Instant dateOf(Metadata change) {

@@ -18,7 +18,7 @@ public record Horizons(CommandLog log, StoreView view, StoreOptions options, Sto
    * Gives each owned slot that has no horizon one, so that the slot records its deletions for the
    * feed from now on.
    */
-  void begin() {
+  void setMissingHorizons() {
     submit(false, 0);
   }
 
@@ -26,7 +26,7 @@ public record Horizons(CommandLog log, StoreView view, StoreOptions options, Sto
    * Invalidates all feed cursors once after each recovery of the group, which may have lost
    * changes.
    */
-  public void accountForRecovery() {
+  public void invalidateCursorsAfterRecovery() {
     long recoveries = log.status().term() / LogStatus.TERMS_PER_RECOVERY;
     if (recoveries > view.recoveries()
         && IntStream.range(0, options.slots()).anyMatch(slot -> view.slot(slot).horizon() > 0)) {

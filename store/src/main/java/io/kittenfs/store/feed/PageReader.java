@@ -43,8 +43,8 @@ final class PageReader {
   private final FeedRequest request;
   private final FeedPosition[] positions;
   private final SlotState[] states = new SlotState[SlotTable.SLOTS];
-  private final BitSet served = new BitSet();
-  private final long newest;
+  private final BitSet servedSlots = new BitSet();
+  private final long newestVersion;
   private boolean hasClosedDeletion;
 
   PageReader(
@@ -58,27 +58,27 @@ final class PageReader {
     // moves, its next owner only guarantees versions above the one at which the slot was released,
     // so a cursor with a later version could skip changes.
     StoreView now = new StoreView(database.residentRows()::get);
-    this.newest = now.lastVersion().version();
+    this.newestVersion = now.lastVersion().version();
     for (int slot = 0; slot < states.length; slot++) {
       states[slot] = now.slot(slot);
       boolean lacksHorizon =
           request.durable() && positions[slot].isNew() && states[slot].horizon() == 0;
-      served.set(slot, states[slot].role().isOwner() && !lacksHorizon);
-      if (served.get(slot) && positions[slot].isNew()) {
-        positions[slot] = positions[slot].reaching(newest);
+      servedSlots.set(slot, states[slot].role().isOwner() && !lacksHorizon);
+      if (servedSlots.get(slot) && positions[slot].isNew()) {
+        positions[slot] = positions[slot].withVersion(newestVersion);
       }
     }
   }
 
   FeedPage read() {
-    if (served.stream().anyMatch(slot -> isGone(slot, states[slot]))) {
-      return FeedPage.goneAfter(request.cursor());
+    if (servedSlots.stream().anyMatch(slot -> hasLostChanges(slot, states[slot]))) {
+      return FeedPage.ofExpiredCursor(request.cursor());
     }
     List<ListedKey> changes = new ArrayList<>(readRecent());
     BitSet behind = slots(slot -> positions[slot].hasBacklog());
     if (!behind.isEmpty()) {
       if (!request.durable()) {
-        return FeedPage.goneAfter(request.cursor());
+        return FeedPage.ofExpiredCursor(request.cursor());
       }
       String after =
           behind.stream()
@@ -87,21 +87,23 @@ final class PageReader {
               .orElseThrow();
       if (after.isEmpty()
           && Stream.of(positions).map(FeedPosition::after).distinct().count() > MAX_WALKS) {
-        served.andNot(behind);
+        servedSlots.andNot(behind);
       } else {
         changes.addAll(
             walk(slots(slot -> behind.get(slot) && positions[slot].after().equals(after)), after));
       }
     }
     if (hasClosedDeletion) {
-      return FeedPage.goneAfter(request.cursor());
+      return FeedPage.ofExpiredCursor(request.cursor());
     }
     return new FeedPage(
         changes,
         new FeedCursor(List.of(positions)),
-        SlotRange.joined(served.stream().mapToObj(slot -> new SlotRange(slot, slot, 0)).toList()),
-        served.stream()
-            .anyMatch(slot -> positions[slot].hasBacklog() || positions[slot].version() < newest),
+        SlotRange.joined(
+            servedSlots.stream().mapToObj(slot -> new SlotRange(slot, slot, 0)).toList()),
+        servedSlots.stream()
+            .anyMatch(
+                slot -> positions[slot].hasBacklog() || positions[slot].version() < newestVersion),
         false);
   }
 
@@ -111,7 +113,7 @@ final class PageReader {
   }
 
   private BitSet slots(IntPredicate condition) {
-    return served.stream().filter(condition).collect(BitSet::new, BitSet::set, BitSet::or);
+    return servedSlots.stream().filter(condition).collect(BitSet::new, BitSet::set, BitSet::or);
   }
 
   /**
@@ -119,17 +121,21 @@ final class PageReader {
    * newer than the store. For a durable feed it is also so if the slot has no horizon (the version
    * above which all its deletions are recorded), or the consumer's position is below the horizon.
    */
-  private boolean isGone(int slot, SlotState state) {
-    return positions[slot].version() > newest
+  private boolean hasLostChanges(int slot, SlotState state) {
+    return positions[slot].version() > newestVersion
         || (request.durable()
-            && (state.horizon() == 0 || positions[slot].oldest() < state.horizon()));
+            && (state.horizon() == 0 || positions[slot].oldestNeededVersion() < state.horizon()));
   }
 
   private List<ListedKey> readRecent() {
-    long oldest = served.stream().mapToLong(slot -> positions[slot].version()).min().orElse(newest);
-    RecentChanges.Tail tail = recent.between(RecentChanges.Entry::version, oldest, newest);
+    long oldest =
+        servedSlots.stream()
+            .mapToLong(slot -> positions[slot].version())
+            .min()
+            .orElse(newestVersion);
+    RecentChanges.Tail tail = recent.between(RecentChanges.Entry::version, oldest, newestVersion);
     BitSet covered =
-        slots(slot -> positions[slot].version() >= Math.min(newest, tail.lost().version()));
+        slots(slot -> positions[slot].version() >= Math.min(newestVersion, tail.lost().version()));
     List<RecentChanges.Entry> unseen =
         tail.entries().stream()
             .filter(entry -> entry.version() > positions[entry.slot()].version())
@@ -145,14 +151,14 @@ final class PageReader {
                 .filter(entry -> !entry.isArrival() && covered.get(entry.slot()))
                 .toList(),
             changes);
-    served.stream()
+    servedSlots.stream()
         .forEach(
             slot -> {
               FeedPosition before = positions[slot];
               if (covered.get(slot)) {
-                positions[slot] = before.reaching(Math.max(before.version(), reached));
+                positions[slot] = before.withVersion(Math.max(before.version(), reached));
               } else if (!before.hasBacklog()) {
-                positions[slot] = new FeedPosition(newest, before.version(), "");
+                positions[slot] = new FeedPosition(newestVersion, before.version(), "");
               }
             });
     return entriesOf(changes);
@@ -183,11 +189,13 @@ final class PageReader {
         }
       }
     }
-    return newest;
+    return newestVersion;
   }
 
   private void requireUnchanged(int slot, SlotState now) {
-    if (!now.role().isOwner() || !now.showsTheSameAs(states[slot]) || isGone(slot, now)) {
+    if (!now.role().isOwner()
+        || !now.hasSameEpochAndGeneration(states[slot])
+        || hasLostChanges(slot, now)) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "Slot " + slot + " changed while it was read. Try again.");
     }

@@ -88,12 +88,14 @@ public record QueuedEvents(
       StoreView view = new StoreView(cursor::get);
       StoreView resident = new StoreView(database.residentRows()::get);
       int[] slots =
-          IntStream.range(0, SlotTable.SLOTS).filter(slot -> isRead(resident.slot(slot))).toArray();
+          IntStream.range(0, SlotTable.SLOTS)
+              .filter(slot -> deliversEvents(resident.slot(slot)))
+              .toArray();
       return new EventPage(
           events(cursor, view, request),
           IntStream.of(slots).mapToLong(slot -> resident.counters(slot, Layer.EVENTS).keys()).sum(),
           slots.length,
-          resident.writeVersion());
+          resident.rulesVersion());
     }
   }
 
@@ -101,7 +103,7 @@ public record QueuedEvents(
    * Whether the events of a slot are delivered. Those of a frozen slot cannot be removed, so they
    * would be sent again and again.
    */
-  private static boolean isRead(SlotState state) {
+  private static boolean deliversEvents(SlotState state) {
     return state.role() == SlotRole.OWNED || state.role() == SlotRole.MOVING;
   }
 
@@ -115,9 +117,9 @@ public record QueuedEvents(
       Key name = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
       NameEntry entry = Formats.decode(cursor.value(), NameEntry::decode);
       SlotState state = view.slot(entry.slot());
-      int generation = Layer.EVENTS.in(state.generation());
+      int generation = Layer.EVENTS.generationNumber(state.generation());
       EventQueue queue = EventQueue.of(name.text());
-      if (isRead(state) && entry.isIn(generation)) {
+      if (deliversEvents(state) && entry.isIn(generation)) {
         counts.add(queue);
         if (request.withChanges()) {
           StoredRecord record = view.record(entry.slot(), generation, name.hash()).orElseThrow();

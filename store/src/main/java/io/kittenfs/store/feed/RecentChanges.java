@@ -24,7 +24,7 @@ import java.util.function.ToLongFunction;
  */
 public final class RecentChanges implements ChangeListener {
   private static final int MAX_BYTES = 1 << 20;
-  private static final int ENTRY_BYTES = 64;
+  private static final int ENTRY_OVERHEAD_BYTES = 64;
 
   /**
    * @param key the changed key in UTF-8; empty if the entry records that the slot has arrived in
@@ -47,7 +47,7 @@ public final class RecentChanges implements ChangeListener {
   private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
   private final Deque<Entry> entries = new ArrayDeque<>();
   private int bytes;
-  private Entry lost;
+  private Entry newestDropped;
 
   public RecentChanges(Database database) {
     this.database = database;
@@ -58,7 +58,7 @@ public final class RecentChanges implements ChangeListener {
   public synchronized void restart() {
     entries.clear();
     bytes = 0;
-    lost =
+    newestDropped =
         new Entry(
             BatchApplier.index(database::get),
             new StoreView(database::get).lastVersion().version(),
@@ -77,13 +77,13 @@ public final class RecentChanges implements ChangeListener {
         new Entry(index, version, slot, key.isPresent() ? key.get().utf8() : new byte[0]));
     bytes += weight(entries.getLast());
     while (bytes > MAX_BYTES) {
-      lost = entries.removeFirst();
-      bytes -= weight(lost);
+      newestDropped = entries.removeFirst();
+      bytes -= weight(newestDropped);
     }
   }
 
   private static int weight(Entry entry) {
-    return ENTRY_BYTES + entry.key().length;
+    return ENTRY_OVERHEAD_BYTES + entry.key().length;
   }
 
   @Override
@@ -117,6 +117,6 @@ public final class RecentChanges implements ChangeListener {
                 .takeWhile(entry -> place.applyAsLong(entry) > above)
                 .filter(entry -> place.applyAsLong(entry) <= upTo)
                 .toList()),
-        lost);
+        newestDropped);
   }
 }

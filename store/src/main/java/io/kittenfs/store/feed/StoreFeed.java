@@ -46,9 +46,9 @@ public final class StoreFeed {
             .filter(slot -> request.cursor().slots().get(slot).isNew())
             .mapToObj(horizons.view()::slot)
             .anyMatch(state -> state.role().isOwner() && state.horizon() == 0)) {
-      horizons.begin();
+      horizons.setMissingHorizons();
     }
-    horizons.accountForRecovery();
+    horizons.invalidateCursorsAfterRecovery();
     FeedPage page = log.read(() -> new PageReader(database, slotStates, recent, request).read());
     if (isOnlyCopy && request.durable() && !page.cursor().equals(request.cursor())) {
       // The log is synced before the cursor advances. Without --fsync=always, a power loss could

@@ -46,7 +46,7 @@ public final class BodyRules {
    * Limits the MD5 and SHA-256 computations of large values on other threads: two for each core,
    * except for one core that receives.
    */
-  private final Semaphore cores =
+  private final Semaphore digestThreadPermits =
       new Semaphore(2 * (Runtime.getRuntime().availableProcessors() - 1));
 
   private BodyRules(long maximumBytes, boolean hasImports, Optional<ImportDirectory> imports) {
@@ -86,24 +86,25 @@ public final class BodyRules {
       throws IOException {
     RepresentationFields fields = options.fields();
     String contentType = fields.contentType().orElse("");
-    writer.digestOnOtherCores(cores);
-    body.source().ifPresent(writer::comesFrom);
+    writer.digestOnOtherCores(digestThreadPermits);
+    body.source().ifPresent(writer::setSource);
     body.checkedSha256().ifPresent(writer::useCheckedDigest);
-    try (DigestCheck digests = new DigestCheck(options, writer, body.checkedMd5(), cores)) {
+    try (DigestCheck digests =
+        new DigestCheck(options, writer, body.checkedMd5(), digestThreadPermits)) {
       GuessedType guess = new GuessedType(writer);
-      OutputStream out = digests.value(new LimitedOutput(guess, maximumBytes));
+      OutputStream out = digests.digestingValue(new LimitedOutput(guess, maximumBytes));
       Optional<String> type =
           switch (options.isForm() ? MediaTypes.of(contentType) : "") {
             case MediaTypes.FORM -> readForm(body, digests, out, guess, writer);
             case MediaTypes.MULTIPART ->
-                MultipartValue.read(digests.body(body.stream()), contentType, out);
+                MultipartValue.read(digests.digestingBody(body.stream()), contentType, out);
             default -> {
               refuseTooLarge(body.contentLength(), writer);
-              body.writeTo(digests.body(out));
+              body.writeTo(digests.digestingBody(out));
               yield fields.contentType();
             }
           };
-      return digests.verify(fields.withType(type.orElseGet(() -> guess.of(key.text()))));
+      return digests.verify(fields.withType(type.orElseGet(() -> guess.guessFor(key.text()))));
     }
   }
 
@@ -120,7 +121,7 @@ public final class BodyRules {
     if (isTooLong && form.contentLength() > FILE_FIELD.length() + MAX_NAME_BYTES) {
       throw LimitedOutput.tooLarge(maximumBytes);
     }
-    InputStream body = digests.body(form.stream());
+    InputStream body = digests.digestingBody(form.stream());
     byte[] start = body.readNBytes(VALUE_FIELD.length);
     if (Arrays.equals(start, VALUE_FIELD)) {
       FormField.decode(body, out);
@@ -130,7 +131,7 @@ public final class BodyRules {
     if (hasImports && new String(start, StandardCharsets.US_ASCII).startsWith(FILE_FIELD)) {
       ImportDirectory directory = imports.orElseThrow(ImportDirectory::notConfigured);
       whole.skipNBytes(FILE_FIELD.length());
-      return Optional.of(guess.of(importFile(whole, directory, out)));
+      return Optional.of(guess.guessFor(importFile(whole, directory, out)));
     }
     refuseTooLarge(form.contentLength(), writer);
     copy(form.contentLength(), whole, out);

@@ -36,7 +36,7 @@ final class DigestCheck implements AutoCloseable {
   private final Optional<HashCode> knownMd5;
   private final boolean wantsMd5;
   private final Optional<Checksum> checksum;
-  private final Semaphore cores;
+  private final Semaphore digestThreadPermits;
 
   /** Computes the MD5; null unless the request wants one that is not known already. */
   private ParallelDigest md5;
@@ -46,52 +46,55 @@ final class DigestCheck implements AutoCloseable {
    * @param knownMd5 the MD5 of the value, if the source of the body checks it
    */
   DigestCheck(
-      PutOptions options, ValueWriter writer, Optional<HashCode> knownMd5, Semaphore cores) {
+      PutOptions options,
+      ValueWriter writer,
+      Optional<HashCode> knownMd5,
+      Semaphore digestThreadPermits) {
     this.writer = writer;
     this.knownMd5 = knownMd5;
-    this.cores = cores;
+    this.digestThreadPermits = digestThreadPermits;
     this.claims = options.digests();
     this.wantsMd5 = options.wantsMd5();
     this.checksum = options.fields().wantedChecksum().map(Checksum::of);
   }
 
   /** Wraps the body to compute its digests. It must be read to its end. */
-  InputStream body(InputStream body) {
+  InputStream digestingBody(InputStream body) {
     InputStream watched = body;
     for (DigestClaims.Claim claim : claims.ofBody()) {
-      watched = new DigestInputStream(watched, begin(claim));
+      watched = new DigestInputStream(watched, startDigest(claim));
     }
     return watched;
   }
 
   /** Wraps the destination of a body that is itself the value, to compute the body's digests. */
-  OutputStream body(OutputStream value) {
+  OutputStream digestingBody(OutputStream value) {
     OutputStream watched = value;
     for (DigestClaims.Claim claim : claims.ofBody()) {
-      watched = new DigestOutputStream(watched, begin(claim));
+      watched = new DigestOutputStream(watched, startDigest(claim));
     }
     return watched;
   }
 
   /** Wraps the destination of the value to compute the value's digests. */
-  OutputStream value(OutputStream value) {
+  OutputStream digestingValue(OutputStream value) {
     OutputStream watched = checksum.map(sum -> sum.watching(value)).orElse(value);
     for (DigestClaims.Claim claim : claims.ofValue()) {
       if (claim.algorithm().equals("SHA-256")) {
         digests.put(claim, writer::digest);
       } else {
-        watched = new DigestOutputStream(watched, begin(claim));
+        watched = new DigestOutputStream(watched, startDigest(claim));
       }
     }
     if (!wantsMd5 || knownMd5.isPresent()) {
       return watched;
     }
-    md5 = new ParallelDigest(Digests.of("MD5"), cores);
+    md5 = new ParallelDigest(Digests.of("MD5"), digestThreadPermits);
     Checksum.Sink sink = md5::update;
     return sink.watching(watched);
   }
 
-  private MessageDigest begin(DigestClaims.Claim claim) {
+  private MessageDigest startDigest(DigestClaims.Claim claim) {
     MessageDigest digest = Digests.of(claim.algorithm());
     digests.put(claim, digest::digest);
     return digest;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 final class FrozenSlots {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final Semaphore places = new Semaphore(ThreadBudget.FROZEN_SLOTS);
+  private final Semaphore waiterPermits = new Semaphore(ThreadBudget.THREADS_FOR_FROZEN_SLOTS);
 
   /**
    * Runs a write as soon as its slot accepts it.
@@ -27,13 +27,13 @@ final class FrozenSlots {
     try {
       return write.get();
     } catch (SlotFrozenException e) {
-      if (!places.tryAcquire()) {
+      if (!waiterPermits.tryAcquire()) {
         throw e;
       }
       try {
-        return slots.afterThaw(e, write, TIMEOUT);
+        return slots.retryWhenUnfrozen(e, write, TIMEOUT);
       } finally {
-        places.release();
+        waiterPermits.release();
       }
     }
   }

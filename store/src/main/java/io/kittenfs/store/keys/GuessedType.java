@@ -24,7 +24,7 @@ final class GuessedType extends FilterOutputStream {
   private static final String UTF_8 = "; charset=utf-8";
 
   /** Types of media that Jetty's table lacks, by extension. */
-  private static final ImmutableMap<String, String> MEDIA =
+  private static final ImmutableMap<String, String> EXTRA_TYPES_BY_EXTENSION =
       ImmutableMap.of(
           "webm",
           "video/webm",
@@ -43,7 +43,7 @@ final class GuessedType extends FilterOutputStream {
           "heif",
           "image/heif");
 
-  private final ByteBuffer first = ByteBuffer.allocate(SNIFFED_BYTES);
+  private final ByteBuffer firstBytes = ByteBuffer.allocate(SNIFFED_BYTES);
 
   GuessedType(OutputStream value) {
     super(value);
@@ -52,25 +52,25 @@ final class GuessedType extends FilterOutputStream {
   @Override
   public void write(int each) throws IOException {
     out.write(each);
-    if (first.hasRemaining()) {
-      first.put((byte) each);
+    if (firstBytes.hasRemaining()) {
+      firstBytes.put((byte) each);
     }
   }
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     out.write(bytes, offset, length);
-    first.put(bytes, offset, Math.min(length, first.remaining()));
+    firstBytes.put(bytes, offset, Math.min(length, firstBytes.remaining()));
   }
 
   /** The content type of what was written, for a key or file name such as {@code notes/todo.md}. */
-  String of(String name) {
+  String guessFor(String name) {
     String byName =
-        MEDIA.getOrDefault(
+        EXTRA_TYPES_BY_EXTENSION.getOrDefault(
             Ascii.toLowerCase(Files.getFileExtension(name)),
             MimeTypes.DEFAULTS.getMimeByExtension(name));
     if (byName == null) {
-      return first.position() > 0 && isText() ? MediaTypes.TEXT : MediaTypes.BYTES;
+      return firstBytes.position() > 0 && isText() ? MediaTypes.TEXT : MediaTypes.BYTES;
     }
     // Without a charset, browsers assume one by the language of their user.
     return byName.startsWith("text/") && byName.indexOf(';') < 0 && isText()
@@ -83,7 +83,7 @@ final class GuessedType extends FilterOutputStream {
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     CharBuffer text = CharBuffer.allocate(SNIFFED_BYTES);
     // More may follow, so an incomplete character at the end is no error.
-    boolean isUtf8 = !decoder.decode(first.duplicate().flip(), text, false).isError();
+    boolean isUtf8 = !decoder.decode(firstBytes.duplicate().flip(), text, false).isError();
     return isUtf8 && text.flip().chars().noneMatch(GuessedType::isBinary);
   }
 

@@ -36,7 +36,7 @@ final class JoinedParts extends ReplayableBody {
   @Override
   public void writeTo(OutputStream out) throws IOException {
     for (ValuePart part : parts) {
-      try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(part::changed)) {
+      try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(part::changedError)) {
         part.require(value.metadata());
         value.writeTo(out, 0, value.metadata().size());
       }

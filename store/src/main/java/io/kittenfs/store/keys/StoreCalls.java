@@ -35,13 +35,13 @@ record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
    */
   List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
     List<QuotaGuard.Demand> demands =
-        calls.stream().flatMap(call -> demand(call).stream()).toList();
+        calls.stream().flatMap(call -> quotaDemandOf(call).stream()).toList();
     try (Admission admission = store.buckets().quotas().admit(demands)) {
       return runAll(calls, admission);
     }
   }
 
-  private Optional<QuotaGuard.Demand> demand(KeyCall call) {
+  private Optional<QuotaGuard.Demand> quotaDemandOf(KeyCall call) {
     QuotaGuard quotas = store.buckets().quotas();
     if (call instanceof KeyCall.Put put) {
       return quotas
@@ -83,7 +83,7 @@ record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
     } catch (IOException e) {
       return PreparedWrite.done(
           new KeyOutcome.Failed(
-              new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e)));
+              new KittenException(ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, e)));
     }
   }
 

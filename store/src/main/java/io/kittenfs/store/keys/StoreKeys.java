@@ -51,8 +51,8 @@ import java.util.function.Supplier;
 public final class StoreKeys implements KeyOperations {
   private final StoreAccess stores;
   private final BodyRules bodies;
-  private final FrozenSlots frozen;
-  private final IntSupplier worker;
+  private final FrozenSlots frozenSlots;
+  private final IntSupplier workerIndex;
 
   /**
    * Creates the key operations for a store. Its stale reads do not report which worker answered.
@@ -61,19 +61,20 @@ public final class StoreKeys implements KeyOperations {
     this(stores, bodies, new FrozenSlots(), () -> SlotTable.NOBODY);
   }
 
-  private StoreKeys(StoreAccess stores, BodyRules bodies, FrozenSlots frozen, IntSupplier worker) {
+  private StoreKeys(
+      StoreAccess stores, BodyRules bodies, FrozenSlots frozenSlots, IntSupplier workerIndex) {
     this.stores = stores;
     this.bodies = bodies;
-    this.frozen = frozen;
-    this.worker = worker;
+    this.frozenSlots = frozenSlots;
+    this.workerIndex = workerIndex;
   }
 
   /**
    * Returns key operations on the same store whose stale reads report the given index as that of
    * the answering worker.
    */
-  public StoreKeys onWorker(IntSupplier index) {
-    return new StoreKeys(stores, bodies, frozen, index);
+  public StoreKeys withWorkerIndex(IntSupplier index) {
+    return new StoreKeys(stores, bodies, frozenSlots, index);
   }
 
   @Override
@@ -112,7 +113,7 @@ public final class StoreKeys implements KeyOperations {
             ? Optional.empty()
             : view.metadata(key).flatMap(found -> PartDigests.describe(found, view::get));
     try {
-      listener.answeredBy(worker.getAsInt(), view.age());
+      listener.answeredBy(workerIndex.getAsInt(), view.age());
     } catch (RuntimeException e) {
       value.ifPresent(OpenValue::close);
       throw e;
@@ -257,13 +258,13 @@ public final class StoreKeys implements KeyOperations {
   private PutOutcome commit(Store store, Key key, PutRequest request) {
     AtomicBoolean isHandedOver = new AtomicBoolean();
     try {
-      return admitted(
+      return runWithinQuota(
           store,
           key,
           demand(store, key, request),
           () -> {
             isHandedOver.set(true);
-            return frozen.write(store.slots(), () -> store.put(key, request));
+            return frozenSlots.write(store.slots(), () -> store.put(key, request));
           });
     } catch (KittenException e) {
       if (!isHandedOver.get() || e instanceof SlotFrozenException) {
@@ -296,7 +297,7 @@ public final class StoreKeys implements KeyOperations {
   }
 
   /** Runs a write if the quota of its bucket has room for it. */
-  private static <T> T admitted(
+  private static <T> T runWithinQuota(
       Store store, Key key, Optional<QuotaGuard.Demand> demand, Supplier<T> write) {
     try (Admission admission = store.buckets().quotas().admit(demand.stream().toList())) {
       admission.require(key);
@@ -363,11 +364,11 @@ public final class StoreKeys implements KeyOperations {
   @Override
   public KeyOutcome run(KeyCall.Change change) {
     return outcome(
-        change, call(store -> frozen.write(store.slots(), () -> admitAndRun(store, change))));
+        change, call(store -> frozenSlots.write(store.slots(), () -> admitAndRun(store, change))));
   }
 
   private static Optional<Metadata> admitAndRun(Store store, KeyCall.Change change) {
-    return admitted(store, change.key(), demandOf(store, change), () -> store.change(change));
+    return runWithinQuota(store, change.key(), demandOf(store, change), () -> store.change(change));
   }
 
   /** What a change adds to a bucket with a quota; empty if it needs no room there. */
@@ -404,7 +405,7 @@ public final class StoreKeys implements KeyOperations {
     try {
       return stores.call(call);
     } catch (IOException e) {
-      throw new KittenException(ErrorCode.INTERNAL, KittenException.DEFECT, e);
+      throw new KittenException(ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, e);
     }
   }
 }

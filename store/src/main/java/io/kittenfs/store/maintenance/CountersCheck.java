@@ -90,7 +90,7 @@ public final class CountersCheck {
           (key, value) -> tally(key).counted = GenerationState.decode(value).counters());
       readRows(cursor, RowKeys.liveBlobs(), (key, value) -> blobs++);
       readRows(cursor, RowKeys.names(), (key, value) -> addNames(NameEntry.decode(value)));
-      readRows(cursor, RowKeys.keptNames(), (key, value) -> addNames(NameEntry.decode(value)));
+      readRows(cursor, RowKeys.formerNames(), (key, value) -> addNames(NameEntry.decode(value)));
       for (byte[] index : List.of(RowKeys.markName(new byte[0]), RowKeys.eventName(new byte[0]))) {
         readRows(cursor, index, (key, value) -> addNames(NameEntry.decode(value)));
       }

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record GapUpdates(
     Database database, CommandLog log, StoreOptions options, StoreClock clock) {
-  private static final int FORMAT = 6;
+  private static final int FORMAT_WITH_GAPS = 6;
 
   private StoreView view() {
     return new StoreView(database::get);
@@ -34,7 +34,7 @@ public record GapUpdates(
    * loss is not recorded yet, records the current time.
    */
   public void catchUp() {
-    catchUp(options.commonFormat().getAsInt() >= FORMAT);
+    catchUp(options.commonFormat().getAsInt() >= FORMAT_WITH_GAPS);
   }
 
   private void catchUp(boolean mayBegin) {
@@ -44,14 +44,14 @@ public record GapUpdates(
   }
 
   /** The gaps that may concern keys with a prefix, in this copy. */
-  public StoreGaps below(String prefix) {
+  public StoreGaps gapsUnderPrefix(String prefix) {
     StoreView view = view();
     // Read the gaps before the state, into which the oldest gaps may be merged meanwhile.
     List<Gap> gaps =
         (GapRows.folderOf(prefix).isEmpty()
                 ? GapRows.all(database.residentRows()).flatMap(List::stream)
                 : view.gaps(prefix).stream())
-            .filter(gap -> gap.below(prefix).isPresent())
+            .filter(gap -> gap.restrictedToPrefix(prefix).isPresent())
             .toList();
     return view.gapState()
         .map(
@@ -72,7 +72,7 @@ public record GapUpdates(
   public Optional<StoreGaps> ofLeavingSlot() {
     catchUp();
     return view().hasFormat6() || view().lastVersion().version() > 0
-        ? Optional.of(below(""))
+        ? Optional.of(gapsUnderPrefix(""))
         : Optional.empty();
   }
 

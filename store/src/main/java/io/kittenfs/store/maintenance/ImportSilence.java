@@ -16,7 +16,7 @@ public final class ImportSilence {
    * How long the source of a move may send nothing before the import is abandoned. This is longer
    * than a source waits for one step of a move, and longer than a restart or an election takes.
    */
-  public static final Duration MAX = Duration.ofMinutes(1);
+  public static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
   private final LongSupplier nanoTime;
   private final Map<Object, SlotArrival> openStreams = new HashMap<>();
@@ -41,8 +41,8 @@ public final class ImportSilence {
   }
 
   /**
-   * Returns the imports that have had no stream for {@link #MAX}, counted from the first call that
-   * found them without one.
+   * Returns the imports that have had no stream for {@link #MAX_SILENCE}, counted from the first
+   * call that found them without one.
    *
    * @param importing all imports of the store
    */
@@ -53,7 +53,7 @@ public final class ImportSilence {
         .filter(arrival -> !openStreams.containsValue(arrival))
         .forEach(arrival -> silentSince.putIfAbsent(arrival, now));
     return importing.stream()
-        .filter(arrival -> now - silentSince.getOrDefault(arrival, now) >= MAX.toNanos())
+        .filter(arrival -> now - silentSince.getOrDefault(arrival, now) >= MAX_SILENCE.toNanos())
         .toList();
   }
 

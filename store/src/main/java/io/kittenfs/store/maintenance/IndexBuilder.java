@@ -54,7 +54,7 @@ public final class IndexBuilder {
   void restart() {
     hasFailed = false;
     walks.clear();
-    walks.add(new RowWalk(database, RowKeys.keptNames()));
+    walks.add(new RowWalk(database, RowKeys.formerNames()));
     walks.add(new RowWalk(database, RowKeys.name(PartKey.PREFIX.getBytes(StandardCharsets.UTF_8))));
     begin();
   }
@@ -106,7 +106,7 @@ public final class IndexBuilder {
     walk.step(
         cursor -> {
           Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
-          if (cursor.key()[0] == RowKeys.keptNames()[0]) {
+          if (cursor.key()[0] == RowKeys.formerNames()[0]) {
             former.add(key);
           } else if (UploadName.idIn(key).isPresent()) {
             uploads.add(key);

@@ -62,7 +62,7 @@ public final class Janitor implements Leadership, AutoCloseable {
    * How often the janitor looks for kept values, held values, remembered results and change marks
    * whose time is over, in milliseconds.
    */
-  private static final long FORGET_MILLIS = 60_000;
+  private static final long OLD_RECORD_SEARCH_INTERVAL_MILLIS = 60_000;
 
   private static final Duration REPORT_PAUSE = Duration.ofMinutes(1);
 
@@ -85,16 +85,16 @@ public final class Janitor implements Leadership, AutoCloseable {
    * Kept values that were deleted up to this time must be removed early to make room; in
    * milliseconds since 1970.
    */
-  private final AtomicLong unwantedUpTo = new AtomicLong(NEVER);
+  private final AtomicLong purgeKeptUpToMillis = new AtomicLong(NEVER);
 
   /** Receives the size of each kept value that was removed early. */
-  private final LongConsumer givenUp;
+  private final LongConsumer onKeptValuePurged;
 
   /** When the layers were last searched for old records, in milliseconds; used only by the task. */
-  private long forgotAt = NEVER;
+  private long lastOldRecordSearchMillis = NEVER;
 
   /** The command index at which there was last nothing to do; used only by the task. */
-  private long quietAt = NEVER;
+  private long idleAtCommandIndex = NEVER;
 
   /**
    * Why the last correction of dates failed, so that each reason is logged once; used only by the
@@ -106,21 +106,21 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final Set<Generation> unreadable = new HashSet<>();
 
   // What was removed since the last line in the log, and its time; used only by the task.
-  private long expired;
-  private long forgotten;
+  private long removedExpiredKeys;
+  private long removedUndoValues;
   private long reportedAt;
 
   private volatile int pendingSweeps;
   private volatile long pinnedBlobs;
 
-  private final Mutex changing;
+  private final Mutex lifecycleLock;
 
-  /** Null while this node does not lead; changed under {@link #changing}. */
+  /** Null while this node does not lead; changed under {@link #lifecycleLock}. */
   private volatile Job task;
 
   private volatile IdlePause idle;
 
-  /** Guarded by {@link #changing}. */
+  /** Guarded by {@link #lifecycleLock}. */
   private boolean closed;
 
   private record Generation(int slot, int generation) {}
@@ -136,8 +136,8 @@ public final class Janitor implements Leadership, AutoCloseable {
       IndexBuilder indexes,
       UsageCount usage,
       ClockWatch watch,
-      LongConsumer givenUp) {
-    this.givenUp = givenUp;
+      LongConsumer onKeptValuePurged) {
+    this.onKeptValuePurged = onKeptValuePurged;
     this.database = slots.database();
     this.options = options;
     this.log = log;
@@ -153,12 +153,12 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.rules = new RuleUpdates(database, log, options);
     this.gaps = new GapUpdates(database, log, options, clock);
     this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
-    this.changing = new Mutex(clock.scheduler());
+    this.lifecycleLock = new Mutex(clock.scheduler());
   }
 
   @Override
   public void leading() {
-    changing.run(this::start);
+    lifecycleLock.run(this::start);
   }
 
   private void start() {
@@ -166,7 +166,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       return;
     }
     submit(new FormatCommand(options.slots(), options.owned()));
-    horizons.accountForRecovery();
+    horizons.invalidateCursorsAfterRecovery();
     indexes.restart();
     usage.begin();
     abortImports();
@@ -207,7 +207,7 @@ public final class Janitor implements Leadership, AutoCloseable {
    */
   @Override
   public void following() {
-    changing.run(this::stop);
+    lifecycleLock.run(this::stop);
   }
 
   private void stop() {
@@ -224,7 +224,7 @@ public final class Janitor implements Leadership, AutoCloseable {
    */
   @Override
   public void close() {
-    changing.run(
+    lifecycleLock.run(
         () -> {
           closed = true;
           stop();
@@ -243,14 +243,16 @@ public final class Janitor implements Leadership, AutoCloseable {
    * Asks the janitor to remove the values kept for undo that were deleted or replaced up to a time,
    * in milliseconds since 1970. Does not wait. See {@link Store#purgeUndoValues}.
    */
-  public void forgetDeletedUpTo(long millis) {
-    unwantedUpTo.accumulateAndGet(millis, Math::max);
+  public void purgeKeptValuesUpTo(long millis) {
+    purgeKeptUpToMillis.accumulateAndGet(millis, Math::max);
     wake();
   }
 
   /** Whether kept values are being removed early to make room. */
-  boolean isForgetting() {
-    return unwantedUpTo.get() != NEVER && !isClosed() && options.keepDeleted().get().isPresent();
+  boolean isPurgingKeptValues() {
+    return purgeKeptUpToMillis.get() != NEVER
+        && !isClosed()
+        && options.keepDeleted().get().isPresent();
   }
 
   public int pendingSweeps() {
@@ -273,14 +275,14 @@ public final class Janitor implements Leadership, AutoCloseable {
     correctDates();
     options.keepDeleted().get().ifPresent(this::purgeUndoValues);
     long now = log.commandIndex();
-    if (now != quietAt) {
-      removeWhatNobodySees(now);
+    if (now != idleAtCommandIndex) {
+      removeExpiredAndDroppedData(now);
     }
     report();
     indexes.run(this::isClosed);
     usage.run(this::isClosed);
     Job own = task;
-    return now == quietAt && own != null ? idle.after(own) : options.pause();
+    return now == idleAtCommandIndex && own != null ? idle.nextPause(own) : options.pause();
   }
 
   /**
@@ -306,13 +308,13 @@ public final class Janitor implements Leadership, AutoCloseable {
   private void purgeUndoValues(Duration keep) {
     SlotSweep sweep = sweep();
     if (watch.mayEndPeriods()) {
-      clock.millisForDeleting().ifPresent(now -> forgetOld(sweep, keep, now));
+      clock.millisForDeleting().ifPresent(now -> removeOldRecords(sweep, keep, now));
     }
-    long upTo = unwantedUpTo.get();
+    long upTo = purgeKeptUpToMillis.get();
     if (upTo != NEVER) {
       LongSummaryStatistics sizes = new LongSummaryStatistics();
       try {
-        sweep.giveUp(upTo, givenUp.andThen(sizes));
+        sweep.purgeKeptValues(upTo, onKeptValuePurged.andThen(sizes));
       } finally {
         if (sizes.getCount() > 0) {
           LOGGER.warn(
@@ -320,30 +322,34 @@ public final class Janitor implements Leadership, AutoCloseable {
               sizes.getCount(),
               sizes.getSum());
         }
-        unwantedUpTo.compareAndSet(upTo, NEVER);
+        purgeKeptUpToMillis.compareAndSet(upTo, NEVER);
       }
     }
   }
 
-  private void forgetOld(SlotSweep sweep, Duration keep, long now) {
-    if (Math.abs(now - forgotAt) >= FORGET_MILLIS) {
-      forgotten += sweep.forget(Layer.KEPT, now - keep.toMillis());
-      forgotten += sweep.forget(Layer.HELD, clock.millisForReleasing().orElse(0) - keep.toMillis());
-      sweep.forget(Layer.ANSWERS, now - IdempotentPut.REMEMBERED.toMillis());
-      sweep.forgetMarks(now);
-      expired += sweep.expireByVersion(now);
-      forgotAt = now;
+  private void removeOldRecords(SlotSweep sweep, Duration keep, long now) {
+    if (Math.abs(now - lastOldRecordSearchMillis) >= OLD_RECORD_SEARCH_INTERVAL_MILLIS) {
+      removedUndoValues += sweep.removeWrittenUpTo(Layer.KEPT, now - keep.toMillis());
+      removedUndoValues +=
+          sweep.removeWrittenUpTo(
+              Layer.HELD, clock.millisForReleasing().orElse(0) - keep.toMillis());
+      sweep.removeWrittenUpTo(Layer.ANSWERS, now - IdempotentPut.RESULT_RETENTION.toMillis());
+      sweep.removeOldMarks(now);
+      removedExpiredKeys += sweep.expireByVersion(now);
+      lastOldRecordSearchMillis = now;
     }
   }
 
   /** Logs what was removed, at most once a minute, because keys may expire all the time. */
   private void report() {
     long now = clock.steady().getAsLong();
-    if (expired + forgotten > 0 && now - reportedAt >= REPORT_PAUSE.toNanos()) {
+    if (removedExpiredKeys + removedUndoValues > 0 && now - reportedAt >= REPORT_PAUSE.toNanos()) {
       LOGGER.info(
-          "Removed {} expired keys and {} values that were kept for undo", expired, forgotten);
-      expired = 0;
-      forgotten = 0;
+          "Removed {} expired keys and {} values that were kept for undo",
+          removedExpiredKeys,
+          removedUndoValues);
+      removedExpiredKeys = 0;
+      removedUndoValues = 0;
       reportedAt = now;
     }
   }
@@ -352,16 +358,16 @@ public final class Janitor implements Leadership, AutoCloseable {
     return new SlotSweep(database, log, clock.scheduler(), this::isClosed);
   }
 
-  private void removeWhatNobodySees(long now) {
+  private void removeExpiredAndDroppedData(long now) {
     endDeadMoves();
     endSilentImports();
     if (!watch.mayBeAhead()) {
-      clock.millisForDeleting().ifPresent(millis -> expired += sweep().expire(millis));
+      clock.millisForDeleting().ifPresent(millis -> removedExpiredKeys += sweep().expire(millis));
     }
     sweep().removeChanges();
     sweepGenerations();
     deleteBlobs();
-    quietAt = hasNothingToDo() ? now : NEVER;
+    idleAtCommandIndex = hasNothingToDo() ? now : NEVER;
   }
 
   /** Whether there will be nothing to do before the next command. */
@@ -463,7 +469,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       List<BlobId> needed = new ArrayList<>();
       walk.step(
           cursor ->
-              (pins.allows(Longs.fromByteArray(cursor.value())) ? dead : needed)
+              (pins.allowsRemovalOf(Longs.fromByteArray(cursor.value())) ? dead : needed)
                   .add(BlobId.of(RowKeys.withoutFamily(cursor.key()))));
       if (!dead.isEmpty()) {
         submit(new SweepCommand.Blobs(dead));

@@ -13,7 +13,7 @@ public final class LiveMoves {
    * The placeholder for the number of a move whose first command has not returned yet. Real move
    * numbers are above 0.
    */
-  private static final long BEGINNING = 0;
+  private static final long UNKNOWN_MOVE_NUMBER = 0;
 
   private final Map<Integer, Long> moves = new ConcurrentHashMap<>();
 
@@ -22,17 +22,17 @@ public final class LiveMoves {
    * abandoned by mistake.
    */
   public void begin(int slot) {
-    moves.putIfAbsent(slot, BEGINNING);
+    moves.putIfAbsent(slot, UNKNOWN_MOVE_NUMBER);
   }
 
   /** Sets the number that a move got from its command. */
-  public void began(SlotArrival arrival) {
+  public void setMoveNumber(SlotArrival arrival) {
     moves.put(arrival.slot(), arrival.move());
   }
 
   /** Removes a move whose first command failed, or may have failed. */
   public void didNotBegin(int slot) {
-    moves.remove(slot, BEGINNING);
+    moves.remove(slot, UNKNOWN_MOVE_NUMBER);
   }
 
   /** Removes a move when its thread has stopped running it. */

@@ -83,9 +83,9 @@ public final class Reclaimer implements AutoCloseable {
   private static final int INTERVALS_PER_TABLE_CHECK = 10;
 
   private final Database database;
-  private final DeadBytes dead;
+  private final DeadBytes deadBytes;
   private final Compactor compactor;
-  private final ReplacedTables replaced;
+  private final ReplacedTables replacedTables;
   private final SpaceGuard space;
   private final Damage damage;
   private final Scheduler scheduler;
@@ -97,7 +97,7 @@ public final class Reclaimer implements AutoCloseable {
   private final Map<Byte, Long> tableBytes = new ConcurrentHashMap<>();
 
   /** Whether a write has been waiting for room since the last passes were planned. */
-  private volatile boolean isAwaited;
+  private volatile boolean isWriteWaitingForRoom;
 
   /** Whether the compaction lacks room, or has been waiting for a cursor for a while. */
   private volatile boolean isStalled;
@@ -119,9 +119,9 @@ public final class Reclaimer implements AutoCloseable {
 
   public Reclaimer(Database database, SpaceGuard space, Damage damage, Upkeep upkeep) {
     this.database = database;
-    this.dead = database.deadBytes();
+    this.deadBytes = database.deadBytes();
     this.compactor = new Compactor(database);
-    this.replaced = new ReplacedTables(database, compactor);
+    this.replacedTables = new ReplacedTables(database, compactor);
     this.space = space;
     this.damage = damage;
     this.scheduler = upkeep.scheduler();
@@ -145,9 +145,9 @@ public final class Reclaimer implements AutoCloseable {
     try {
       if (!knowsDeadBytes) {
         for (byte family : RowKeys.diskFamilies()) {
-          dead.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
+          deadBytes.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
         }
-        dead.add(RECORDS, -StoreTotals.of(database.residentRows()).minRecordBytes());
+        deadBytes.add(RECORDS, -StoreTotals.of(database.residentRows()).minRecordBytes());
       }
       measureTables();
     } catch (KittenException e) {
@@ -178,12 +178,12 @@ public final class Reclaimer implements AutoCloseable {
    * Starts to compact dead rows without delay, because a write is waiting for disk space. Does not
    * block. Returns false if there is nothing to free or the compaction is stalled.
    */
-  boolean hurry() {
+  boolean requestUrgentCompaction() {
     if (reclaimableBytes() == 0) {
       return false;
     }
-    if (!isAwaited) {
-      isAwaited = true;
+    if (!isWriteWaitingForRoom) {
+      isWriteWaitingForRoom = true;
       task.wake();
     }
     return !isStalled;
@@ -194,9 +194,9 @@ public final class Reclaimer implements AutoCloseable {
    * only if removing dead rows frees room cheaply: deleting is how users free a full disk, so it
    * must stay fast.
    */
-  public boolean makesRoomToKeep() {
+  public boolean tryMakeRoomForKeptValue() {
 
-    if (dead.of(RECORDS) < MAX_DEAD_SHARE * sizeOf(RECORDS)) {
+    if (deadBytes.of(RECORDS) < MAX_DEAD_SHARE * sizeOf(RECORDS)) {
       return false;
     }
     try {
@@ -208,18 +208,18 @@ public final class Reclaimer implements AutoCloseable {
   }
 
   private long room() {
-    long room = isAwaited ? 0 : space.room();
+    long room = isWriteWaitingForRoom ? 0 : space.room();
     return space.isFull() ? Math.min(0, room) : room;
   }
 
   private long bytesDueWith(long room) {
-    return familiesDueWith(room).mapToLong(dead::of).sum();
+    return familiesDueWith(room).mapToLong(deadBytes::of).sum();
   }
 
   private Stream<Byte> familiesDueWith(long room) {
     return Bytes.asList(RowKeys.diskFamilies()).stream()
-        .filter(family -> !isSuspended() && dead.of(family) >= MIN_DEAD_BYTES)
-        .filter(family -> dead.of(family) >= dueShare(family, room) * sizeOf(family));
+        .filter(family -> !isSuspended() && deadBytes.of(family) >= MIN_DEAD_BYTES)
+        .filter(family -> deadBytes.of(family) >= dueShare(family, room) * sizeOf(family));
   }
 
   private double dueShare(byte family, long room) {
@@ -241,7 +241,7 @@ public final class Reclaimer implements AutoCloseable {
 
   private Duration run() {
     try {
-      return isSuspended() ? interval : damage.watch(this::step);
+      return isSuspended() ? interval : damage.recordReadFailures(this::step);
     } catch (UncheckedIOException e) {
       fail(e);
     } catch (KittenException e) {
@@ -265,17 +265,20 @@ public final class Reclaimer implements AutoCloseable {
       plan(began, yields);
     }
     boolean advances = !passes.isEmpty() && !(yields && began - pauseEndsAt < 0);
-    boolean flushes = space.isShort() && compactor.unmergedBytes() > MAX_UNMERGED_BYTES;
-    boolean removes = passes.isEmpty() && (!wasBusy || space.isShort()) && hasReplacedTables(began);
+    boolean flushes = space.isLowOnSpace() && compactor.unmergedBytes() > MAX_UNMERGED_BYTES;
+    boolean removes =
+        passes.isEmpty() && (!wasBusy || space.isLowOnSpace()) && hasReplacedTables(began);
     if (!advances && !flushes && !removes) {
-      return passes.isEmpty() && !wasBusy && !space.isShort() ? idle.after(task) : interval;
+      return passes.isEmpty() && !wasBusy && !space.isLowOnSpace()
+          ? idle.nextPause(task)
+          : interval;
     }
     if (compactor.isBlocked()) {
       isStalled = ++cursorPolls > MAX_CURSOR_POLLS;
       return isStalled ? interval : POLL_INTERVAL;
     }
     cursorPolls = 0;
-    if (space.isShort() && compactor.isBehind()) {
+    if (space.isLowOnSpace() && compactor.isBehind()) {
       return POLL_INTERVAL;
     }
     isStalled = !hasRoom();
@@ -288,7 +291,7 @@ public final class Reclaimer implements AutoCloseable {
         return Duration.ZERO;
       }
       if (removes) {
-        replaced.remove();
+        replacedTables.remove();
       } else {
         compactor.flush();
       }
@@ -303,7 +306,7 @@ public final class Reclaimer implements AutoCloseable {
       return false;
     }
     tablesCheckedAt = now;
-    return replaced.check();
+    return replacedTables.check();
   }
 
   private void advance(long began) throws IOException {
@@ -317,22 +320,22 @@ public final class Reclaimer implements AutoCloseable {
 
   private void measureTables() {
     for (byte family : RowKeys.diskFamilies()) {
-      if (dead.of(family) >= MIN_DEAD_BYTES) {
+      if (deadBytes.of(family) >= MIN_DEAD_BYTES) {
         tableBytes.put(family, compactor.tableBytes(KeyRange.ofFamily(family)));
       }
     }
   }
 
   private void plan(long now, boolean yields) {
-    discountWhatIsGone();
+    capDeadBytesEstimate();
     long room = room();
-    isAwaited = false;
+    isWriteWaitingForRoom = false;
     List<Byte> due = familiesDueWith(room).toList();
     if (due.isEmpty()) {
       isStalled = false;
       hasWarned = false;
     }
-    if (due.isEmpty() && !database.deadRuns().hasNews()) {
+    if (due.isEmpty() && !database.deadRuns().hasNewSamples()) {
       waitingSince = now;
     } else if (!yields || now - waitingSince >= MAX_DELAY.toNanos()) {
       // Compact down to half the threshold, so that the dead rows that remain do not trigger the
@@ -351,15 +354,15 @@ public final class Reclaimer implements AutoCloseable {
    * Lowers the count of dead records to what the files can still hold: LevelDB has removed the rest
    * by itself.
    */
-  private void discountWhatIsGone() {
-    long counted = dead.of(RECORDS);
+  private void capDeadBytesEstimate() {
+    long counted = deadBytes.of(RECORDS);
     if (counted >= MIN_DEAD_BYTES) {
       // Read the live bytes before the size of the files, so that concurrent writes cannot make
       // the estimate of dead bytes too small.
       long live = StoreTotals.of(database.residentRows()).minRecordBytes();
       long files = database.diskBytes();
       if (files > 0) {
-        dead.add(RECORDS, Math.min(0, files - live - counted));
+        deadBytes.add(RECORDS, Math.min(0, files - live - counted));
       }
     }
   }
@@ -380,7 +383,7 @@ public final class Reclaimer implements AutoCloseable {
    */
   private boolean hasRoom() {
     long free = space.free();
-    long needed = compactor.roomNeeded(Math.max(0, database.diskBytes() - dead.of(RECORDS)));
+    long needed = compactor.roomNeeded(Math.max(0, database.diskBytes() - deadBytes.of(RECORDS)));
     boolean lacksRoom = free < needed;
     if (lacksRoom && !hasWarned && !passes.isEmpty()) {
       hasWarned = true;

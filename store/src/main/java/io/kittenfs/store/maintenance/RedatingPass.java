@@ -91,7 +91,7 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
     step(
         walk,
         (row, entry) -> {
-          Metadata right = dates.of(entry).metadata();
+          Metadata right = dates.corrected(entry).metadata();
           if (!right.equals(entry.metadata())) {
             wrong.put(new Place(RowKeys.slotOf(row), entry.layer()), RowKeys.hashOf(row));
           }
@@ -119,7 +119,7 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
         cursor -> {
           byte[] row = cursor.key();
           int generation = RowKeys.generationOf(row);
-          if (view.slot(RowKeys.slotOf(row)).showsAsOwner(generation)) {
+          if (view.slot(RowKeys.slotOf(row)).ownsVisibleGeneration(generation)) {
             decode(cursor.value())
                 .ifPresent(
                     record -> reader.accept(row, new HistoryEntry(Layer.of(generation), record)));

@@ -24,7 +24,7 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
   }
 
   private long version() {
-    return new StoreView(database::get).writeVersion();
+    return new StoreView(database::get).rulesVersion();
   }
 
   /**
@@ -36,7 +36,7 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
     ClusterSettings known = options.buckets().rules().get();
     boolean queuesEvents = options.commonFormat().getAsInt() >= Releases.FORMAT;
     if (known.storeVersion(queuesEvents) > version()) {
-      applyRules(known.forStores(queuesEvents));
+      applyRules(known.writeRulesForStores(queuesEvents));
     }
     return version();
   }

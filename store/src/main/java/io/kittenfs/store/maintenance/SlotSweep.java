@@ -88,15 +88,15 @@ final class SlotSweep {
 
   /** Removes the keys that have expired by a time, and returns their number. */
   long expire(long now) {
-    long reached = view.time(now).millis();
+    long reached = view.expiryTime(now).millis();
     return sweep(
         RowKeys.expiries(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
-        batch -> Optional.of(expiry(batch, now)));
+        batch -> Optional.of(expireCommand(batch, now)));
   }
 
-  private static Command<?> expiry(List<byte[]> some, long now) {
+  private static Command<?> expireCommand(List<byte[]> some, long now) {
     return new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now);
   }
 
@@ -106,8 +106,8 @@ final class SlotSweep {
    * even with the same expiry time, so this reads the record of each key.
    */
   long expireByVersion(long now) {
-    ExpiryTime time = view.time(now);
-    long reached = time.reached() / Metadata.PER_MILLI;
+    ExpiryTime time = view.expiryTime(now);
+    long reached = time.reached() / Metadata.VERSIONS_PER_MILLI;
     AtomicLong removed = new AtomicLong();
     if (reached > time.millis()) {
       sweep(
@@ -116,9 +116,11 @@ final class SlotSweep {
           key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
           batch -> {
             List<byte[]> over =
-                batch.stream().filter(key -> record(key).filter(time::isOver).isPresent()).toList();
+                batch.stream()
+                    .filter(key -> record(key).filter(time::hasExpired).isPresent())
+                    .toList();
             removed.addAndGet(over.size());
-            return over.isEmpty() ? Optional.empty() : Optional.of(expiry(over, now));
+            return over.isEmpty() ? Optional.empty() : Optional.of(expireCommand(over, now));
           });
     }
     return removed.get();
@@ -129,7 +131,7 @@ final class SlotSweep {
     sweep(
         RowKeys.changes(),
         key -> RowKeys.changes(RowKeys.slotOf(key), RowKeys.moveOf(key)),
-        this::isOver,
+        this::hasMoveEnded,
         batch ->
             Optional.of(
                 new SweepCommand.Changes(
@@ -141,14 +143,14 @@ final class SlotSweep {
    * returns their number.
    */
   @CanIgnoreReturnValue
-  long forget(Layer layer, long upToMillis) {
-    return forget(layer, upToMillis, key -> {});
+  long removeWrittenUpTo(Layer layer, long upToMillis) {
+    return removeWrittenUpTo(layer, upToMillis, key -> {});
   }
 
   @CanIgnoreReturnValue
-  private long forget(Layer layer, long upToMillis, Consumer<byte[]> beforeRemoval) {
+  private long removeWrittenUpTo(Layer layer, long upToMillis, Consumer<byte[]> beforeRemoval) {
     return sweep(
-        RowKeys.timesOfOthers(),
+        RowKeys.writeTimes(),
         SlotSweep::generation,
         key -> RowKeys.timeOf(key) <= upToMillis && isWritable(key, layer),
         some -> {
@@ -163,10 +165,10 @@ final class SlotSweep {
    *
    * @param gone receives the size of each value that is gone, also if this fails halfway
    */
-  void giveUp(long upToMillis, LongConsumer gone) {
+  void purgeKeptValues(long upToMillis, LongConsumer gone) {
     Map<byte[], Long> sizes = new TreeMap<>(Arrays::compareUnsigned);
     try {
-      forget(
+      removeWrittenUpTo(
           Layer.KEPT,
           upToMillis,
           key -> record(key).ifPresent(kept -> sizes.put(key, kept.metadata().size())));
@@ -184,11 +186,11 @@ final class SlotSweep {
    * Removes the feed's change marks that are too old, and the oldest marks of slots that have too
    * many.
    */
-  void forgetMarks(long nowMillis) {
+  void removeOldMarks(long nowMillis) {
     long upTo = nowMillis - ChangeMark.LIFETIME.toMillis();
     Map<Integer, AtomicLong> excess = new HashMap<>();
     sweep(
-        RowKeys.timesOfOthers(),
+        RowKeys.writeTimes(),
         SlotSweep::generation,
         key ->
             isWritable(key, Layer.MARKS)
@@ -218,7 +220,7 @@ final class SlotSweep {
   OptionalLong cutoffFor(long bytes) {
     Queue<byte[]> oldestOfEachSlot = new PriorityQueue<>(Comparator.comparingLong(RowKeys::timeOf));
     sweep(
-        RowKeys.timesOfOthers(),
+        RowKeys.writeTimes(),
         SlotSweep::generation,
         key -> {
           if (isWritable(key, Layer.KEPT)) {
@@ -272,14 +274,15 @@ final class SlotSweep {
   private boolean isWritable(byte[] timeKey, Layer layer) {
     SlotState state = view.slot(RowKeys.slotOf(timeKey));
     return (state.role() == SlotRole.OWNED || state.role() == SlotRole.MOVING)
-        && layer.in(state.generation()) == RowKeys.generationOf(timeKey);
+        && layer.generationNumber(state.generation()) == RowKeys.generationOf(timeKey);
   }
 
   /** Submits the commands of all batches before it waits, so that they share their syncs. */
   private void submit(List<List<byte[]>> batches, Removal removal) {
     List<Optional<Command<?>>> commands = batches.stream().map(removal::of).toList();
     List<CompletableFuture<?>> results =
-        log.submitTogether(() -> commands.stream().<CompletableFuture<?>>map(this::begin).toList());
+        log.submitTogether(
+            () -> commands.stream().<CompletableFuture<?>>map(this::submitIfPresent).toList());
     for (int i = 0; i < batches.size(); i++) {
       try {
         CommandLog.await(scheduler, results.get(i));
@@ -297,13 +300,13 @@ final class SlotSweep {
     }
   }
 
-  private CompletableFuture<?> begin(Optional<Command<?>> command) {
+  private CompletableFuture<?> submitIfPresent(Optional<Command<?>> command) {
     return command.isPresent()
         ? log.submit(command.get())
         : CompletableFuture.completedFuture(null);
   }
 
-  private boolean isOver(byte[] changeKey) {
+  private boolean hasMoveEnded(byte[] changeKey) {
     SlotState state = view.slot(RowKeys.slotOf(changeKey));
     long move = RowKeys.moveOf(changeKey);
     return !state.isIn(SlotRole.MOVING, move) && !state.isIn(SlotRole.FROZEN, move);
@@ -323,7 +326,7 @@ final class SlotSweep {
     byte[] from = family;
     while (from != null && !closed.getAsBoolean()) {
       List<byte[]> step = new ArrayList<>();
-      from = fill(step, family, from, partOf, isDue);
+      from = collectDueKeys(step, family, from, partOf, isDue);
       Map<ByteBuffer, List<byte[]>> byPart = new LinkedHashMap<>();
       for (byte[] key : step) {
         byPart
@@ -340,7 +343,7 @@ final class SlotSweep {
    * Adds the next due index keys to {@code step}, up to the size of one step. Returns the key at
    * which the next step starts, or null if no keys are left.
    */
-  private byte[] fill(
+  private byte[] collectDueKeys(
       List<byte[]> step,
       byte[] family,
       byte[] from,
@@ -353,20 +356,20 @@ final class SlotSweep {
       while (cursor.nextWithin(family)) {
         byte[] key = cursor.key();
         byte[] part = partOf.apply(key);
-        if (step.size() == RowWalk.STEP) {
+        if (step.size() == RowWalk.MAX_ROWS_PER_STEP) {
           return key;
         }
         if (isDue.test(key)) {
           step.add(key);
         } else {
-          cursor.seek(after(part));
+          cursor.seek(keyAfterPrefix(part));
         }
       }
       return null;
     }
   }
 
-  private static byte[] after(byte[] part) {
+  private static byte[] keyAfterPrefix(byte[] part) {
     byte[] after = Arrays.copyOf(part, part.length + MAX_KEY_BYTES);
     Arrays.fill(after, part.length, after.length, (byte) 0xff);
     return after;

@@ -63,7 +63,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   private Duration run() {
     backlog = orElse(0L, reclaimer::backlogBytes);
-    return space.relieve() || backlog > 0 ? POLL_INTERVAL : idle.after(task);
+    return space.freeSpaceInAdvance() || backlog > 0 ? POLL_INTERVAL : idle.nextPause(task);
   }
 
   @Override
@@ -104,12 +104,12 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   @Override
   public boolean reclaimNow() {
-    return reclaimer.hurry();
+    return reclaimer.requestUrgentCompaction();
   }
 
   @Override
   public boolean isRemoving() {
-    if (janitor.isForgetting()) {
+    if (janitor.isPurgingKeptValues()) {
       return true;
     }
     if (janitor.pinnedBlobs() == 0 && orElse(false, this::hasDeadBlobs)) {
@@ -135,7 +135,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   @Override
   public void giveUp(long upToMillis) {
     if (log.role().leads()) {
-      janitor.forgetDeletedUpTo(upToMillis);
+      janitor.purgeKeptValuesUpTo(upToMillis);
     } else {
       peers.purgeUndoValues(upToMillis);
     }

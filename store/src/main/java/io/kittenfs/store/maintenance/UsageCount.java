@@ -52,7 +52,7 @@ public final class UsageCount {
 
   /** Begins the first count, or the one after an upgrade, unless the disk is full. */
   public void begin() {
-    if (!view.counted().hasBegun() && !space.isFull()) {
+    if (!view.countProgress().hasBegun() && !space.isFull()) {
       log.submitAndWait(new CountCommand.Begin(false));
     }
     if (commonFormat.getAsInt() >= Releases.FORMAT && view.mayLackOverhead() && !space.isFull()) {
@@ -77,7 +77,7 @@ public final class UsageCount {
   }
 
   private boolean isDue() {
-    CountProgress progress = view.counted();
+    CountProgress progress = view.countProgress();
     return progress.hasBegun() && !progress.isComplete() && !hasFailed && !space.isFull();
   }
 
@@ -98,7 +98,7 @@ public final class UsageCount {
 
   private Optional<String> difference() {
     try (Cursor cursor = database.cursor()) {
-      if (!new StoreView(cursor::get).counted().isComplete()) {
+      if (!new StoreView(cursor::get).countProgress().isComplete()) {
         return Optional.empty();
       }
       Usage stored = Usage.ZERO;

@@ -29,7 +29,7 @@ public final class Verification implements AutoCloseable {
    * How long verification waits after the store starts, because the disk has other work at that
    * time.
    */
-  private static final Duration AFTER_START = Duration.ofMinutes(1);
+  private static final Duration DELAY_AFTER_START = Duration.ofMinutes(1);
 
   /**
    * The read rate, in bytes per second, at which known damage is verified after a start even if
@@ -39,11 +39,11 @@ public final class Verification implements AutoCloseable {
 
   private final Database database;
   private final Damage damage;
-  private final boolean isOn;
+  private final boolean isEnabled;
   private final VerificationProgress progress;
   private final VerificationPass pass;
   private final Job task;
-  private final LongSupplier steady;
+  private final LongSupplier nanoTime;
   private final long started;
   private final AtomicBoolean isRequested = new AtomicBoolean();
 
@@ -67,9 +67,9 @@ public final class Verification implements AutoCloseable {
       StoreOptions options) {
     this.database = database;
     this.damage = damage;
-    this.isOn = options.verifyRate() > 0;
-    this.steady = clock.steady();
-    this.started = steady.getAsLong();
+    this.isEnabled = options.verifyRate() > 0;
+    this.nanoTime = clock.steady();
+    this.started = nanoTime.getAsLong();
     this.isAfterPowerLoss = database.isAfterPowerLoss();
     this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
     this.progress = new VerificationProgress(databases, damage, clock);
@@ -82,12 +82,12 @@ public final class Verification implements AutoCloseable {
             damage,
             progress,
             checkUsage,
-            isOn ? options.verifyRate() : RECHECK_RATE,
+            isEnabled ? options.verifyRate() : RECHECK_RATE,
             task::isClosed);
   }
 
   public void start() {
-    if (isOn || isAfterPowerLoss || damage.isUnverified()) {
+    if (isEnabled || isAfterPowerLoss || damage.isUnverified()) {
       task.start();
     }
   }
@@ -109,8 +109,9 @@ public final class Verification implements AutoCloseable {
       checkCounters();
     }
     boolean mayRun =
-        damage.isUnverified() || (isOn && steady.getAsLong() - started >= AFTER_START.toNanos());
-    if (isRequested.getAndSet(false) && isOn) {
+        damage.isUnverified()
+            || (isEnabled && nanoTime.getAsLong() - started >= DELAY_AFTER_START.toNanos());
+    if (isRequested.getAndSet(false) && isEnabled) {
       progress.begin();
       pass.run();
     } else if (mayRun && progress.isUnfinished()) {
@@ -120,7 +121,7 @@ public final class Verification implements AutoCloseable {
       progress.begin();
       pass.run();
     } else if (mayRun) {
-      progress.saveSeldom();
+      progress.saveIfIntervalPassed();
     }
     return true;
   }

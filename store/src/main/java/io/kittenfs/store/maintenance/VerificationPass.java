@@ -58,7 +58,7 @@ final class VerificationPass {
    * Generations with more bytes in the database are not compared with their counters, because that
    * needs a long-lived cursor; see {@link RowWalk}.
    */
-  private static final long MAX_AT_ONE_MOMENT = 1L << 30;
+  private static final long MAX_BYTES_FOR_COUNTER_CHECK = 1L << 30;
 
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -103,10 +103,10 @@ final class VerificationPass {
   void run() {
     if (!canReadTables()) {
       progress.abandon();
-    } else if (!reads(this::inOrder)) {
+    } else if (!readsWithoutDamage(this::verifyAllStages)) {
       progress.abandon();
       // Rows behind one that cannot be read may still be readable.
-      boolean unused = reads(this::byName);
+      boolean unused = readsWithoutDamage(this::verifyRecordsByKey);
     }
   }
 
@@ -114,14 +114,14 @@ final class VerificationPass {
   private void step(Stage stage, byte[] place, Runnable work) {
     if (!isClosed() && !progress.hasPassed(stage, place)) {
       work.run();
-      pass(stage, place);
+      recordProgress(stage, place);
     }
   }
 
   /** Records progress, unless the store is closing: the work may then have been interrupted. */
-  private void pass(Stage stage, byte[] place) {
+  private void recordProgress(Stage stage, byte[] place) {
     if (!isClosed()) {
-      progress.pass(stage, place);
+      progress.markVerifiedUpTo(stage, place);
     }
   }
 
@@ -140,7 +140,7 @@ final class VerificationPass {
           } catch (NoSuchFileException e) {
             // A compaction has moved the rows of this table to a newer file.
           }
-          pass(Stage.TABLES, name);
+          recordProgress(Stage.TABLES, name);
         }
       }
       return true;
@@ -161,9 +161,9 @@ final class VerificationPass {
   }
 
   /** Returns whether all rows could be read; records any problem as damage. */
-  private boolean reads(Runnable reading) {
+  private boolean readsWithoutDamage(Runnable reading) {
     try {
-      return damage.watch(
+      return damage.recordReadFailures(
           () -> {
             reading.run();
             return true;
@@ -177,48 +177,48 @@ final class VerificationPass {
     }
   }
 
-  private void inOrder() {
-    generations();
+  private void verifyAllStages() {
+    verifyAllCounters();
     step(Stage.OTHER_ROWS, new byte[] {0}, checkUsage);
-    otherRows();
-    values();
+    readOtherRows();
+    verifyValues();
     if (!isClosed()) {
       progress.finish();
       LOGGER.debug("Verified all data on the disk");
     }
   }
 
-  private void values() {
+  private void verifyValues() {
     NavigableMap<byte[], StoredRecord> large = new TreeMap<>(Arrays::compareUnsigned);
-    inStage(
+    readUnverifiedRows(
         Stage.VALUES,
         RowKeys.records(),
         cursor ->
-            value(
+            verifyValue(
                 Formats.decode(cursor.value(), StoredRecord::decode),
                 record -> large.put(cursor.key(), record)),
         () -> {
-          large.forEach((row, record) -> step(Stage.VALUES, row, () -> largeValue(record)));
+          large.forEach((row, record) -> step(Stage.VALUES, row, () -> verifyLargeValue(record)));
           large.clear();
         });
   }
 
   /** Reads each record by its key, to find out which keys have unreadable records. */
-  private void byName() {
+  private void verifyRecordsByKey() {
     Map<Key, NameEntry> some = new LinkedHashMap<>();
-    inPieces(
+    readInBatches(
         new RowWalk(database, RowKeys.names()),
         cursor ->
             some.put(
                 Key.ofUtf8(RowKeys.withoutFamily(cursor.key())),
                 Formats.decode(cursor.value(), NameEntry::decode)),
         () -> {
-          some.forEach(this::records);
+          some.forEach(this::verifyRecordsOfKey);
           some.clear();
         });
   }
 
-  private void records(Key key, NameEntry name) {
+  private void verifyRecordsOfKey(Key key, NameEntry name) {
     for (int generation : name.generations()) {
       if (isClosed()) {
         return;
@@ -227,31 +227,34 @@ final class VerificationPass {
         byte[] row = database.get(RowKeys.record(name.slot(), generation, key.hash()));
         if (row != null) {
           double unused = limiter.acquire(row.length);
-          value(Formats.decode(row, StoredRecord::decode), this::largeValue);
+          verifyValue(Formats.decode(row, StoredRecord::decode), this::verifyLargeValue);
         }
       } catch (KittenException e) {
         if (e.code() != ErrorCode.INTERNAL) {
           throw e;
         }
-        damage.unreadable(key);
+        damage.recordUnreadable(key);
       }
     }
   }
 
-  private void generations() {
+  private void verifyAllCounters() {
     for (byte[] row : database.residentRows().keySet()) {
       if (row[0] == RowKeys.generations()[0]) {
-        step(Stage.COUNTERS, row, () -> generation(RowKeys.slotOf(row), RowKeys.generationOf(row)));
+        step(
+            Stage.COUNTERS,
+            row,
+            () -> verifyCounters(RowKeys.slotOf(row), RowKeys.generationOf(row)));
       }
     }
   }
 
   /** Compares the counters of a generation with its records, both as of one moment. */
-  private void generation(int slot, int generation) {
+  private void verifyCounters(int slot, int generation) {
     try (Cursor cursor = database.cursor()) {
       byte[] row = cursor.get(RowKeys.generation(slot, generation));
       Counters counted = Formats.decode(row, GenerationState::decode).counters();
-      if (counted.bytes() - counted.blobBytes() > MAX_AT_ONE_MOMENT) {
+      if (counted.bytes() - counted.blobBytes() > MAX_BYTES_FOR_COUNTER_CHECK) {
         return;
       }
       Counters held = Counters.ZERO;
@@ -261,7 +264,7 @@ final class VerificationPass {
         if (isClosed()) {
           return;
         }
-        read(cursor);
+        throttleForRow(cursor);
         held = held.plus(Formats.decode(cursor.value(), StoredRecord::decode));
       }
       if (!counted.equals(held)) {
@@ -279,46 +282,48 @@ final class VerificationPass {
     }
   }
 
-  private void read(Cursor cursor) {
+  private void throttleForRow(Cursor cursor) {
     double unused = limiter.acquire(Math.max(1, cursor.key().length + cursor.value().length));
   }
 
   /** Reads all rows but the records. Their content cannot be checked against anything. */
-  private void otherRows() {
+  private void readOtherRows() {
     byte[] families = RowKeys.diskFamilies().clone();
     UnsignedBytes.sort(families);
     for (byte family : families) {
       if (family != RowKeys.records()[0]) {
-        inStage(Stage.OTHER_ROWS, new byte[] {family}, cursor -> {}, () -> {});
+        readUnverifiedRows(Stage.OTHER_ROWS, new byte[] {family}, cursor -> {}, () -> {});
       }
     }
   }
 
-  private void value(StoredRecord record, Consumer<StoredRecord> large) {
+  private void verifyValue(StoredRecord record, Consumer<StoredRecord> large) {
     if (!(record.value() instanceof InlineValue inline)) {
       large.accept(record);
     } else if (!inline.isWhole()) {
-      damage.value(record);
+      damage.recordDamagedValue(record);
     }
   }
 
   /**
    * Reads the rows of a row family that this stage has not verified yet, in batches as {@link
-   * #inPieces} does, and records the progress after each batch.
+   * #readInBatches} does, and records the progress after each batch.
    */
-  private void inStage(Stage stage, byte[] family, Consumer<Cursor> row, Runnable pause) {
+  private void readUnverifiedRows(
+      Stage stage, byte[] family, Consumer<Cursor> row, Runnable pause) {
     if (progress.hasEnded(stage)) {
       return;
     }
     RowWalk walk = new RowWalk(database, family);
     progress.lastPlace(stage).ifPresent(walk::skipThrough);
     AtomicReference<byte[]> last = new AtomicReference<>();
-    inPieces(
+    readInBatches(
         walk,
         row.andThen(cursor -> last.set(cursor.key())),
         () -> {
           pause.run();
-          Optional.ofNullable(last.getAndSet(null)).ifPresent(place -> pass(stage, place));
+          Optional.ofNullable(last.getAndSet(null))
+              .ifPresent(place -> recordProgress(stage, place));
         });
   }
 
@@ -329,11 +334,11 @@ final class VerificationPass {
    * @param row checks the row under a cursor
    * @param pause runs after every few rows, without an open cursor
    */
-  private void inPieces(RowWalk walk, Consumer<Cursor> row, Runnable pause) {
+  private void readInBatches(RowWalk walk, Consumer<Cursor> row, Runnable pause) {
     while (!walk.hasEnded() && !isClosed()) {
       walk.step(
           cursor -> {
-            read(cursor);
+            throttleForRow(cursor);
             row.accept(cursor);
             return !isClosed();
           });
@@ -341,13 +346,13 @@ final class VerificationPass {
     }
   }
 
-  private void largeValue(StoredRecord record) {
+  private void verifyLargeValue(StoredRecord record) {
     BlobContent blob = BlobContent.of(record).orElseThrow();
     BlobReader opened;
     try {
       opened = files.read(blob.id());
     } catch (NoSuchFileException e) {
-      blobs.missing(record);
+      blobs.handleUnopenedFile(record);
       return;
     } catch (IOException e) {
       // For example because of too many open files, which does not mean that this one is damaged.
@@ -356,12 +361,12 @@ final class VerificationPass {
     }
     try (BlobReader file = opened) {
       if (!isWhole(blob, file)) {
-        blobs.damaged(record);
+        blobs.handleDamagedFile(record);
       }
     } catch (IOException e) {
       if (BlobReader.isDamage(e)) {
         LOGGER.warn("The check of blob {} failed: {}", blob.id().hex(), e.toString());
-        blobs.damaged(record);
+        blobs.handleDamagedFile(record);
       } else {
         LOGGER.error("Blob {} cannot be read; the next check will try again", blob.id().hex(), e);
       }
@@ -383,7 +388,7 @@ final class VerificationPass {
     read(
         file,
         piece -> {
-          progress.passInFile(name, position.addAndGet(piece.remaining()));
+          progress.markVerifiedInFile(name, position.addAndGet(piece.remaining()));
           digest.update(piece);
         });
     return isClosed() || from > 0 || Arrays.equals(digest.digest(), blob.digest().asBytes());

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  */
 final class VerificationProgress {
   private static final Logger LOGGER = LoggerFactory.getLogger(VerificationProgress.class);
-  private static final Duration FIRST = Duration.ofHours(1);
-  private static final Duration PACE = Duration.ofHours(24);
+  private static final Duration DELAY_OF_FIRST_RUN = Duration.ofHours(1);
+  private static final Duration RUN_INTERVAL = Duration.ofHours(24);
   private static final Duration SAVE_INTERVAL = Duration.ofMinutes(1);
   private static final BaseEncoding HEX = BaseEncoding.base16();
 
@@ -78,7 +78,7 @@ final class VerificationProgress {
    * Whether {@link Damage} still knows all damage that the current verification has found. After a
    * restart in the middle of a verification it may not, because those findings are lost.
    */
-  private boolean hasAllDamage;
+  private boolean knowsAllFindings;
 
   /** Reads the file. Without a valid one, the store counts as never verified. */
   VerificationProgress(StoreDatabases databases, Damage damage, StoreClock clock) {
@@ -88,8 +88,10 @@ final class VerificationProgress {
     this.savedAt = clock.steady().getAsLong();
     this.saved = read(databases).orElse(null);
     this.state =
-        saved != null ? saved : new Saved(clock.source().instant().plus(FIRST), null, false, null);
-    this.hasAllDamage = state.isCleanRecheck();
+        saved != null
+            ? saved
+            : new Saved(clock.source().instant().plus(DELAY_OF_FIRST_RUN), null, false, null);
+    this.knowsAllFindings = state.isCleanRecheck();
   }
 
   private static Optional<Saved> read(StoreDatabases databases) {
@@ -125,12 +127,14 @@ final class VerificationProgress {
    */
   boolean isDue() {
     Instant now = now();
-    return !now.isBefore(state.due()) || state.due().isAfter(now.plus(PACE));
+    return !now.isBefore(state.due()) || state.due().isAfter(now.plus(RUN_INTERVAL));
   }
 
   void begin() {
-    hasAllDamage = true;
-    state = new Saved(now().plus(PACE), Position.START, damage.isUnverified(), state.finished());
+    knowsAllFindings = true;
+    state =
+        new Saved(
+            now().plus(RUN_INTERVAL), Position.START, damage.isUnverified(), state.finished());
   }
 
   /**
@@ -139,7 +143,7 @@ final class VerificationProgress {
    * not crash again.
    */
   void resume() {
-    save(at(Position.START));
+    save(stateAt(Position.START));
   }
 
   /** Whether the present verification has already passed a place. */
@@ -171,21 +175,21 @@ final class VerificationProgress {
    * Records that a stage has verified everything up to and including a place (a table's file name
    * or a row's key).
    */
-  void pass(Stage stage, byte[] place) {
+  void markVerifiedUpTo(Stage stage, byte[] place) {
     moveTo(new Position(stage, HEX.encode(place), "", 0));
   }
 
   /** Notes that so many bytes of the next large value are verified. */
-  void passInFile(String file, long bytes) {
+  void markVerifiedInFile(String file, long bytes) {
     position().ifPresent(it -> moveTo(new Position(it.stage(), it.place(), file, bytes)));
   }
 
   private void moveTo(Position position) {
-    state = at(position);
-    saveSeldom();
+    state = stateAt(position);
+    saveIfIntervalPassed();
   }
 
-  private Saved at(Position position) {
+  private Saved stateAt(Position position) {
     return new Saved(
         state.due(),
         position,
@@ -204,7 +208,7 @@ final class VerificationProgress {
   }
 
   private void end(Instant finished) {
-    if (hasAllDamage) {
+    if (knowsAllFindings) {
       damage.verified();
     }
     state = new Saved(state.due(), null, false, finished);
@@ -212,7 +216,7 @@ final class VerificationProgress {
   }
 
   /** Writes the file if it is outdated, at most once a minute. */
-  void saveSeldom() {
+  void saveIfIntervalPassed() {
     if (clock.steady().getAsLong() - savedAt >= SAVE_INTERVAL.toNanos()) {
       save(state);
     }
@@ -220,7 +224,7 @@ final class VerificationProgress {
 
   /** Writes the position of an unfinished verification. */
   void saveUnfinished() {
-    position().ifPresent(it -> save(at(it)));
+    position().ifPresent(it -> save(stateAt(it)));
   }
 
   /** Writes the file. If this fails, the next start only repeats some work. */

@@ -117,8 +117,8 @@ public final class BucketRows {
    * memory.
    */
   public static WriteRules rules(NavigableMap<byte[], byte[]> resident) {
-    long version = new StoreView(resident::get).writeVersion();
-    return rules(version, byBucket(resident, RowKeys.quota("")))
+    long version = new StoreView(resident::get).rulesVersion();
+    return rules(version, byBucket(resident, RowKeys.bucketRules("")))
         .withEvents(
             version,
             Maps.transformValues(

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * What one record adds to the usage of a bucket. Immutable.
  *
- * @param bucket {@link #OUTSIDE} for a key of no bucket
+ * @param bucket {@link #NO_BUCKET} for a key of no bucket
  * @param upload the multipart upload to which the record belongs, as {@link PartKey} identifies it;
  *     empty unless the record is a part of an upload
  */
@@ -21,7 +21,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
    * The bucket name under which keys outside all buckets are counted, so that the counters of all
    * buckets add up to those of the generations.
    */
-  public static final String OUTSIDE = "";
+  public static final String NO_BUCKET = "";
 
   /**
    * The share of a present value. A part of an upload adds only bytes to its bucket, and no object.
@@ -34,7 +34,8 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
     Optional<String> upload = ofPart.flatMap(bucket -> PartKey.of(key)).map(PartKey::upload);
     return upload.isPresent()
         ? new BucketShare(ofPart.orElseThrow(), ofParts(size), upload)
-        : new BucketShare(BucketName.of(key).orElse(OUTSIDE), Usage.of(1, size), Optional.empty());
+        : new BucketShare(
+            BucketName.of(key).orElse(NO_BUCKET), Usage.of(1, size), Optional.empty());
   }
 
   /** The share of a record in a layer that {@link #countsAgainstQuota}. */
@@ -42,13 +43,13 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
     if (value.origin().is(Origin.Trait.LINK) || value.origin().is(Origin.Trait.UNDONE)) {
       // A version that only links to the bytes of another one, and a delete marker that was
       // undone, do not count against the bucket, so that restoring a version needs no quota.
-      return new BucketShare(OUTSIDE, Usage.of(1, 0), Optional.empty());
+      return new BucketShare(NO_BUCKET, Usage.of(1, 0), Optional.empty());
     }
     if (layer == Layer.VALUES) {
       return of(value.key(), value.fields(), value.size());
     }
     return new BucketShare(
-        BucketName.of(value.key()).orElse(OUTSIDE),
+        BucketName.of(value.key()).orElse(NO_BUCKET),
         layer == Layer.HELD
             ? new Usage(0, value.size(), value.size(), 0)
             : Usage.ofVersion(value.size()),

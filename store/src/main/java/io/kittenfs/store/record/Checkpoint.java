@@ -44,7 +44,7 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
               || Arrays.equals(key, RowKeys.format())
               || Arrays.equals(key, RowKeys.registry())
               || Arrays.equals(key, RowKeys.jumpState())
-              || RowKeys.isOfQuotas(key)
+              || RowKeys.isOfWriteRules(key)
               || RowKeys.isOfGaps(key)) {
             add(rest, key, value);
           }

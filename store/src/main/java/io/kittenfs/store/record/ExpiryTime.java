@@ -14,17 +14,17 @@ import java.time.Instant;
  */
 public record ExpiryTime(long millis, long reached) {
   /** Whether the key of a record has expired. */
-  public boolean isOver(StoredRecord record) {
+  public boolean hasExpired(StoredRecord record) {
     if (record.metadata().expires().isEmpty()) {
       return false;
     }
     long end = record.metadata().expires().get().toEpochMilli();
     return end <= millis
-        || (record.metadata().version() <= reached && end <= reached / Metadata.PER_MILLI);
+        || (record.metadata().version() <= reached && end <= reached / Metadata.VERSIONS_PER_MILLI);
   }
 
   /** The time at which a time to live that begins now ends. */
-  public Instant after(Duration ttl) {
+  public Instant expiryAfter(Duration ttl) {
     return Instant.ofEpochMilli(millis + ttl.toMillis());
   }
 }

@@ -83,7 +83,7 @@ public record GapState(
    * A time that the store has surely reached: when its cluster began, or else when it began to
    * record gaps.
    */
-  public long reached() {
+  public long surelyReachedMillis() {
     return founded > 0 || completeFrom == Span.OPEN ? founded : completeFrom;
   }
 

@@ -25,11 +25,11 @@ import java.util.stream.Stream;
  */
 public final class KeyHistory {
   /** The present value and all former ones. */
-  public static final ImmutableSet<Layer> ALL =
+  public static final ImmutableSet<Layer> ALL_LAYERS =
       Sets.immutableEnumSet(Layer.VALUES, Layer.KEPT, Layer.HELD, Layer.VERSIONS);
 
   /** The layers that S3 knows: the present value and the old versions. */
-  public static final ImmutableSet<Layer> VERSIONS =
+  public static final ImmutableSet<Layer> VERSION_LAYERS =
       Sets.immutableEnumSet(Layer.VALUES, Layer.VERSIONS);
 
   private static final Comparator<HistoryEntry> BY_ID = Comparator.comparingLong(HistoryEntry::id);
@@ -78,7 +78,7 @@ public final class KeyHistory {
 
   /** How many former values the key has in a layer. */
   public int count(Layer layer) {
-    return name.count(layer.in(generation));
+    return name.count(layer.generationNumber(generation));
   }
 
   /** The entries of some layers with an id below this one. Reads each when it is needed. */
@@ -97,8 +97,8 @@ public final class KeyHistory {
   public Optional<HistoryEntry> next(long id, Set<Layer> layers) {
     List<HistoryEntry> candidates = new ArrayList<>();
     for (Layer layer : layers) {
-      unordered(layer).filter(entry -> entry.id() < id).ifPresent(candidates::add);
-      ordered(layer, id).ifPresent(candidates::add);
+      entryAtFixedAddress(layer).filter(entry -> entry.id() < id).ifPresent(candidates::add);
+      newestEntryByIdBelow(layer, id).ifPresent(candidates::add);
     }
     return candidates.stream().max(BY_ID);
   }
@@ -107,7 +107,7 @@ public final class KeyHistory {
   public Optional<HistoryEntry> find(VersionId id, Set<Layer> layers) {
     for (Layer layer : layers) {
       Optional<HistoryEntry> found =
-          unordered(layer)
+          entryAtFixedAddress(layer)
               .filter(
                   entry ->
                       id.isNull()
@@ -115,7 +115,7 @@ public final class KeyHistory {
                           : entry.id() == id.value())
               .or(
                   () ->
-                      hasOrdered(layer) && !id.isNull()
+                      mayHaveEntriesById(layer) && !id.isNull()
                           ? at(layer, hash.withId(id.value()))
                           : Optional.empty());
       if (found.isPresent()) {
@@ -126,9 +126,9 @@ public final class KeyHistory {
   }
 
   /** The value that undo brings back: the newest former one that has not expired. */
-  public Optional<HistoryEntry> former(ExpiryTime time) {
+  public Optional<HistoryEntry> newestRestorable(ExpiryTime time) {
     return below(Long.MAX_VALUE, Layer.FORMER)
-        .filter(entry -> !entry.isMarker() && !time.isOver(entry.record()))
+        .filter(entry -> !entry.isMarker() && !time.hasExpired(entry.record()))
         .findFirst();
   }
 
@@ -141,7 +141,7 @@ public final class KeyHistory {
     List<HistoryEntry> twins = new ArrayList<>();
     for (long id = entry.metadata().origin().twin(); id != 0 && id != entry.id(); ) {
       HistoryEntry next =
-          find(new VersionId(id), VERSIONS)
+          find(new VersionId(id), VERSION_LAYERS)
               .filter(any -> twins.size() <= count(Layer.VERSIONS))
               .orElseThrow(KeyHistory::brokenRing);
       twins.add(next);
@@ -151,7 +151,7 @@ public final class KeyHistory {
   }
 
   /** The entry whose record has the bytes of this one: itself, or a twin. */
-  public HistoryEntry holder(HistoryEntry entry) {
+  public HistoryEntry entryWithBytesOf(HistoryEntry entry) {
     return entry.isLink()
         ? twins(entry).stream()
             .filter(twin -> !twin.isLink())
@@ -166,7 +166,8 @@ public final class KeyHistory {
    */
   public HistoryEntry withBytes(HistoryEntry entry) {
     return entry.isLink()
-        ? new HistoryEntry(entry.layer(), entry.record().withBytesOf(holder(entry).record()))
+        ? new HistoryEntry(
+            entry.layer(), entry.record().withBytesOf(entryWithBytesOf(entry).record()))
         : entry;
   }
 
@@ -180,7 +181,7 @@ public final class KeyHistory {
    * value, the kept value, a value held by an earlier release, or the version {@code null}. A layer
    * has at most one such entry per key.
    */
-  private Optional<HistoryEntry> unordered(Layer layer) {
+  private Optional<HistoryEntry> entryAtFixedAddress(Layer layer) {
     if (layer != Layer.VALUES && count(layer) == 0) {
       return Optional.empty();
     }
@@ -189,7 +190,7 @@ public final class KeyHistory {
   }
 
   private Optional<HistoryEntry> at(Layer layer, KeyHash address) {
-    return view.record(name.slot(), layer.in(generation), address)
+    return view.record(name.slot(), layer.generationNumber(generation), address)
         .map(record -> new HistoryEntry(layer, record));
   }
 
@@ -197,27 +198,29 @@ public final class KeyHistory {
    * Whether a layer may have entries of this key under their ids. Without this check, a seek might
    * pass the deleted rows of many other keys.
    */
-  private boolean hasOrdered(Layer layer) {
+  private boolean mayHaveEntriesById(Layer layer) {
     return (layer == Layer.HELD || layer == Layer.VERSIONS) && count(layer) > 0;
   }
 
-  private Optional<HistoryEntry> ordered(Layer layer, long below) {
-    if (!hasOrdered(layer) || below <= 1) {
+  private Optional<HistoryEntry> newestEntryByIdBelow(Layer layer, long below) {
+    if (!mayHaveEntriesById(layer) || below <= 1) {
       return Optional.empty();
     }
-    byte[] from = RowKeys.record(name.slot(), layer.in(generation), hash.withId(below - 1));
+    byte[] from =
+        RowKeys.record(name.slot(), layer.generationNumber(generation), hash.withId(below - 1));
     Optional<HistoryEntry> found = first(layer, from);
     if (found.isEmpty() || found.get().address().equals(hash.withId(found.get().id()))) {
       return found;
     }
     // The row that was found is the unordered entry, whose address lies among the others, so skip
     // it.
-    byte[] its = RowKeys.record(name.slot(), layer.in(generation), found.get().address());
+    byte[] its =
+        RowKeys.record(name.slot(), layer.generationNumber(generation), found.get().address());
     return first(layer, Arrays.copyOf(its, its.length + 1));
   }
 
   private Optional<HistoryEntry> first(Layer layer, byte[] from) {
-    byte[] any = RowKeys.record(name.slot(), layer.in(generation), hash);
+    byte[] any = RowKeys.record(name.slot(), layer.generationNumber(generation), hash);
     return Optional.ofNullable(seek.first(Arrays.copyOf(any, any.length - Long.BYTES), from))
         .map(row -> new HistoryEntry(layer, Formats.decode(row, StoredRecord::decode)));
   }

@@ -20,7 +20,7 @@ import java.util.Arrays;
  */
 public record LastVersion(long version, long turn, long date) {
   /** The accepted difference between the clocks of nodes that lead a group one after another. */
-  private static final int CLOCKS_APART_MILLIS = 2_000;
+  private static final int MAX_CLOCK_DIFFERENCE_MILLIS = 2_000;
 
   /** A value of {@code turn} so early that its time expires no key. */
   private static final long NOTHING_REACHED = 1;
@@ -48,7 +48,7 @@ public record LastVersion(long version, long turn, long date) {
 
   /** The time of a version that the current command has assigned, in milliseconds since 1970. */
   public long dateOf(long given) {
-    return date == 0 ? given / Metadata.PER_MILLI : date;
+    return date == 0 ? given / Metadata.VERSIONS_PER_MILLI : date;
   }
 
   /** Whether the last change is dated far later than a clock says. */
@@ -58,7 +58,7 @@ public record LastVersion(long version, long turn, long date) {
 
   /** The next version at this time. */
   public LastVersion next(long nowMillis) {
-    long byClock = nowMillis * Metadata.PER_MILLI;
+    long byClock = nowMillis * Metadata.VERSIONS_PER_MILLI;
     if (byClock > version) {
       return new LastVersion(byClock, 0, 0);
     }
@@ -85,7 +85,7 @@ public record LastVersion(long version, long turn, long date) {
   }
 
   private boolean isFarBehind(long nowMillis) {
-    return version / Metadata.PER_MILLI - nowMillis > CLOCKS_APART_MILLIS;
+    return version / Metadata.VERSIONS_PER_MILLI - nowMillis > MAX_CLOCK_DIFFERENCE_MILLIS;
   }
 
   /**
@@ -94,7 +94,7 @@ public record LastVersion(long version, long turn, long date) {
    * @param nowMillis the clock of this node; 0 if it must not be used, so that only the changes
    *     show the time
    */
-  public ExpiryTime at(long nowMillis) {
+  public ExpiryTime expiryTimeAt(long nowMillis) {
     boolean clockWasSetBack = nowMillis > 0 && (turn > 0 || isFarBehind(nowMillis));
     return new ExpiryTime(
         clockWasSetBack ? nowMillis : Math.max(nowMillis, millis()), turn > 0 ? turn : version);

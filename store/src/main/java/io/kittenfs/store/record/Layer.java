@@ -60,13 +60,13 @@ public enum Layer {
    *
    * @param generation the generation of the present values
    */
-  public int in(int generation) {
+  public int generationNumber(int generation) {
     return generation | bit;
   }
 
   /**
    * Returns the generation number of the present values, given the generation number of any layer.
-   * The inverse of {@link #in}.
+   * The inverse of {@link #generationNumber}.
    */
   public static int valuesOf(int generation) {
     return generation & ~of(generation).bit;

@@ -39,7 +39,7 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
   /** The entry with one more record in a generation. */
   public NameEntry with(int generation) {
     return isIn(generation)
-        ? counting(generation, 1)
+        ? withCountChangedBy(generation, 1)
         : new NameEntry(
             slot,
             Ints.concat(generations, new int[] {generation}),
@@ -49,13 +49,13 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
   /** The entry with one record less in a generation. */
   public NameEntry without(int generation) {
     if (count(generation) > 1) {
-      return counting(generation, -1);
+      return withCountChangedBy(generation, -1);
     }
     int[] others = Arrays.stream(generations).filter(held -> held != generation).toArray();
     return new NameEntry(slot, others, Arrays.stream(others).map(this::count).toArray());
   }
 
-  private NameEntry counting(int generation, int more) {
+  private NameEntry withCountChangedBy(int generation, int more) {
     int[] changed = counts.clone();
     changed[Ints.indexOf(generations, generation)] += more;
     return new NameEntry(slot, generations, changed);

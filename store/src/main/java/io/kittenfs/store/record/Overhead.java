@@ -18,13 +18,13 @@ public record Overhead(String bucket, long bytes) {
    * The approximate size in bytes of a record's header and its index rows. The number is part of
    * format 6, because stored counters depend on it.
    */
-  private static final int OF_RECORD = 200;
+  private static final int FIXED_BYTES_PER_RECORD = 200;
 
   /**
    * The overhead of a record. The key counts twice, because it is in the record and in an index.
    */
   public static long bytesOf(Key key, RepresentationFields fields) {
-    return OF_RECORD + 2L * key.utf8().length + fields.size();
+    return FIXED_BYTES_PER_RECORD + 2L * key.utf8().length + fields.size();
   }
 
   public static Overhead of(StoredRecord record) {
@@ -41,7 +41,7 @@ public record Overhead(String bucket, long bytes) {
           new String(inline.array(), inline.offset(), inline.length(), StandardCharsets.UTF_8);
       String bucket = target.substring(0, Math.max(0, target.indexOf('/')));
       return new Overhead(
-          BucketName.isValid(bucket) ? bucket : BucketShare.OUTSIDE,
+          BucketName.isValid(bucket) ? bucket : BucketShare.NO_BUCKET,
           bytesOf(key, fields) + 2L * inline.length());
     }
     return new Overhead(BucketShare.of(key, fields, 0).bucket(), bytesOf(key, fields));

@@ -23,13 +23,14 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
    * Returns the record of an entry with its wrong dates corrected. Correcting the result again
    * changes nothing.
    */
-  public StoredRecord of(HistoryEntry entry) {
+  public StoredRecord corrected(HistoryEntry entry) {
     Metadata metadata = entry.metadata();
     long written = metadata.written().toEpochMilli();
     Redating exact =
         metadata.version() <= lastVersion ? new Redating(after, unknown, lastVersion, 0) : this;
     StoredRecord record = entry.record().with(exact.timeline(entry, written));
-    return record.withDates(exact.latest(metadata.stored().toEpochMilli()), exact.latest(written));
+    return record.withDates(
+        exact.latestPossible(metadata.stored().toEpochMilli()), exact.latestPossible(written));
   }
 
   private Timeline timeline(HistoryEntry entry, long written) {
@@ -38,14 +39,14 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
         Layer.FORMER.contains(entry.layer()) && !entry.isMarker() && isWrong(written);
     return new Timeline(
         narrowed(hasWrongEnd ? entry.spans() : was.earlier()),
-        hasWrongEnd ? Span.OPEN : latest(was.since()),
+        hasWrongEnd ? Span.OPEN : latestPossible(was.since()),
         widened(was.lost()),
-        latest(was.expiringSince()));
+        latestPossible(was.expiringSince()));
   }
 
   private List<Span> narrowed(List<Span> spans) {
     return spans.stream()
-        .map(span -> new Span(latest(span.from()), earliest(span.to())))
+        .map(span -> new Span(latestPossible(span.from()), earliestPossible(span.to())))
         .filter(span -> !span.isEmpty())
         .toList();
   }
@@ -55,10 +56,10 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
    * be a wrong date.
    */
   public Span widened(Span span) {
-    return new Span(earliest(span.from()), latest(span.to()));
+    return new Span(earliestPossible(span.from()), latestPossible(span.to()));
   }
 
-  private long earliest(long date) {
+  private long earliestPossible(long date) {
     return isWrong(date) ? unknown.from() : date;
   }
 
@@ -66,7 +67,7 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
    * The latest real time that a date can stand for: the end of the unknown span if the date is
    * wrong, and otherwise the date itself.
    */
-  public long latest(long date) {
+  public long latestPossible(long date) {
     return isWrong(date) ? unknown.to() : date;
   }
 

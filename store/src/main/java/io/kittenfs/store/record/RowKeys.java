@@ -106,7 +106,7 @@ public final class RowKeys {
   }
 
   /** The prefix of the name index of former values: kept and held ones, and old versions. */
-  public static byte[] keptNames() {
+  public static byte[] formerNames() {
     return family('k');
   }
 
@@ -116,7 +116,7 @@ public final class RowKeys {
   }
 
   /** The prefix of the index by time of the layers other than the present values. */
-  public static byte[] timesOfOthers() {
+  public static byte[] writeTimes() {
     return family('x');
   }
 
@@ -168,7 +168,7 @@ public final class RowKeys {
 
   /** The prefix of all expiries of a generation, or of all times in another layer. */
   public static byte[] times(int slot, int generation) {
-    return inGeneration(timesOf(generation), slot, generation, GENERATION_BYTES).array();
+    return inGeneration(timeFamilyOf(generation), slot, generation, GENERATION_BYTES).array();
   }
 
   /**
@@ -177,13 +177,13 @@ public final class RowKeys {
    */
   public static byte[] time(int slot, int generation, Instant time, KeyHash hash) {
     int bytes = GENERATION_BYTES + Long.BYTES + KeyHash.BYTES;
-    return inGeneration(timesOf(generation), slot, generation, bytes)
+    return inGeneration(timeFamilyOf(generation), slot, generation, bytes)
         .putLong(time.toEpochMilli())
         .put(hash.bytes())
         .array();
   }
 
-  private static char timesOf(int generation) {
+  private static char timeFamilyOf(int generation) {
     return Layer.of(generation) == Layer.VALUES ? 'e' : 'x';
   }
 
@@ -256,7 +256,7 @@ public final class RowKeys {
    * The database key of a user's key in the index of former values (kept values, held values and
    * old versions). Like {@link #name}, it also serves as a prefix.
    */
-  public static byte[] keptName(byte[] utf8) {
+  public static byte[] formerName(byte[] utf8) {
     return prefixed('k', utf8);
   }
 
@@ -294,7 +294,7 @@ public final class RowKeys {
   }
 
   /** The key of a bucket's quota and versioning, or the prefix of all such keys. */
-  public static byte[] quota(String bucket) {
+  public static byte[] bucketRules(String bucket) {
     return ascii("mquota/" + bucket);
   }
 
@@ -310,12 +310,12 @@ public final class RowKeys {
   }
 
   /** The key of the version of the bucket rules, 8 bytes. */
-  public static byte[] writeVersion() {
+  public static byte[] rulesVersion() {
     return ascii("mquotas");
   }
 
   /** Whether this is the key of any rules for writes, or of their version. */
-  public static boolean isOfQuotas(byte[] databaseKey) {
+  public static boolean isOfWriteRules(byte[] databaseKey) {
     return Bytes.indexOf(databaseKey, ascii("mquota")) == 0;
   }
 

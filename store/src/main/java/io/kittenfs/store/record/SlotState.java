@@ -43,7 +43,7 @@ public record SlotState(
    * The oldest row format, which has no role and implies that the store owns the slot:
    * generation(4) nextGeneration(4).
    */
-  private static final byte FORMAT_OF_ONE_OWNER = 1;
+  private static final byte FORMAT_WITHOUT_ROLE = 1;
 
   /** The format role(1) epoch(8) move(8) peer(4) generation(4) nextGeneration(4). */
   private static final byte FORMAT = 2;
@@ -84,7 +84,7 @@ public record SlotState(
   }
 
   /** Whether data that was read in one of these states is also valid in the other. */
-  public boolean showsTheSameAs(SlotState other) {
+  public boolean hasSameEpochAndGeneration(SlotState other) {
     return epoch == other.epoch && generation == other.generation;
   }
 
@@ -92,7 +92,7 @@ public record SlotState(
    * Whether this store owns the slot, and the given generation number belongs to a layer of the
    * slot's visible generation.
    */
-  public boolean showsAsOwner(int ofLayer) {
+  public boolean ownsVisibleGeneration(int ofLayer) {
     return role.isOwner() && generation == Layer.valuesOf(ofLayer);
   }
 
@@ -156,7 +156,7 @@ public record SlotState(
     }
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte format = in.get();
-    if (format == FORMAT_OF_ONE_OWNER) {
+    if (format == FORMAT_WITHOUT_ROLE) {
       return new SlotState(SlotRole.OWNED, 0, 0, NOBODY, in.getInt(), in.getInt(), 0);
     }
     Formats.check(format, FORMAT, FORMAT_WITH_HORIZON);

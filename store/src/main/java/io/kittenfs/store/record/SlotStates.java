@@ -45,7 +45,7 @@ public final class SlotStates {
   }
 
   /** Whether this generation is visible to users. */
-  public boolean shows(int slot, int generation) {
+  public boolean isVisible(int slot, int generation) {
     return states[slot].role().isOwner() && states[slot].generation() == generation;
   }
 

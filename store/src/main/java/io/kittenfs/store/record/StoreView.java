@@ -52,7 +52,7 @@ public final class StoreView {
    *
    * @throws NotOwnerException when the slot is not here
    */
-  public SlotState owned(int slot) {
+  public SlotState requireOwned(int slot) {
     SlotState state = slot(slot);
     if (!state.role().isOwner()) {
       throw state.notOwner(slot);
@@ -66,8 +66,8 @@ public final class StoreView {
    * @throws NotOwnerException when the slot is not here
    * @throws SlotFrozenException when the slot currently refuses writes
    */
-  public SlotState writable(int slot) {
-    SlotState state = owned(slot);
+  public SlotState requireWritable(int slot) {
+    SlotState state = requireOwned(slot);
     if (state.role() == SlotRole.FROZEN) {
       throw new SlotFrozenException(slot);
     }
@@ -79,7 +79,7 @@ public final class StoreView {
    *
    * @throws io.kittenfs.error.Refusal UNKNOWN_IMPORT when this move has no import here
    */
-  public SlotState importing(int slot, long epoch, long move) {
+  public SlotState requireImporting(int slot, long epoch, long move) {
     SlotState state = slot(slot);
     if (!state.isIn(SlotRole.IMPORTING, move) || state.epoch() != epoch) {
       throw SlotState.unknownImport(slot);
@@ -121,7 +121,7 @@ public final class StoreView {
   }
 
   /** How far this store is with the counters of its buckets. */
-  public CountProgress counted() {
+  public CountProgress countProgress() {
     return read(RowKeys.countProgress(), CountProgress::decode);
   }
 
@@ -146,7 +146,7 @@ public final class StoreView {
 
   /** The quota that writes to a bucket obey here. */
   public Quota quota(String bucket) {
-    return read(RowKeys.quota(bucket), BucketRows::quota);
+    return read(RowKeys.bucketRules(bucket), BucketRows::quota);
   }
 
   /**
@@ -154,10 +154,10 @@ public final class StoreView {
    * mirror saves its state have no versions, because the mirror can always rebuild them.
    */
   public Versioning versioning(Key key) {
-    return writeVersion() == 0 || InternalKeys.isMirrorState(key)
+    return rulesVersion() == 0 || InternalKeys.isMirrorState(key)
         ? Versioning.OFF
         : BucketName.of(key)
-            .map(bucket -> read(RowKeys.quota(bucket), BucketRows::versioning))
+            .map(bucket -> read(RowKeys.bucketRules(bucket), BucketRows::versioning))
             .orElse(Versioning.OFF);
   }
 
@@ -165,12 +165,12 @@ public final class StoreView {
   public LockRule lockRule(Key key) {
     return versioning(key) == Versioning.OFF
         ? LockRule.OFF
-        : read(RowKeys.quota(BucketName.of(key).orElseThrow()), BucketRows::lock);
+        : read(RowKeys.bucketRules(BucketName.of(key).orElseThrow()), BucketRows::lock);
   }
 
   /** The filters for events that changes of a key obey here. */
   public List<EventFilter> eventFilters(Key key) {
-    return writeVersion() == 0
+    return rulesVersion() == 0
         ? List.of()
         : BucketName.of(key)
             .map(bucket -> read(RowKeys.eventFilters(bucket), EventRows::filters))
@@ -179,40 +179,45 @@ public final class StoreView {
 
   /** The entry of a key in the index of former values. */
   public NameEntry formerName(int slot, Key key) {
-    return name(RowKeys.keptName(key.utf8())).orElseGet(() -> NameEntry.empty(slot));
+    return name(RowKeys.formerName(key.utf8())).orElseGet(() -> NameEntry.empty(slot));
   }
 
   /**
    * Whether a key has an entry in a layer of former values. Does not read the disk if the layer is
    * empty.
    */
-  public boolean has(Layer layer, int slot, int generation, Key key) {
-    int number = layer.in(generation);
+  public boolean hasEntryIn(Layer layer, int slot, int generation, Key key) {
+    int number = layer.generationNumber(generation);
     return generation(slot, number).counters().keys() > 0 && formerName(slot, key).isIn(number);
   }
 
   /** The digest of a generation, by which a move compares its two copies. */
   public SlotDigest digest(int slot, int generation) {
     SlotDigest present = generation(slot, generation).counters().digest();
-    return needsFormat5()
+    return hasFormat5Rows()
         ? present.withHistory(
             Layer.FORMER.stream()
-                .map(layer -> generation(slot, layer.in(generation)).counters().digest().digest())
+                .map(
+                    layer ->
+                        generation(slot, layer.generationNumber(generation))
+                            .counters()
+                            .digest()
+                            .digest())
                 .collect(Collectors.joining(" ")))
         : present;
   }
 
   /** The version of the bucket rules that writes obey here; 0 if there never were any. */
-  public long writeVersion() {
-    return read(RowKeys.writeVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
+  public long rulesVersion() {
+    return read(RowKeys.rulesVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
   /**
    * Whether this store has rows of format 5. Until it has, commands must act as they did when older
    * logs were written.
    */
-  public boolean needsFormat5() {
-    return indexes() != IndexState.NONE || counted().hasBegun() || writeVersion() > 0;
+  public boolean hasFormat5Rows() {
+    return indexes() != IndexState.NONE || countProgress().hasBegun() || rulesVersion() > 0;
   }
 
   /**
@@ -252,9 +257,9 @@ public final class StoreView {
     return read(RowKeys.dissolved(), Objects::nonNull);
   }
 
-  /** The time by which keys expire; see {@link LastVersion#at}. */
-  public ExpiryTime time(long nowMillis) {
-    return lastVersion().at(nowMillis);
+  /** The time by which keys expire; see {@link LastVersion#expiryTimeAt}. */
+  public ExpiryTime expiryTime(long nowMillis) {
+    return lastVersion().expiryTimeAt(nowMillis);
   }
 
   /** The state of a generation. One that is not stored is visible and has no records. */
@@ -269,16 +274,16 @@ public final class StoreView {
 
   /** The counters of another layer of the slot. */
   public Counters counters(int slot, Layer layer) {
-    return generation(slot, layer.in(slot(slot).generation())).counters();
+    return generation(slot, layer.generationNumber(slot(slot).generation())).counters();
   }
 
   /** The number of records in all layers of the slot except that of the present values. */
-  public long keysAside(int slot) {
-    return countersAside(slot).keys();
+  public long recordsInOtherLayers(int slot) {
+    return countersOfOtherLayers(slot).keys();
   }
 
   /** The summed counters of all layers of the slot except that of the present values. */
-  public Counters countersAside(int slot) {
+  public Counters countersOfOtherLayers(int slot) {
     return counters(slot, Layer.KEPT)
         .plus(counters(slot, Layer.HELD))
         .plus(counters(slot, Layer.VERSIONS))
@@ -291,8 +296,8 @@ public final class StoreView {
    * The held value of a key as an earlier release stored it, under the plain hash of the key. Reads
    * no row if the slot has no held values.
    */
-  public Optional<StoredRecord> held(int slot, int generation, KeyHash hash) {
-    return generation(slot, Layer.HELD.in(generation)).counters().keys() == 0
+  public Optional<StoredRecord> heldInFormat4(int slot, int generation, KeyHash hash) {
+    return generation(slot, Layer.HELD.generationNumber(generation)).counters().keys() == 0
         ? Optional.empty()
         : record(Layer.HELD, slot, generation, hash);
   }
@@ -308,7 +313,7 @@ public final class StoreView {
    * The record of a key in a layer of a generation. Does not read the disk if the layer is empty.
    */
   public Optional<StoredRecord> record(Layer layer, int slot, int generation, KeyHash hash) {
-    int number = layer.in(generation);
+    int number = layer.generationNumber(generation);
     return generation(slot, number).counters().keys() == 0
         ? Optional.empty()
         : record(slot, number, hash);

@@ -38,9 +38,9 @@ import java.util.Optional;
  * @param value the bytes, or the name of their blob
  */
 public record StoredRecord(Metadata metadata, StagedValue value) {
-  private static final byte ONLY_TYPE = 1;
-  private static final byte FURTHER_FIELDS = 2;
-  private static final byte WITH_ORIGIN = 3;
+  private static final byte FORMAT_WITH_TYPE_ONLY = 1;
+  private static final byte FORMAT_WITH_FIELDS = 2;
+  private static final byte FORMAT_WITH_ORIGIN = 3;
   private static final byte INLINE = 0;
   private static final byte BLOB = 1;
   private static final int VALUE_DIGEST_BYTES = 32;
@@ -191,7 +191,10 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
         (hasFurther ? Short.BYTES + further.length : 0)
             + (hasOrigin ? OriginFormat.size(metadata.origin()) : 0);
     ByteBuffer out = ByteBuffer.allocate(length);
-    out.put(hasOrigin ? WITH_ORIGIN : hasFurther ? FURTHER_FIELDS : ONLY_TYPE)
+    out.put(
+            hasOrigin
+                ? FORMAT_WITH_ORIGIN
+                : hasFurther ? FORMAT_WITH_FIELDS : FORMAT_WITH_TYPE_ONLY)
         .putLong(metadata.version())
         .putLong(metadata.created().toEpochMilli())
         .putLong(metadata.modified().toEpochMilli())
@@ -213,7 +216,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   public static StoredRecord decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte format = in.get();
-    Formats.check(format, ONLY_TYPE, WITH_ORIGIN);
+    Formats.check(format, FORMAT_WITH_TYPE_ONLY, FORMAT_WITH_ORIGIN);
     long version = in.getLong();
     Instant created = Instant.ofEpochMilli(in.getLong());
     Instant modified = Instant.ofEpochMilli(in.getLong());
@@ -223,7 +226,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     long size = in.getLong();
     byte[] digest = new byte[VALUE_DIGEST_BYTES];
     in.get(digest);
-    byte[] further = format == ONLY_TYPE ? new byte[0] : shortBytes(in);
+    byte[] further = format == FORMAT_WITH_TYPE_ONLY ? new byte[0] : shortBytes(in);
     return new StoredRecord(
         new Metadata(
             key,
@@ -234,7 +237,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
             size,
             HashCode.fromBytes(digest),
             expiry(expires),
-            format == WITH_ORIGIN ? OriginFormat.decode(in) : Origin.NONE),
+            format == FORMAT_WITH_ORIGIN ? OriginFormat.decode(in) : Origin.NONE),
         decodeValue(in, size, digest));
   }
 

@@ -16,10 +16,10 @@ public record UploadUsage(long bytes, boolean isJoined) {
   }
 
   /**
-   * What the parts add to the usage outside all buckets ({@link BucketShare#OUTSIDE}): their bytes
-   * once the upload is complete, and nothing before.
+   * What the parts add to the usage outside all buckets ({@link BucketShare#NO_BUCKET}): their
+   * bytes once the upload is complete, and nothing before.
    */
-  public Usage outside() {
+  public Usage outsideBuckets() {
     return isJoined ? Usage.of(0, bytes) : Usage.ZERO;
   }
 

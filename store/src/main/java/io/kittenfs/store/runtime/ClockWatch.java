@@ -28,7 +28,7 @@ public record ClockWatch(
    * The latest time to which the store's versions may jump ahead. It leaves room for later
    * versions, whose numbers overflow in the year 2248.
    */
-  private static final Instant LAST_SKIP = Instant.parse("2200-01-01T00:00:00Z");
+  private static final Instant LATEST_VERSION_SKIP = Instant.parse("2200-01-01T00:00:00Z");
 
   /**
    * Submits a command that records a jump of the clock, if there was one. That command precedes all
@@ -39,7 +39,7 @@ public record ClockWatch(
     LastVersion last = view.lastVersion();
     JumpState state = view.jumpState();
     long now = clock.millisForDating();
-    if ((state.isSettled() && !last.isAheadOf(now)) || !mayCommand()) {
+    if ((state.isSettled() && !last.isAheadOf(now)) || !maySubmitClockCommands()) {
       return CompletableFuture.completedFuture(null);
     }
     boolean isBelieved = isBelieved(now);
@@ -48,7 +48,7 @@ public record ClockWatch(
         : log.submit(new ClockCommand.Check(now, isBelieved)).thenRun(wakeJanitor);
   }
 
-  private boolean mayCommand() {
+  private boolean maySubmitClockCommands() {
     return options.commonFormat().getAsInt() >= Releases.FORMAT
         && clock.objection().get().isEmpty();
   }
@@ -61,7 +61,7 @@ public record ClockWatch(
     ClockTrust trust = clock.trust().get();
     return trust == ClockTrust.CONFIRMED
         || (trust != ClockTrust.DOUBTED
-            && !new ClockSkew(view.gapState().map(GapState::reached).orElse(0L) - now)
+            && !new ClockSkew(view.gapState().map(GapState::surelyReachedMillis).orElse(0L) - now)
                 .isFarAhead());
   }
 
@@ -70,15 +70,15 @@ public record ClockWatch(
    * version lies far in the future, raises the store's last version without moving its time
    * forward, so that no key expires early.
    */
-  public void expect(long version) {
+  public void prepareForVersion(long version) {
     long now = clock.millisForDating();
     Instant time = Metadata.timeOf(version);
     if (version > view.lastVersion().version()
         && new ClockSkew(time.toEpochMilli() - now).isFarAhead()
-        && time.isBefore(LAST_SKIP)
-        && mayCommand()
+        && time.isBefore(LATEST_VERSION_SKIP)
+        && maySubmitClockCommands()
         && isBelieved(now)
-        && doubt().isEmpty()) {
+        && wrongDatesFailure().isEmpty()) {
       CompletableFuture<?> unused = log.submit(new ClockCommand.Skip(version, now));
     }
   }
@@ -90,7 +90,7 @@ public record ClockWatch(
    *     GONE
    */
   public void requireRightDates() {
-    Optional<KittenException> doubt = doubt();
+    Optional<KittenException> doubt = wrongDatesFailure();
     if (doubt.isPresent()) {
       CompletableFuture<?> unused = check();
       throw doubt.get();
@@ -110,11 +110,11 @@ public record ClockWatch(
     return view.jumpState().isSettled() && !mayBeAhead();
   }
 
-  private Optional<KittenException> doubt() {
+  private Optional<KittenException> wrongDatesFailure() {
     LastVersion last = view.lastVersion();
     JumpState state = view.jumpState();
     long now = clock.millisForDating();
-    if (last.isAheadOf(now) && !(mayCommand() && isBelieved(now))) {
+    if (last.isAheadOf(now) && !(maySubmitClockCommands() && isBelieved(now))) {
       return Optional.of(
           new KittenException(
               ErrorCode.GONE,

@@ -20,5 +20,7 @@ public record ClusterBuckets(
   /** For a store of no cluster. */
   public static final ClusterBuckets NONE =
       new ClusterBuckets(
-          () -> ClusterSettings.NONE, bucket -> UsagePage.UNCOUNTED, LockRule.DEFAULT_MAX);
+          () -> ClusterSettings.NONE,
+          bucket -> UsagePage.UNCOUNTED,
+          LockRule.DEFAULT_MAX_RETENTION);
 }

@@ -14,25 +14,25 @@ public final class IdlePause {
   private static final int FACTOR = 15;
 
   private final Signal writes;
-  private final Duration usual;
+  private final Duration usualPause;
   private CompletableFuture<Void> nextWrite = CompletableFuture.completedFuture(null);
   private int quietRuns;
 
-  public IdlePause(Signal writes, Duration usual) {
+  public IdlePause(Signal writes, Duration usualPause) {
     this.writes = writes;
-    this.usual = usual;
+    this.usualPause = usualPause;
   }
 
   /**
    * Returns the pause after a run that has left nothing to do. If the pause is a long one, the next
    * write wakes the job earlier.
    */
-  public Duration after(Job job) {
+  public Duration nextPause(Job job) {
     quietRuns = Math.min(FACTOR, quietRuns + 1);
     if (nextWrite.isDone()) {
       quietRuns = 0;
-      nextWrite = writes.next().thenRun(() -> job.wakeWithin(usual));
+      nextWrite = writes.next().thenRun(() -> job.wakeWithin(usualPause));
     }
-    return quietRuns < FACTOR ? usual : usual.multipliedBy(FACTOR);
+    return quietRuns < FACTOR ? usualPause : usualPause.multipliedBy(FACTOR);
   }
 }

@@ -45,7 +45,7 @@ public final class Submitter {
   }
 
   /** Submits a command without waiting for its result; see {@link CommandLog#submit}. */
-  public <R> CompletableFuture<R> begin(Command<R> command) {
+  public <R> CompletableFuture<R> submitAsync(Command<R> command) {
     return log.submit(command);
   }
 

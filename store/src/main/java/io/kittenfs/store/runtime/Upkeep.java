@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param pause the time between two runs while a job has work, or fails
  */
 public record Upkeep(Scheduler scheduler, Duration pause) {
-  private static final int REST = 10;
+  private static final int IDLE_PAUSE_FACTOR = 10;
 
   /** One run of a job. */
   @FunctionalInterface
@@ -28,6 +28,6 @@ public record Upkeep(Scheduler scheduler, Duration pause) {
   /** Creates a job without starting it. Its step should return early once it is closed. */
   public Job job(String name, Step step) {
     return new TaskQueue(scheduler, name)
-        .job(pause, () -> step.run() ? pause.multipliedBy(REST) : pause);
+        .job(pause, () -> step.run() ? pause.multipliedBy(IDLE_PAUSE_FACTOR) : pause);
   }
 }

@@ -72,7 +72,7 @@ public final class IncomingMoves {
    */
   public SlotImport openImport(SlotArrival arrival) {
     submitter.awaitReadable();
-    view.importing(arrival.slot(), arrival.epoch(), arrival.move());
+    view.requireImporting(arrival.slot(), arrival.epoch(), arrival.move());
     values.checkSpace();
     SlotImport[] opened = new SlotImport[1];
     opened[0] = new SlotImport(submitter, values, arrival, () -> closed(arrival, opened[0]));
@@ -120,7 +120,7 @@ public final class IncomingMoves {
    */
   public List<SlotArrival> takeOwnership(
       Collection<SlotArrival> arrivals, long lastVersion, long horizon) {
-    submitter.watch().expect(lastVersion);
+    submitter.watch().prepareForVersion(lastVersion);
     Map<SlotArrival, Boolean> owned =
         submitter.submitAll(
             arrivals,

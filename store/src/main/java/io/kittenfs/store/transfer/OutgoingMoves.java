@@ -20,12 +20,12 @@ import java.util.function.IntFunction;
 public final class OutgoingMoves {
   private final Submitter submitter;
   private final LiveMoves moves;
-  private final IntFunction<StoreExport> views;
+  private final IntFunction<StoreExport> openExport;
 
-  public OutgoingMoves(Submitter submitter, LiveMoves moves, IntFunction<StoreExport> views) {
+  public OutgoingMoves(Submitter submitter, LiveMoves moves, IntFunction<StoreExport> openExport) {
     this.submitter = submitter;
     this.moves = moves;
-    this.views = views;
+    this.openExport = openExport;
   }
 
   /**
@@ -41,7 +41,7 @@ public final class OutgoingMoves {
     try {
       SlotArrival arrival =
           submitter.submit(new MoveOutCommand.Begin(slot, peer, submitter.nowMillis()));
-      moves.began(arrival);
+      moves.setMoveNumber(arrival);
       return arrival;
     } finally {
       moves.didNotBegin(slot);
@@ -68,7 +68,7 @@ public final class OutgoingMoves {
           submitter
               .submitAll(slots, slot -> new MoveOutCommand.FreezeEmpty(slot, peer, now))
               .values();
-      frozen.forEach(moves::began);
+      frozen.forEach(moves::setMoveNumber);
       return List.copyOf(frozen);
     } finally {
       slots.forEach(moves::didNotBegin);
@@ -136,7 +136,7 @@ public final class OutgoingMoves {
    */
   public StoreExport export(SlotArrival arrival) {
     submitter.awaitReadable();
-    StoreExport export = views.apply(arrival.slot());
+    StoreExport export = openExport.apply(arrival.slot());
     SlotState state = export.state();
     if (state.role().isLeaving() && state.move() == arrival.move()) {
       return export;

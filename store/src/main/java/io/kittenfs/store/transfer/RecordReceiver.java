@@ -66,7 +66,7 @@ public final class RecordReceiver implements Closeable {
     while (!(item instanceof TransferFormat.End)) {
       if (item instanceof TransferFormat.Header header) {
         StoredRecord record = receive(in, header);
-        take(IncomingRecord.of(header.layer(), record));
+        addToBatch(IncomingRecord.of(header.layer(), record));
         records++;
         bytes += header.metadata().size();
       } else if (item instanceof TransferFormat.Lost lost) {
@@ -79,7 +79,7 @@ public final class RecordReceiver implements Closeable {
         records++;
         bytes += metadata.size();
       } else if (item instanceof TransferFormat.Removal removal) {
-        take(IncomingRecord.removal(removal.hash()));
+        addToBatch(IncomingRecord.removal(removal.hash()));
       }
       item = TransferFormat.read(in, further);
     }
@@ -89,7 +89,7 @@ public final class RecordReceiver implements Closeable {
     }
   }
 
-  private void take(IncomingRecord incoming) {
+  private void addToBatch(IncomingRecord incoming) {
     batch.add(incoming);
     // Large values count as well, although their bytes are not in the batch: after a failure,
     // everything that was received but not stored is sent again.

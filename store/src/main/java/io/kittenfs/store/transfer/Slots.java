@@ -127,7 +127,7 @@ public final class Slots {
    *
    * @throws SlotFrozenException the refusal, after a timeout or an interrupt
    */
-  public <R> R afterThaw(SlotFrozenException refusal, Supplier<R> write, Duration atMost) {
+  public <R> R retryWhenUnfrozen(SlotFrozenException refusal, Supplier<R> write, Duration atMost) {
     long end = scheduler.nanoTime() + atMost.toNanos();
     while (awaitThaw(refusal.slot(), Duration.ofNanos(end - scheduler.nanoTime()))) {
       try {
@@ -198,7 +198,7 @@ public final class Slots {
     rules.catchUp();
     gaps.catchUp();
     submitter.submitAll(
-        ranges.stream().flatMap(SlotRange::each).toList(),
+        ranges.stream().flatMap(SlotRange::singleSlotRanges).toList(),
         range -> new AssignCommand(range.from(), range.epoch()));
     submitter.wakeJanitor();
   }
@@ -209,7 +209,7 @@ public final class Slots {
    * @return whether that has changed which slots the store owns
    */
   @CanIgnoreReturnValue
-  public boolean change(List<SlotRange> revoked, List<SlotRange> assigned) {
+  public boolean revokeAndAssign(List<SlotRange> revoked, List<SlotRange> assigned) {
     if (revoked.isEmpty() && assigned.isEmpty()) {
       return false;
     }
@@ -281,7 +281,7 @@ public final class Slots {
   }
 
   /** Invalidates all cursors of the feed, because changes of a slot may be lost. */
-  public void endCursors(int slot) {
+  public void invalidateFeedCursors(int slot) {
     if (horizon(slot) > 0) {
       submitter.submit(new HorizonCommand(slot, slot, true, 0, submitter.nowMillis()));
     }

@@ -44,7 +44,7 @@ public final class SnapshotInstall implements Closeable {
   private final Switchover switchover;
   private final Runnable ended;
 
-  /** Large values whose files are not needed, see {@link #doWithout}. */
+  /** Large values whose files are not needed, see {@link #skipBlob}. */
   private final Set<BlobId> dropped = ConcurrentHashMap.newKeySet();
 
   private StoreDatabases.Next next;
@@ -58,7 +58,7 @@ public final class SnapshotInstall implements Closeable {
      *
      * @param check verifies that no file is missing; must run while no file is removed
      */
-    void goOnWith(StoreDatabases.Next whole, IoAction check) throws IOException;
+    void switchTo(StoreDatabases.Next whole, IoAction check) throws IOException;
   }
 
   /**
@@ -151,7 +151,7 @@ public final class SnapshotInstall implements Closeable {
    * of the log drops the value, or because no copy has the file of a locked version. Until that
    * entry is applied, reads of the value are refused with UNAVAILABLE.
    */
-  public void doWithout(BlobContent blob) {
+  public void skipBlob(BlobContent blob) {
     dropped.add(blob.id());
   }
 
@@ -182,7 +182,7 @@ public final class SnapshotInstall implements Closeable {
    */
   public void finish() throws IOException {
     StoreDatabases.Next whole = received();
-    switchover.goOnWith(whole, () -> checkNoneIsMissing(whole.database()));
+    switchover.switchTo(whole, () -> checkNoneIsMissing(whole.database()));
     next = null;
   }
 

@@ -44,7 +44,7 @@ public final class StoreExport implements Closeable {
   private final StoreView view;
   private final SlotState state;
   private final Counters counters;
-  private final Counters others;
+  private final Counters countersOfOtherLayers;
 
   /**
    * Describes a stream of changes.
@@ -67,7 +67,7 @@ public final class StoreExport implements Closeable {
     this.view = new StoreView(cursor::get);
     this.state = view.slot(slot);
     this.counters = view.counters(slot);
-    this.others = view.countersAside(slot);
+    this.countersOfOtherLayers = view.countersOfOtherLayers(slot);
   }
 
   /** The command index of this view, which has every change up to it. Ask for changes after it. */
@@ -95,12 +95,14 @@ public final class StoreExport implements Closeable {
     }
     TransferFormat.writeEnd(
         out,
-        new TransferFormat.End(counters.keys() + others.keys(), counters.bytes() + others.bytes()));
+        new TransferFormat.End(
+            counters.keys() + countersOfOtherLayers.keys(),
+            counters.bytes() + countersOfOtherLayers.bytes()));
     out.flush();
   }
 
   private void writeAll(DataOutputStream out, Layer layer) throws IOException {
-    byte[] prefix = RowKeys.records(slot, layer.in(state.generation()));
+    byte[] prefix = RowKeys.records(slot, layer.generationNumber(state.generation()));
     cursor.seek(prefix);
     while (cursor.nextWithin(prefix)) {
       write(out, StoredRecord.decode(cursor.value()), layer);
@@ -161,7 +163,7 @@ public final class StoreExport implements Closeable {
   private void write(DataOutputStream out, StoredRecord record, Layer layer) throws IOException {
     if (blobs.isLost(record)) {
       LOGGER.error(
-          "A locked version of the key {} moves without its lost value", Damage.visible(record));
+          "A locked version of the key {} moves without its lost value", Damage.keyForLog(record));
       TransferFormat.writeLost(out, record, layer);
       return;
     }
@@ -182,7 +184,7 @@ public final class StoreExport implements Closeable {
     } catch (IOException e) {
       // The receiver only sees the stream break off. Its operator may not be allowed to know the
       // keys, so only the log names the key.
-      LOGGER.error("The file of the key {} cannot be read", Damage.visible(record), e);
+      LOGGER.error("The file of the key {} cannot be read", Damage.keyForLog(record), e);
       throw new KittenException(
           ErrorCode.INTERNAL,
           "The file of a large value cannot be read, so its slot cannot be copied. Restore the"
@@ -191,7 +193,7 @@ public final class StoreExport implements Closeable {
               + ", which this worker's log names. Delete an old version by its id, or destroy all old ones with `kittenfs rm --old-versions kv:KEY`.",
           e);
     }
-    return new OpenBlob(record.metadata(), reader, () -> blobs.damaged(record));
+    return new OpenBlob(record.metadata(), reader, () -> blobs.handleDamagedFile(record));
   }
 
   /** Idempotent. */

@@ -14,13 +14,13 @@ class ExportPinsTest {
     pins.pin(5);
     pins.pin(9);
 
-    assertThat(pins.allows(5)).isTrue();
-    assertThat(pins.allows(6)).isFalse();
+    assertThat(pins.allowsRemovalOf(5)).isTrue();
+    assertThat(pins.allowsRemovalOf(6)).isFalse();
     pins.release(5);
-    assertThat(pins.allows(9)).isTrue();
-    assertThat(pins.allows(10)).isFalse();
+    assertThat(pins.allowsRemovalOf(9)).isTrue();
+    assertThat(pins.allowsRemovalOf(10)).isFalse();
     pins.release(9);
-    assertThat(pins.allows(10)).isTrue();
+    assertThat(pins.allowsRemovalOf(10)).isTrue();
   }
 
   @Test
@@ -36,7 +36,7 @@ class ExportPinsTest {
             });
     try {
       for (int turn = 0; turn < 2_000_000; turn++) {
-        assertThat(pins.allows(5)).isTrue();
+        assertThat(pins.allowsRemovalOf(5)).isTrue();
       }
     } finally {
       done.set(true);

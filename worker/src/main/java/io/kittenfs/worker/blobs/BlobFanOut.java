@@ -31,7 +31,7 @@ final class BlobFanOut implements BlobPeers.Replication {
    * The maximum number of bytes by which the local file may be ahead of what was sent to a
    * majority.
    */
-  private static final long MAX_LEAD = 1 << 20;
+  private static final long MAX_UNSENT_BYTES = 1 << 20;
 
   /**
    * The rate below which the network counts as too slow to send to all members. That is the case
@@ -44,14 +44,14 @@ final class BlobFanOut implements BlobPeers.Replication {
   private final BlobSender sender;
   private final Supplier<ReplicaAddresses> others;
   private final BooleanSupplier leads;
-  private final SenderLimit places;
+  private final SenderLimit senderLimit;
   private final Scheduler scheduler;
   private final Map<NodeAddress, BlobTransfer> transfers = new LinkedHashMap<>();
   private final Signal changed = new Signal();
   private final AtomicLong changes = new AtomicLong();
 
   private ReplicaAddresses copies;
-  private long waitedForLineNanos;
+  private long waitedForNetworkNanos;
   private boolean hasMajority;
 
   /**
@@ -62,12 +62,12 @@ final class BlobFanOut implements BlobPeers.Replication {
       BlobSender sender,
       Supplier<ReplicaAddresses> others,
       BooleanSupplier leads,
-      SenderLimit places) {
+      SenderLimit senderLimit) {
     this.sender = sender;
     this.blob = sender.blob();
     this.others = others;
     this.leads = leads;
-    this.places = places;
+    this.senderLimit = senderLimit;
     this.scheduler = sender.http().scheduler();
     learnMembers();
   }
@@ -76,7 +76,7 @@ final class BlobFanOut implements BlobPeers.Replication {
     copies = others.get();
     for (NodeAddress worker : copies.copies()) {
       transfers.computeIfAbsent(
-          worker, first -> new BlobTransfer(worker, sender, places, this::noteChange));
+          worker, first -> new BlobTransfer(worker, sender, senderLimit, this::noteChange));
     }
   }
 
@@ -94,8 +94,10 @@ final class BlobFanOut implements BlobPeers.Replication {
   public void keepPace() {
     while (true) {
       long seen = changes.get();
-      long unsent = steer();
-      if (unsent <= MAX_LEAD || unsent > 2 * MAX_LEAD || blob.content().isPresent()) {
+      long unsent = scheduleTransfers();
+      if (unsent <= MAX_UNSENT_BYTES
+          || unsent > 2 * MAX_UNSENT_BYTES
+          || blob.content().isPresent()) {
         return;
       }
       awaitChange(seen, unsent);
@@ -109,20 +111,20 @@ final class BlobFanOut implements BlobPeers.Replication {
     }
     boolean isUpload =
         blob.source().filter(source -> !(source instanceof ValueSource.Relayed)).isEmpty();
-    if (!isUpload && !places.waiters().tryAcquire()) {
+    if (!isUpload && !senderLimit.waiters().tryAcquire()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "Too many large values are being copied. Nothing was stored; try again.");
     }
     try {
       for (long seen = changes.get(); !checkMajority(); seen = changes.get()) {
-        awaitChange(seen, steer());
+        awaitChange(seen, scheduleTransfers());
       }
       hasMajority = true;
       transfers.values().stream().filter(it -> !isWorthFinishing(it)).forEach(BlobTransfer::defer);
     } finally {
       if (!isUpload) {
-        places.waiters().release();
+        senderLimit.waiters().release();
       }
     }
   }
@@ -132,7 +134,8 @@ final class BlobFanOut implements BlobPeers.Replication {
    * file later, from the beginning.
    */
   private boolean isWorthFinishing(BlobTransfer transfer) {
-    return transfer.unsent() <= Math.max(MAX_LEAD, blob.written() / 2) && places.areSpare();
+    return transfer.unsent() <= Math.max(MAX_UNSENT_BYTES, blob.written() / 2)
+        && senderLimit.isReserveUnused();
   }
 
   /**
@@ -169,11 +172,11 @@ final class BlobFanOut implements BlobPeers.Replication {
    * @return how many bytes must still be sent to a majority; 0 while too few transfers make
    *     progress
    */
-  private long steer() {
+  private long scheduleTransfers() {
     List<Rank> sound =
         copies.members().stream()
             .map(transfers::get)
-            .filter(BlobTransfer::isSound)
+            .filter(BlobTransfer::isStoredOrProgressing)
             .map(it -> new Rank(it, it.unsent()))
             .sorted(Comparator.comparingLong(Rank::unsent))
             .toList();
@@ -183,9 +186,9 @@ final class BlobFanOut implements BlobPeers.Replication {
     } else if (copies.needed() > 0) {
       List<Rank> majority = sound.subList(0, copies.needed());
       unsent = majority.get(majority.size() - 1).unsent();
-      if (unsent > 0 && isLineFull(blob.written() - unsent)) {
+      if (unsent > 0 && isNetworkTooSlow(blob.written() - unsent)) {
         transfers.values().stream()
-            .filter(it -> it.isSound() && it.unsent() > 0)
+            .filter(it -> it.isStoredOrProgressing() && it.unsent() > 0)
             .filter(it -> majority.stream().noneMatch(rank -> rank.transfer().equals(it)))
             .forEach(BlobTransfer::defer);
       }
@@ -196,8 +199,8 @@ final class BlobFanOut implements BlobPeers.Replication {
 
   private record Rank(BlobTransfer transfer, long unsent) {}
 
-  private boolean isLineFull(long sent) {
-    return waitedForLineNanos / 1e9 > 1 + sent / SLOW_BYTES_PER_SECOND;
+  private boolean isNetworkTooSlow(long sent) {
+    return waitedForNetworkNanos / 1e9 > 1 + sent / SLOW_BYTES_PER_SECOND;
   }
 
   private void awaitChange(long seen, long unsent) {
@@ -207,7 +210,7 @@ final class BlobFanOut implements BlobPeers.Replication {
     } catch (InterruptedException e) {
       throw new IllegalStateException("a thread of a request was interrupted", e);
     }
-    waitedForLineNanos += unsent > 0 ? scheduler.nanoTime() - start : 0;
+    waitedForNetworkNanos += unsent > 0 ? scheduler.nanoTime() - start : 0;
   }
 
   @Override

@@ -20,7 +20,7 @@ final class BlobTransfer {
   private static final Logger LOGGER = LoggerFactory.getLogger(BlobTransfer.class);
 
   /** A member that reports no progress for this long may have stopped. */
-  private static final long DOUBT_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long STALL_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
   /**
    * The pause before the next attempt, after the member has answered that another request is
@@ -32,7 +32,7 @@ final class BlobTransfer {
    * While the file is still being uploaded, a transfer with fewer unsent bytes than this does not
    * count as stalled, because it waits for the uploading client and not for the network.
    */
-  private static final long FEW_BYTES = 256 << 10;
+  private static final long CAUGHT_UP_BYTES = 256 << 10;
 
   enum State {
     /** The next attempt begins as soon as it can. */
@@ -56,30 +56,30 @@ final class BlobTransfer {
   private final NodeAddress member;
   private final BlobSender sender;
   private final OutgoingBlob blob;
-  private final SenderLimit places;
+  private final SenderLimit senderLimit;
   private final Scheduler scheduler;
   private final Runnable onChange;
 
   // Guarded by this.
   private State state = State.WAITING;
   private Way way;
-  private long notBefore;
+  private long nextAttemptNanos;
 
   /** The running attempt; null if there is none. */
   private Attempt running;
 
-  BlobTransfer(NodeAddress member, BlobSender sender, SenderLimit places, Runnable onChange) {
+  BlobTransfer(NodeAddress member, BlobSender sender, SenderLimit senderLimit, Runnable onChange) {
     this.member = member;
     this.sender = sender;
     this.blob = sender.blob();
-    this.places = places;
+    this.senderLimit = senderLimit;
     this.scheduler = sender.http().scheduler();
     this.onChange = onChange;
-    this.way = blob.source().filter(this::mayHave).isPresent() ? Way.SOURCE : Way.GROWING;
-    this.notBefore = scheduler.nanoTime();
+    this.way = blob.source().filter(this::memberMayHave).isPresent() ? Way.SOURCE : Way.GROWING;
+    this.nextAttemptNanos = scheduler.nanoTime();
   }
 
-  private boolean mayHave(ValueSource source) {
+  private boolean memberMayHave(ValueSource source) {
     return !(source instanceof ValueSource.Relayed kept)
         || member.worker().equals(Optional.of(kept.worker()));
   }
@@ -126,8 +126,8 @@ final class BlobTransfer {
     boolean isWhole = blob.content().isPresent();
     if (state != State.WAITING
         || (way != Way.GROWING && !isWhole)
-        || scheduler.nanoTime() - notBefore < 0
-        || !places.tryTake(isWhole)) {
+        || scheduler.nanoTime() - nextAttemptNanos < 0
+        || !senderLimit.tryTake(isWhole)) {
       return;
     }
     Way chosen = way == Way.GROWING && isWhole ? Way.WHOLE : way;
@@ -151,7 +151,7 @@ final class BlobTransfer {
       LOGGER.debug("{} did not store blob {}", member, blob.id().hex(), e);
       failure = Optional.of(e.code());
     } finally {
-      places.release();
+      senderLimit.release();
       ended(attempt, failure);
       onChange.run();
     }
@@ -171,7 +171,7 @@ final class BlobTransfer {
       way = Way.WHOLE;
     } else if (failure.get() == ErrorCode.CONFLICT) {
       state = State.WAITING;
-      notBefore = scheduler.nanoTime() + RETRY_NANOS;
+      nextAttemptNanos = scheduler.nanoTime() + RETRY_NANOS;
     } else {
       state = State.FAILED;
     }
@@ -186,14 +186,14 @@ final class BlobTransfer {
   }
 
   /** Whether the member has the file, or its transfer makes progress. */
-  synchronized boolean isSound() {
+  synchronized boolean isStoredOrProgressing() {
     boolean isGrowing = blob.content().isEmpty();
     return switch (state) {
       case STORED -> true;
       case WAITING -> way == Way.SOURCE;
       case RUNNING ->
-          (isGrowing && unsent() < FEW_BYTES)
-              || scheduler.nanoTime() - running.movedAt < DOUBT_NANOS;
+          (isGrowing && unsent() < CAUGHT_UP_BYTES)
+              || scheduler.nanoTime() - running.movedAt < STALL_TIMEOUT_NANOS;
       default -> false;
     };
   }

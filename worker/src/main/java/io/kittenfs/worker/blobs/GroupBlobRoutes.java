@@ -121,14 +121,14 @@ public final class GroupBlobRoutes {
   }
 
   private void takeRelayed(Exchange exchange) throws IOException {
-    make(
+    createFromLocalSource(
         exchange,
         ValueSource.Relayed.class,
         (blobs, blob, source) -> blobs.incoming().takeRelayed(blob, id(source.name())));
   }
 
   private void copyLocally(Exchange exchange) throws IOException {
-    make(
+    createFromLocalSource(
         exchange,
         ValueSource.Copied.class,
         (blobs, blob, source) -> {
@@ -145,7 +145,7 @@ public final class GroupBlobRoutes {
   }
 
   private void joinParts(Exchange exchange) throws IOException {
-    make(
+    createFromLocalSource(
         exchange,
         ValueSource.Joined.class,
         (blobs, blob, source) -> {
@@ -162,7 +162,8 @@ public final class GroupBlobRoutes {
    * Creates a file from data that is already on this machine, and that the request's body names.
    * Answers 204 when the file is durable, and 409 when the leader must send its bytes instead.
    */
-  private <T> void make(Exchange exchange, Class<T> kind, Maker<T> maker) throws IOException {
+  private <T> void createFromLocalSource(Exchange exchange, Class<T> kind, Maker<T> maker)
+      throws IOException {
     StoreAccess copy = copy(exchange);
     BlobContent blob = content(exchange);
     T source = JsonBodies.read(exchange, kind, MAX_LIST_BYTES, "Send the source of the file.");
@@ -178,7 +179,7 @@ public final class GroupBlobRoutes {
    * the parts.
    */
   private void join(Exchange exchange) throws IOException {
-    make(
+    createFromLocalSource(
         exchange,
         String[].class,
         (blobs, blob, names) ->
@@ -197,7 +198,7 @@ public final class GroupBlobRoutes {
   private void send(Exchange exchange) throws IOException {
     StoreAccess copy = copy(exchange);
     BlobId id = id(exchange);
-    Optional<LogPosition> named = named(exchange.query());
+    Optional<LogPosition> named = entryInQuery(exchange.query());
     copy.with(store -> send(exchange, store, id, named));
   }
 
@@ -298,7 +299,7 @@ public final class GroupBlobRoutes {
   }
 
   /** The log entry at which a record referred to the file; empty when the request names none. */
-  private static Optional<LogPosition> named(Query query) {
+  private static Optional<LogPosition> entryInQuery(Query query) {
     if (query.get("term").isEmpty() && query.get("index").isEmpty()) {
       return Optional.empty();
     }

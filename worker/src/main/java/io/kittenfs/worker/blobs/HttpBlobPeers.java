@@ -34,20 +34,21 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpBlobPeers implements BlobPeers {
   private static final Logger LOGGER = LoggerFactory.getLogger(HttpBlobPeers.class);
-  private static final Duration QUESTION = Duration.ofSeconds(2);
+  private static final Duration SHORT_CALL_TIMEOUT = Duration.ofSeconds(2);
 
   /**
    * The timeouts for downloads from a member. If its response does not begin within two seconds,
    * the request fails, so that another member can be asked.
    */
-  private static final Timeouts STREAM = Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
+  private static final Timeouts DOWNLOAD_TIMEOUTS =
+      Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
 
   private final NodeHttp http;
   private final int group;
   private final Supplier<ReplicaAddresses> others;
   private final Supplier<Optional<NodeAddress>> leader;
   private final BooleanSupplier leads;
-  private final SenderLimit places;
+  private final SenderLimit senderLimit;
   private final BooleanSupplier areFull;
 
   /** Members that did not answer when they were last asked for a file. They are asked last. */
@@ -59,7 +60,8 @@ public final class HttpBlobPeers implements BlobPeers {
    * @param leader returns the member that leads the group; empty while the leader is unknown, or is
    *     this worker
    * @param leads whether this worker leads the group
-   * @param places limits how many files are sent at a time; shared with the worker's other groups
+   * @param senderLimit limits how many files are sent at a time; shared with the worker's other
+   *     groups
    * @param areFull whether no majority of the group has room for new values; the result of {@link
    *     #areFull}
    */
@@ -69,7 +71,7 @@ public final class HttpBlobPeers implements BlobPeers {
       Supplier<ReplicaAddresses> others,
       Supplier<Optional<NodeAddress>> leader,
       BooleanSupplier leads,
-      SenderLimit places,
+      SenderLimit senderLimit,
       BooleanSupplier areFull) {
     this.areFull = areFull;
     this.http = http;
@@ -77,7 +79,7 @@ public final class HttpBlobPeers implements BlobPeers {
     this.others = others;
     this.leader = leader;
     this.leads = leads;
-    this.places = places;
+    this.senderLimit = senderLimit;
   }
 
   @Override
@@ -92,7 +94,7 @@ public final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public Replication replicate(OutgoingBlob blob) {
-    return new BlobFanOut(new BlobSender(http, group, blob), others, leads, places);
+    return new BlobFanOut(new BlobSender(http, group, blob), others, leads, senderLimit);
   }
 
   @Override
@@ -105,7 +107,7 @@ public final class HttpBlobPeers implements BlobPeers {
   private void deleteSoon(NodeAddress member, RequestTarget target) {
     http.send(
         http.request(member, "DELETE", target),
-        Timeouts.within(QUESTION),
+        Timeouts.within(SHORT_CALL_TIMEOUT),
         result -> LOGGER.debug("DELETE {} at {}: {}", target, member, result));
   }
 
@@ -193,7 +195,7 @@ public final class HttpBlobPeers implements BlobPeers {
 
   private NodeStream ask(NodeAddress member, RequestTarget target) throws IOException {
     try {
-      NodeStream response = http.send(http.request(member, "GET", target), STREAM);
+      NodeStream response = http.send(http.request(member, "GET", target), DOWNLOAD_TIMEOUTS);
       silent.remove(member);
       return response;
     } catch (IOException e) {
@@ -207,7 +209,7 @@ public final class HttpBlobPeers implements BlobPeers {
     NodeAddress member =
         leader.get().orElseThrow(() -> new IOException("the leader of the group is not known"));
     Request request = http.request(member, "GET", RequestTarget.ofGroup(group, "copy"));
-    try (NodeStream response = http.send(request, STREAM)) {
+    try (NodeStream response = http.send(request, DOWNLOAD_TIMEOUTS)) {
       if (response.status() != 200) {
         throw new IOException(member + " answered " + response.status());
       }
@@ -228,7 +230,7 @@ public final class HttpBlobPeers implements BlobPeers {
   }
 
   private CompletableFuture<Long> commandsAt(NodeAddress member) {
-    return http.ask(member, Endpoints.COMMANDS.with(group), QUESTION)
+    return http.ask(member, Endpoints.COMMANDS.with(group), SHORT_CALL_TIMEOUT)
         .thenApply(CommandCount::commands);
   }
 

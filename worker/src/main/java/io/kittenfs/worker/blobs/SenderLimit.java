@@ -9,10 +9,10 @@ import java.util.concurrent.Semaphore;
  * not yet stored by a majority. Thread-safe.
  */
 public final class SenderLimit {
-  private static final int ALL = 96;
-  private static final int KEPT = 32;
+  private static final int MAX_TRANSFERS = 96;
+  private static final int RESERVED_TRANSFERS = 32;
 
-  private final Semaphore waiters = new Semaphore(ThreadBudget.REPLICATION);
+  private final Semaphore waiters = new Semaphore(ThreadBudget.THREADS_FOR_REPLICATION);
 
   /** Guarded by this. */
   private int taken;
@@ -23,7 +23,7 @@ public final class SenderLimit {
    * @param isUrgent whether one of the reserved permits may be taken
    */
   public synchronized boolean tryTake(boolean isUrgent) {
-    boolean isFree = taken < (isUrgent ? ALL : ALL - KEPT);
+    boolean isFree = taken < (isUrgent ? MAX_TRANSFERS : MAX_TRANSFERS - RESERVED_TRANSFERS);
     taken += isFree ? 1 : 0;
     return isFree;
   }
@@ -40,8 +40,8 @@ public final class SenderLimit {
    * Whether none of the reserved permits is in use, so that a transfer may continue although a
    * majority already has its file.
    */
-  synchronized boolean areSpare() {
-    return taken <= ALL - KEPT;
+  synchronized boolean isReserveUnused() {
+    return taken <= MAX_TRANSFERS - RESERVED_TRANSFERS;
   }
 
   /**

@@ -40,10 +40,10 @@ final class CachedFile {
   private final BlobId id;
   private final ValueInfo version;
   private final Consumer<CachedFile> onDeleted;
-  private final AtomicInteger users = new AtomicInteger(1);
+  private final AtomicInteger references = new AtomicInteger(1);
   private final AtomicReference<CompletableFuture<Void>> progress =
       new AtomicReference<>(new CompletableFuture<>());
-  private volatile long arrived;
+  private volatile long arrivedBytes;
   private volatile State state = State.GOOD;
 
   /**
@@ -84,8 +84,8 @@ final class CachedFile {
     return GrowingBlob.fileLength(version.size());
   }
 
-  long arrived() {
-    return arrived;
+  long arrivedBytes() {
+    return arrivedBytes;
   }
 
   long confirmedAt() {
@@ -100,11 +100,11 @@ final class CachedFile {
    * Adds a reference, which keeps the file from being deleted. The caller must already hold one.
    */
   void retain() {
-    users.incrementAndGet();
+    references.incrementAndGet();
   }
 
   void release() {
-    if (users.decrementAndGet() == 0) {
+    if (references.decrementAndGet() == 0) {
       try {
         Files.deleteIfExists(path);
       } catch (IOException e) {
@@ -131,8 +131,8 @@ final class CachedFile {
     } catch (IOException e) {
       LOGGER.debug("{} was not cached", path, e);
     } finally {
-      if (arrived < version.size()) {
-        lose();
+      if (arrivedBytes < version.size()) {
+        markLost();
       }
     }
     return state == State.GOOD;
@@ -140,26 +140,26 @@ final class CachedFile {
 
   private void copy(Value value, GrowingBlob file) throws IOException {
     MessageDigest digest = Digests.of("SHA-256");
-    while (arrived < version.size() && state == State.GOOD && users.get() > 1) {
+    while (arrivedBytes < version.size() && state == State.GOOD && references.get() > 1) {
       byte[] block = value.read(GrowingBlob.BLOCK_BYTES);
       digest.update(block);
-      long next = arrived + block.length;
+      long next = arrivedBytes + block.length;
       if ((next == version.size() || block.length < GrowingBlob.BLOCK_BYTES)
           && !version.digest().equals(Optional.of(HashCode.fromBytes(digest.digest())))) {
-        throw brokenOff();
+        throw incompleteDownload();
       }
       file.append(ByteBuffer.wrap(block));
-      arrived = next;
+      arrivedBytes = next;
       wakeReaders();
     }
   }
 
-  private static KittenException brokenOff() {
+  private static KittenException incompleteDownload() {
     return new KittenException(
         ErrorCode.UNAVAILABLE, "The owner of the key did not send all of the value. Try again.");
   }
 
-  private void lose() {
+  private void markLost() {
     if (state == State.GOOD) {
       state = State.LOST;
     }
@@ -172,7 +172,7 @@ final class CachedFile {
 
   /** Frees the file's space now, even if it has readers. */
   void discard() {
-    lose();
+    markLost();
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
       file.truncate(0);
     } catch (IOException e) {
@@ -186,7 +186,7 @@ final class CachedFile {
    */
   private CompletableFuture<Void> progressBeyond(long position) {
     CompletableFuture<Void> next = progress.get();
-    return position < arrived || state != State.GOOD
+    return position < arrivedBytes || state != State.GOOD
         ? CompletableFuture.completedFuture(null)
         : next;
   }
@@ -205,7 +205,7 @@ final class CachedFile {
                   return Optional.of(new Reader(GrowingBlob.read(path, id), part));
                 }
               } catch (IOException e) {
-                lose();
+                markLost();
               }
               release();
               return Optional.empty();
@@ -228,17 +228,17 @@ final class CachedFile {
     @Override
     public int tryRead(ByteBuffer target) throws IOException {
       if (state == State.BROKEN_OFF) {
-        throw brokenOff();
+        throw incompleteDownload();
       }
       try {
         if (state == State.LOST) {
           throw new IOException("the cached file is lost");
         }
-        int count = position < arrived || position == end ? file.read(target) : 0;
+        int count = position < arrivedBytes || position == end ? file.read(target) : 0;
         position += Math.max(0, count);
         return count;
       } catch (IOException e) {
-        lose();
+        markLost();
         close();
         throw e;
       }

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileCache implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(FileCache.class);
-  private static final CompletableFuture<Optional<NonBlockingChannel>> NOT_HERE =
+  private static final CompletableFuture<Optional<NonBlockingChannel>> NOT_CACHED =
       CompletableFuture.completedFuture(Optional.empty());
 
   /**
@@ -62,7 +62,7 @@ public final class FileCache implements Closeable {
   private static final long MAX_WAIT_BYTES = 32 << 20;
 
   /** A file that nobody has read for this long may be evicted for any other. */
-  private static final Duration IDLE = Duration.ofMinutes(5);
+  private static final Duration IDLE_BEFORE_EVICTION = Duration.ofMinutes(5);
 
   private final Path directory;
   private final long maxBytes;
@@ -138,19 +138,20 @@ public final class FileCache implements Closeable {
    */
   public CompletableFuture<Optional<NonBlockingChannel>> open(
       Key key, ValueInfo version, ByteRange.Part part) {
-    return use(key, version, part).map(file -> file.open(part)).orElse(NOT_HERE);
+    return acquire(key, version, part).map(file -> file.open(part)).orElse(NOT_CACHED);
   }
 
   /**
    * Finds the cached file for this read, or begins to fetch it; empty if the cache does not serve
    * the read. The caller gets a reference to the file, and must release it.
    */
-  private synchronized Optional<CachedFile> use(Key key, ValueInfo version, ByteRange.Part part) {
+  private synchronized Optional<CachedFile> acquire(
+      Key key, ValueInfo version, ByteRange.Part part) {
     CachedFile known = index.get().getIfPresent(key);
     // The look-up may have made Caffeine evict the file.
     if (files.containsKey(known)
         && known.has(version)
-        && part.first() <= known.arrived() + MAX_WAIT_BYTES) {
+        && part.first() <= known.arrivedBytes() + MAX_WAIT_BYTES) {
       hits++;
       hitBytes += part.length();
       known.confirm(scheduler.nanoTime());
@@ -168,7 +169,8 @@ public final class FileCache implements Closeable {
   }
 
   private boolean mayFetch(ValueInfo version) {
-    long coming = fetches.keySet().stream().mapToLong(file -> file.length() - file.arrived()).sum();
+    long coming =
+        fetches.keySet().stream().mapToLong(file -> file.length() - file.arrivedBytes()).sum();
     return !isClosed
         && version.digest().isPresent()
         && version.size() <= maxBytes / 2
@@ -208,7 +210,7 @@ public final class FileCache implements Closeable {
     while (!readAt.isEmpty()
         && size.weightedSize().orElseThrow() + weight(file) > size.getMaximum()) {
       Map.Entry<CachedFile, Long> least = readAt.entrySet().iterator().next();
-      if (scheduler.nanoTime() - least.getValue() < IDLE.toNanos()) {
+      if (scheduler.nanoTime() - least.getValue() < IDLE_BEFORE_EVICTION.toNanos()) {
         return;
       }
       CachedFile idle = least.getKey();
@@ -255,7 +257,7 @@ public final class FileCache implements Closeable {
         return;
       }
       CachedFile file = entry.getKey();
-      freed += file.has(file.version()) ? file.arrived() : 0;
+      freed += file.has(file.version()) ? file.arrivedBytes() : 0;
       file.discard();
       remove(entry.getValue(), file);
     }

@@ -69,7 +69,7 @@ public final class DiskHealth implements SpaceGuard.Health {
   }
 
   /** Whether the present fault is one of these. */
-  public boolean is(Cause... causes) {
+  public boolean hasFault(Cause... causes) {
     return fault().filter(fault -> List.of(causes).contains(fault.cause())).isPresent();
   }
 
@@ -83,7 +83,7 @@ public final class DiskHealth implements SpaceGuard.Health {
   }
 
   /** Runs a check. The disk counts as frozen while that takes too long. */
-  public <T> T timed(Check<T> check) throws IOException {
+  public <T> T runWatchingForFreeze(Check<T> check) throws IOException {
     checkingSince = OptionalLong.of(nanoTime.getAsLong());
     try {
       return check.run();
@@ -194,12 +194,12 @@ public final class DiskHealth implements SpaceGuard.Health {
 
   @Override
   public void writeFailed() {
-    suspect();
+    requestTrialWrite();
     checkSoon.run();
   }
 
   /** Makes the next poll try a write. */
-  public void suspect() {
+  public void requestTrialWrite() {
     isSuspect.set(true);
   }
 }

@@ -92,7 +92,7 @@ public record Overlay(Path path, Path data) {
   /**
    * Whether the worker's directory has room for the overlay's own files, and this many more bytes.
    */
-  public boolean fitsBack(long more) {
+  public boolean hasRoomToMerge(long more) {
     return data.toFile().getUsableSpace() >= bytes(path.toFile()) + more;
   }
 

@@ -35,7 +35,7 @@ public final class WorkerDisk {
    */
   private static final int MAX_LARGE_SLOTS = 64;
 
-  private static final long ALWAYS_LARGE = 64 << 20;
+  private static final long LARGE_SLOT_BYTES = 64 << 20;
 
   private final Path directory;
   private final FileSystems fileSystems;
@@ -76,7 +76,7 @@ public final class WorkerDisk {
    * Begins to measure periodically how many bytes the worker uses, if {@code --capacity} limits
    * them. Closing the result ends the measuring.
    */
-  public Closeable count(LongSupplier usedBytes, Scheduler scheduler) {
+  public Closeable startMeasuringUse(LongSupplier usedBytes, Scheduler scheduler) {
     TaskQueue queue = new TaskQueue(scheduler, "capacity");
     if (capacity.isPresent()) {
       used = usedBytes.getAsLong();
@@ -132,14 +132,14 @@ public final class WorkerDisk {
   }
 
   boolean isFrozen() {
-    return health.is(Cause.FROZEN);
+    return health.hasFault(Cause.FROZEN);
   }
 
   /**
    * Why the worker's copies of replicated groups must close, for another reason than space; empty
    * if they need not. Also empty for a frozen disk, on which they cannot close.
    */
-  public Optional<String> objectionToCopies() {
+  public Optional<String> whyCopiesMustClose() {
     return health
         .fault()
         .filter(any -> hasFailed() && !isFrozen())
@@ -151,7 +151,7 @@ public final class WorkerDisk {
   }
 
   /** All bytes that a worker's stores take. */
-  public static long sum(SpaceUse use) {
+  public static long totalBytes(SpaceUse use) {
     return use.values() + use.kept() + use.logs() + use.reclaiming() + use.other();
   }
 
@@ -169,7 +169,7 @@ public final class WorkerDisk {
     long large =
         Math.max(
             2 * bytes / Math.max(1, slotCount),
-            Math.min(ALWAYS_LARGE, size() / (2 * SlotTable.SLOTS)));
+            Math.min(LARGE_SLOT_BYTES, size() / (2 * SlotTable.SLOTS)));
     return new DiskLoad(
         directory.toAbsolutePath().normalize().toString(),
         capacity.isPresent() ? directory.toString() : fileSystem,

@@ -14,11 +14,11 @@ final class CheckedClaims {
   /** The term in which the claims were last reported to the master. */
   private volatile long reportedInTerm = NEVER;
 
-  private volatile boolean areRight;
+  private volatile boolean areConfirmed;
 
   /** Whether the copy may answer as the leader of this group. */
   boolean mayAnswer(Group group) {
-    return areRight || group.recoveries() == 0 || group.members().size() > 1;
+    return areConfirmed || group.recoveries() == 0 || group.members().size() > 1;
   }
 
   /** Notes that the next heartbeat reports the claims, as those of the leader in this term. */
@@ -32,11 +32,11 @@ final class CheckedClaims {
    * @param known the group as the master has it
    * @param revokes whether the reply revokes slots
    */
-  void answered(Group known, boolean revokes) {
+  void onMasterReply(Group known, boolean revokes) {
     // The reply confirms the slots only if the master has processed the report. That shows in the
     // master's record of the leader, which then has the reported term.
     if (!revokes && known.led() != null && known.led().term() == reportedInTerm) {
-      areRight = true;
+      areConfirmed = true;
     }
   }
 }

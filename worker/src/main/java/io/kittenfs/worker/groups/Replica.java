@@ -47,7 +47,7 @@ public final class Replica implements StoreAccess {
   private final Supplier<Optional<String>> lackOfSpace;
 
   /** Why this copy was last closed, or could not be opened. */
-  private volatile CloseReason why = CloseReason.because(null);
+  private volatile CloseReason closeReason = CloseReason.because(null);
 
   /**
    * In how many slots the group's copies differed when this worker, as the leader, last compared
@@ -59,7 +59,7 @@ public final class Replica implements StoreAccess {
    * How many threads are closing this copy. They may overlap, and each waits for a resync that it
    * cancels.
    */
-  private final AtomicInteger closings = new AtomicInteger();
+  private final AtomicInteger closingThreads = new AtomicInteger();
 
   private volatile CompletableFuture<Void> resync = CompletableFuture.completedFuture(null);
 
@@ -69,7 +69,7 @@ public final class Replica implements StoreAccess {
   private volatile Group group;
 
   /** This copy's state when it was closed. */
-  private volatile GroupStatus last;
+  private volatile GroupStatus lastStatus;
 
   /**
    * A copy that is closed.
@@ -89,7 +89,7 @@ public final class Replica implements StoreAccess {
     this.group = group;
     this.lackOfSpace = lackOfSpace;
     this.scheduler = scheduler;
-    this.last = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
+    this.lastStatus = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
     this.store = new OpenableStore(opener, scheduler);
     this.keys = new StoreKeys(this, bodies);
   }
@@ -142,7 +142,7 @@ public final class Replica implements StoreAccess {
     if (store.isOpen()) {
       return store.hasFailed() ? ReplicaState.STOPPED : ReplicaState.OPEN;
     }
-    CloseReason cause = why;
+    CloseReason cause = closeReason;
     if (cause.isQuarantined()) {
       return ReplicaState.QUARANTINED;
     }
@@ -182,13 +182,13 @@ public final class Replica implements StoreAccess {
     try {
       store.open();
     } catch (IOException | RuntimeException | Error e) {
-      why = CloseReason.after(e);
+      closeReason = CloseReason.after(e);
       throw e;
     }
-    if (why.problem() != null) {
+    if (closeReason.problem() != null) {
       LOGGER.info("This worker's copy of group {} is open again", group.id());
     }
-    why = CloseReason.because(null);
+    closeReason = CloseReason.because(null);
   }
 
   /**
@@ -196,13 +196,13 @@ public final class Replica implements StoreAccess {
    * repeatedly, so each cause is logged only once.
    */
   public void tryToOpen() {
-    String known = why.causes();
+    String known = closeReason.causes();
     try {
       open();
     } catch (IOException | RuntimeException | Error e) {
       // Errors are caught as well, so that one copy that cannot be opened does not keep the others
       // from opening.
-      if (!Objects.equals(why.causes(), known) && !why.isQuarantined()) {
+      if (!Objects.equals(closeReason.causes(), known) && !closeReason.isQuarantined()) {
         LOGGER.error("This worker's copy of group {} cannot be opened", group.id(), e);
       }
     }
@@ -214,8 +214,8 @@ public final class Replica implements StoreAccess {
    */
   public Optional<String> damage() {
     return store.isOpen()
-        ? store.ask(Store::damage).flatMap(found -> found)
-        : Optional.ofNullable(why.damage());
+        ? store.applyIfOpen(Store::damage).flatMap(found -> found)
+        : Optional.ofNullable(closeReason.damage());
   }
 
   /** Sets in how many slots copies differed at the last comparison. */
@@ -230,14 +230,14 @@ public final class Replica implements StoreAccess {
 
   /** Applies a function to this copy's store; empty while it is closed. */
   public <T> Optional<T> ask(Function<Store, T> question) {
-    return store.ask(question);
+    return store.applyIfOpen(question);
   }
 
   /** Runs an action with this copy's store; returns false while it is closed. */
   @CanIgnoreReturnValue
   public boolean run(Consumer<Store> action) {
     return store
-        .ask(
+        .applyIfOpen(
             opened -> {
               action.accept(opened);
               return true;
@@ -255,7 +255,7 @@ public final class Replica implements StoreAccess {
 
   private void resync(ReplicaStorage files) {
     if (files.resync(group, this::isClosing)) {
-      why = CloseReason.because(why.problem());
+      closeReason = CloseReason.because(closeReason.problem());
     }
   }
 
@@ -273,7 +273,7 @@ public final class Replica implements StoreAccess {
    * its role.
    */
   public GroupStatus describe() {
-    return store.ask(this::status).orElseGet(() -> last.away(whyClosed()));
+    return store.applyIfOpen(this::status).orElseGet(() -> lastStatus.asInactive(whyClosed()));
   }
 
   private GroupStatus status(Store opened) {
@@ -284,12 +284,12 @@ public final class Replica implements StoreAccess {
     if (lackOfSpace.get().isPresent()) {
       return GroupStatus.NO_SPACE;
     }
-    return why.problem() == null ? GroupStatus.CLOSED : GroupStatus.FAILED;
+    return closeReason.problem() == null ? GroupStatus.CLOSED : GroupStatus.FAILED;
   }
 
   /** Whether this copy answers requests for the group's keys, as far as it knows. */
   public boolean leads() {
-    return store.ask(this::leads).orElse(false);
+    return store.applyIfOpen(this::leads).orElse(false);
   }
 
   /**
@@ -303,7 +303,7 @@ public final class Replica implements StoreAccess {
   /** Whether this copy answers requests for the keys of this slot, as far as it knows. */
   boolean answersFor(int slot) {
     return claims.mayAnswer(group)
-        && store.ask(opened -> leads(opened) && opened.slots().isOwned(slot)).orElse(false);
+        && store.applyIfOpen(opened -> leads(opened) && opened.slots().isOwned(slot)).orElse(false);
   }
 
   /**
@@ -316,16 +316,21 @@ public final class Replica implements StoreAccess {
    */
   public GroupReport report(ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
     return store
-        .ask(opened -> report(opened, view, agreed, sendingTo))
+        .applyIfOpen(opened -> report(opened, view, agreed, sendingTo))
         .orElseGet(
             () ->
                 ReplicaReports.ofClosed(
-                    group, last, why.problem(), lackOfSpace.get(), agreed, !resync.isDone()));
+                    group,
+                    lastStatus,
+                    closeReason.problem(),
+                    lackOfSpace.get(),
+                    agreed,
+                    !resync.isDone()));
   }
 
   /** The shorter report about a solo group; empty while its copy is closed. */
   public Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
-    return store.ask(opened -> reporter.report(group, opened.slots(), view, sendingTo));
+    return store.applyIfOpen(opened -> reporter.report(group, opened.slots(), view, sendingTo));
   }
 
   private GroupReport report(
@@ -358,9 +363,9 @@ public final class Replica implements StoreAccess {
    * @param known the group as the master has it
    * @param revokes whether the reply revokes slots of the group
    */
-  public void answered(Group known, boolean revokes) {
+  public void onMasterReply(Group known, boolean revokes) {
     if (isOf(known)) {
-      claims.answered(known, revokes);
+      claims.onMasterReply(known, revokes);
     }
   }
 
@@ -371,7 +376,7 @@ public final class Replica implements StoreAccess {
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeSoon(String reason) {
-    closings.incrementAndGet();
+    closingThreads.incrementAndGet();
     return inBackground(
         "close",
         () -> {
@@ -385,22 +390,22 @@ public final class Replica implements StoreAccess {
 
   /** Closes this copy on request, after the requests that use it. */
   public void close() throws IOException {
-    closings.incrementAndGet();
+    closingThreads.incrementAndGet();
     finishClosing(null);
   }
 
   private boolean isClosing() {
-    return closings.get() > 0;
+    return closingThreads.get() > 0;
   }
 
   private void finishClosing(String reason) throws IOException {
     try {
       scheduler.join(resync);
-      store.ask(this::status).ifPresent(status -> last = status);
-      why = CloseReason.because(reason);
+      store.applyIfOpen(this::status).ifPresent(status -> lastStatus = status);
+      closeReason = CloseReason.because(reason);
       store.close();
     } finally {
-      closings.decrementAndGet();
+      closingThreads.decrementAndGet();
     }
   }
 }

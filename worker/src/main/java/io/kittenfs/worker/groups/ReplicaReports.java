@@ -57,7 +57,10 @@ public final class ReplicaReports {
         stats.bytes(),
         opened.lastChange(),
         slots.owned(),
-        slots.all().stream().filter(SlotStatus::mayArrive).map(SlotStatus::slot).toList());
+        slots.all().stream()
+            .filter(SlotStatus::mayBeArrivingAtPeer)
+            .map(SlotStatus::slot)
+            .toList());
   }
 
   /**

@@ -123,7 +123,8 @@ public final class Replicas {
   private void requireAcceptedStart(int slot) {
     if (identity.waitsToVote() && owners.applyAsInt(slot) > Member.MAX_INDEX) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "This worker has restarted. " + StartHistory.WAITING_COPIES);
+          ErrorCode.UNAVAILABLE,
+          "This worker has restarted. " + StartHistory.COPIES_CLOSED_MESSAGE);
     }
   }
 

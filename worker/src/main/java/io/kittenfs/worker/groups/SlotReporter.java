@@ -50,7 +50,7 @@ final class SlotReporter {
     Report asked = new Report(slots.overview(), view, Set.copyOf(sendingTo), null);
     Report known = last;
     if (known == null || !known.answersTheSameAs(asked)) {
-      SlotReport fresh = fresh(group, asked.overview(), view.slots(), sendingTo);
+      SlotReport fresh = buildReport(group, asked.overview(), view.slots(), sendingTo);
       known = new Report(asked.overview(), view, asked.sendingTo(), fresh);
       last = known;
     }
@@ -58,7 +58,7 @@ final class SlotReporter {
     return known.report();
   }
 
-  private static SlotReport fresh(
+  private static SlotReport buildReport(
       Group of, SlotOverview slots, SlotTable told, Set<Integer> sendingTo) {
     int group = of.id();
     SlotTable.Builder lost = SlotTable.EMPTY.change();

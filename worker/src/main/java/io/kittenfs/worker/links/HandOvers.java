@@ -38,7 +38,7 @@ public final class HandOvers implements Closeable {
   /** How long a worker whose copies close waits until others lead its groups. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private static final Duration STEP = Duration.ofMillis(10);
+  private static final Duration RESIGN_POLL_INTERVAL = Duration.ofMillis(10);
 
   /**
    * For how many rounds in a row another member must be the better leader before the group is
@@ -111,7 +111,7 @@ public final class HandOvers implements Closeable {
       pauses.reset(group.id());
     }
     lastFaults.put(group.id(), faults);
-    List<Integer> better = leads(group) ? choice.better() : List.of();
+    List<Integer> better = leads(group) ? choice.betterLeaders() : List.of();
     if (better.isEmpty()) {
       doubts.remove(group.id());
       return;
@@ -138,7 +138,7 @@ public final class HandOvers implements Closeable {
    * Follows the master's preferences for leaders, as long as the preferred member is no worse than
    * this worker.
    */
-  public void replied(HeartbeatReply reply) {
+  public void onHeartbeatReply(HeartbeatReply reply) {
     down = reply.down().keySet();
     reply.groups().stream()
         .filter(order -> order.lead() != null && !reply.interim())
@@ -146,7 +146,7 @@ public final class HandOvers implements Closeable {
   }
 
   private void prefer(Group group, int member) {
-    Optional<Integer> successor = peers.choices().apply(group).ifPreferred(member);
+    Optional<Integer> successor = peers.choices().apply(group).successorIfMasterPrefers(member);
     if (successor.isPresent() && leads(group) && pauses.mayTry(group.id())) {
       LOGGER.info("Asking worker {} to lead group {}", successor.get(), group.id());
       transfer.accept(group.id(), successor.get());
@@ -176,7 +176,7 @@ public final class HandOvers implements Closeable {
     }
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     while (led.stream().anyMatch(Replica::leads) && scheduler.nanoTime() - end < 0) {
-      scheduler.sleepUninterruptibly(STEP);
+      scheduler.sleepUninterruptibly(RESIGN_POLL_INTERVAL);
     }
   }
 

@@ -31,12 +31,12 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
         .thenComparing(member -> !mayLead(member))
         .thenComparing(this::isBehind)
         .thenComparing(this::hasSlowDisk)
-        .thenComparing(member -> -working(member));
+        .thenComparing(member -> -workingLinkCount(member));
   }
 
   /** The members that should lead instead, the best first; empty if the leader should stay. */
-  List<Integer> better() {
-    long unbroken = others(leader).count() - broken(leader);
+  List<Integer> betterLeaders() {
+    long unbroken = others(leader).count() - brokenLinkCount(leader);
     if (unbroken == 0 && others(leader).noneMatch(reports::containsKey)) {
       // All HTTP links of the leader are broken, and it has no report from another member. It
       // cannot tell which of them is best, but any of them is better than itself, so all are
@@ -45,23 +45,25 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
     }
     long needed = hasSlowDisk(leader) ? unbroken : unbroken + 1;
     return ranking().stream()
-        .filter(member -> mayLead(member) && !hasSlowDisk(member) && working(member) >= needed)
+        .filter(
+            member -> mayLead(member) && !hasSlowDisk(member) && workingLinkCount(member) >= needed)
         .toList();
   }
 
   /**
    * Chooses the successor when the master prefers this member as the leader; empty if the leader
    * should stay. A leader that is unfit to lead takes the fittest member, and the preferred one in
-   * a tie. A fit leader stays if {@link #better} would undo the hand-over. It also stays if its
-   * link to that member is broken, because the attempt would fail, and the pause after a failure
-   * would delay a hand-over that helps.
+   * a tie. A fit leader stays if {@link #betterLeaders} would undo the hand-over. It also stays if
+   * its link to that member is broken, because the attempt would fail, and the pause after a
+   * failure would delay a hand-over that helps.
    */
-  Optional<Integer> ifPreferred(int member) {
+  Optional<Integer> successorIfMasterPrefers(int member) {
     if (!mayLead(leader)) {
       return Stream.concat(Stream.of(member), ranking().stream()).min(byFitness());
     }
     boolean isWorse =
-        broken(member) > broken(leader) || (hasSlowDisk(member) && !hasSlowDisk(leader));
+        brokenLinkCount(member) > brokenLinkCount(leader)
+            || (hasSlowDisk(member) && !hasSlowDisk(leader));
     return isWorse || isBroken(leader, member) ? Optional.empty() : Optional.of(member);
   }
 
@@ -75,7 +77,9 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   private boolean isBehind(int member) {
     long most = others(leader).mapToLong(this::applied).max().orElse(0);
     return progress(member)
-        .filter(copy -> copy.lacksFiles() || copy.applied() < most - GroupReport.MAX_LAG)
+        .filter(
+            copy ->
+                copy.lacksFiles() || copy.applied() < most - GroupReport.MAX_NEW_LEADER_LAG_ENTRIES)
         .isPresent();
   }
 
@@ -95,26 +99,26 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
     return reports.containsKey(member) && reports.get(member).mayLead().contains(group.id());
   }
 
-  private long broken(int member) {
+  private long brokenLinkCount(int member) {
     return others(member).filter(other -> isBroken(member, other)).count();
   }
 
-  private long working(int member) {
+  private long workingLinkCount(int member) {
     return others(member)
-        .filter(other -> eitherNames(member, other, Reach::answering))
+        .filter(other -> eitherReportLists(member, other, Reach::answering))
         .filter(other -> !isBroken(member, other))
         .count();
   }
 
   private boolean isBroken(int one, int other) {
-    return eitherNames(one, other, Reach::silent);
+    return eitherReportLists(one, other, Reach::silent);
   }
 
-  private boolean eitherNames(int one, int other, Function<Reach, List<Integer>> list) {
-    return names(one, other, list) || names(other, one, list);
+  private boolean eitherReportLists(int one, int other, Function<Reach, List<Integer>> list) {
+    return reportLists(one, other, list) || reportLists(other, one, list);
   }
 
-  private boolean names(int reporter, int member, Function<Reach, List<Integer>> list) {
+  private boolean reportLists(int reporter, int member, Function<Reach, List<Integer>> list) {
     return reports.containsKey(reporter)
         && list.apply(reports.get(reporter).reach()).contains(member);
   }

@@ -28,7 +28,7 @@ import org.eclipse.jetty.client.Request;
  * sent once. Safe for use by many threads.
  */
 public final class HttpDestination implements Destination {
-  static final String NO_ARRIVALS =
+  static final String INVALID_ARRIVALS_MESSAGE =
       "The body must be a list of moving slots, each as [slot, epoch, move].";
 
   static final Endpoint<Void, Void> BEGIN =
@@ -37,18 +37,18 @@ public final class HttpDestination implements Destination {
       Endpoint.of("POST /local/slots/{slot}/abandon?group&epoch&move");
   static final Endpoint<SlotArrival[], SlotArrival[]> IMPORT_EMPTY =
       ofManySlots("POST /local/slots/import-empty?group&from");
-  static final Endpoint<SlotArrival[], SlotArrival[]> OWN =
+  static final Endpoint<SlotArrival[], SlotArrival[]> TAKE_OWNERSHIP =
       ofManySlots("POST /local/slots/own?group&version&horizon");
   static final Endpoint<Void, Long> RULES_VERSION =
       Endpoint.of("POST /local/slots/rules-version?group").returning(Long.class);
-  static final Endpoint<WriteRules, Void> OBEY =
+  static final Endpoint<WriteRules, Void> APPLY_RULES =
       Endpoint.of("POST /local/slots/rules?group")
           .taking(WriteRules.class, 2 << 20, "The body must be the rules for writes to buckets.");
   static final Endpoint<StoreGaps, Void> MERGE_GAPS =
       Endpoint.of("POST /local/slots/gaps?group")
           .taking(StoreGaps.class, 2 << 20, "The body must be the gaps of a store.");
 
-  private static final Timeouts STEP = Timeouts.within(Duration.ofSeconds(5));
+  private static final Timeouts STEP_TIMEOUTS = Timeouts.within(Duration.ofSeconds(5));
 
   private static final int BUFFER_BYTES = 16 << 10;
   private static final int GAPS_PER_REQUEST = 200;
@@ -81,7 +81,7 @@ public final class HttpDestination implements Destination {
 
   private static Endpoint<SlotArrival[], SlotArrival[]> ofManySlots(String declaration) {
     return Endpoint.of(declaration)
-        .taking(SlotArrival[].class, 64 << 10, NO_ARRIVALS)
+        .taking(SlotArrival[].class, 64 << 10, INVALID_ARRIVALS_MESSAGE)
         .returning(SlotArrival[].class);
   }
 
@@ -114,7 +114,7 @@ public final class HttpDestination implements Destination {
   @Override
   public void applyRules(WriteRules rules) {
     if (step(RULES_VERSION.with(group)) < rules.version()) {
-      step(OBEY.sending(rules, group));
+      step(APPLY_RULES.sending(rules, group));
     }
   }
 
@@ -131,8 +131,8 @@ public final class HttpDestination implements Destination {
     SlotArrival[] slots = arrivals.toArray(SlotArrival[]::new);
     return List.of(
         horizon == 0
-            ? step(OWN.sending(slots, group, lastVersion))
-            : step(OWN.sending(slots, group, lastVersion, horizon)));
+            ? step(TAKE_OWNERSHIP.sending(slots, group, lastVersion))
+            : step(TAKE_OWNERSHIP.sending(slots, group, lastVersion, horizon)));
   }
 
   @Override
@@ -142,7 +142,7 @@ public final class HttpDestination implements Destination {
 
   private <A> A step(Endpoint.Call<A> step) {
     Request request = http.request(address, step);
-    return http.read(request, call(request, STEP), step.answer());
+    return http.read(request, call(request, STEP_TIMEOUTS), step.answer());
   }
 
   private byte[] call(Request request, Timeouts timeouts) {

@@ -52,7 +52,7 @@ public final class MovePace {
    */
   synchronized long millisUntilNextCheck(boolean othersMove) {
     long now = nanoTime.getAsLong();
-    if (pause.isZero() || !isAsked(now)) {
+    if (pause.isZero() || !hasRecentRequests(now)) {
       return 0;
     }
     long left = othersMove ? QUIET_MILLIS : pause.minusNanos(now - pausedSince).toMillis();
@@ -60,7 +60,7 @@ public final class MovePace {
     return Math.min(QUIET_MILLIS, Math.max(0, left));
   }
 
-  private boolean isAsked(long now) {
+  private boolean hasRecentRequests(long now) {
     long came = requests.getAsLong();
     if (came != seen) {
       seen = came;

@@ -2,13 +2,13 @@ package io.kittenfs.worker.moves;
 
 import static io.kittenfs.error.KittenException.invalid;
 import static io.kittenfs.worker.moves.HttpDestination.ABANDON;
+import static io.kittenfs.worker.moves.HttpDestination.APPLY_RULES;
 import static io.kittenfs.worker.moves.HttpDestination.BEGIN;
 import static io.kittenfs.worker.moves.HttpDestination.IMPORT_EMPTY;
+import static io.kittenfs.worker.moves.HttpDestination.INVALID_ARRIVALS_MESSAGE;
 import static io.kittenfs.worker.moves.HttpDestination.MERGE_GAPS;
-import static io.kittenfs.worker.moves.HttpDestination.NO_ARRIVALS;
-import static io.kittenfs.worker.moves.HttpDestination.OBEY;
-import static io.kittenfs.worker.moves.HttpDestination.OWN;
 import static io.kittenfs.worker.moves.HttpDestination.RULES_VERSION;
+import static io.kittenfs.worker.moves.HttpDestination.TAKE_OWNERSHIP;
 
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
@@ -57,9 +57,9 @@ public final class MoveRoutes {
         .serve(ABANDON, this::abandon)
         .serve(IMPORT_EMPTY, this::importEmpty)
         .serve(RULES_VERSION, this::rulesVersion)
-        .serve(OBEY, this::applyRules)
+        .serve(APPLY_RULES, this::applyRules)
         .serve(MERGE_GAPS, this::merge)
-        .serve(OWN, this::takeOwnership);
+        .serve(TAKE_OWNERSHIP, this::takeOwnership);
   }
 
   private void begin(Exchange exchange) throws IOException {
@@ -116,7 +116,7 @@ public final class MoveRoutes {
   }
 
   private void applyRules(Exchange exchange) throws IOException {
-    WriteRules rules = OBEY.read(exchange);
+    WriteRules rules = APPLY_RULES.read(exchange);
     store(exchange).with(store -> store.slots().rules().applyRules(rules));
     exchange.status(204);
   }
@@ -128,7 +128,7 @@ public final class MoveRoutes {
   }
 
   private void takeOwnership(Exchange exchange) throws IOException {
-    List<SlotArrival> arrivals = checked(OWN.read(exchange));
+    List<SlotArrival> arrivals = checked(TAKE_OWNERSHIP.read(exchange));
     long lastVersion = exchange.query().requiredNumber("version", 0);
     long horizon =
         exchange.query().get("horizon").isEmpty()
@@ -138,7 +138,7 @@ public final class MoveRoutes {
         store(exchange)
             .call(store -> store.slots().incoming().takeOwnership(arrivals, lastVersion, horizon));
     arrived.run();
-    OWN.reply(exchange, owned.toArray(SlotArrival[]::new));
+    TAKE_OWNERSHIP.reply(exchange, owned.toArray(SlotArrival[]::new));
   }
 
   /** The store of the group that receives the slots. */
@@ -149,7 +149,7 @@ public final class MoveRoutes {
   private static List<SlotArrival> checked(SlotArrival[] arrivals) {
     for (SlotArrival arrival : arrivals) {
       if (arrival == null || arrival.slot() >= SlotTable.SLOTS) {
-        throw invalid(NO_ARRIVALS);
+        throw invalid(INVALID_ARRIVALS_MESSAGE);
       }
     }
     return List.of(arrivals);

@@ -87,13 +87,13 @@ final class OwnershipTransfer {
       // The removed destination may have owned the slot for a while. Its changes are lost, so the
       // feed's cursors for the slot are ended. All older data is still here, so the slot is taken
       // back.
-      slots.endCursors(slot);
+      slots.invalidateFeedCursors(slot);
       slots.outgoing().reclaim(List.of(gone.arrival()));
       LOGGER.warn(
           "Slot {} stays here: group {}, to which it moved, was removed", slot, gone.peer());
     } else if (isRemoved && isHere && known.epoch(slot) < gone.epoch()) {
       // The owner was removed before it reported the slot. For the master, the slot is still here.
-      slots.assign(slot, gone.epoch() + EpochSteps.GOING_ON);
+      slots.assign(slot, gone.epoch() + EpochSteps.WITH_REMAINING_DATA);
       LOGGER.warn(
           "Slot {} is owned here again, without keys: group {}, to which it had moved, was removed",
           slot,

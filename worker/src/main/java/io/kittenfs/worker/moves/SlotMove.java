@@ -29,13 +29,13 @@ final class SlotMove {
   private static final Duration MAX_FREEZE = Duration.ofSeconds(5);
 
   /** With fewer changes outstanding than this the slot is frozen and the last ones are sent. */
-  private static final int FEW_CHANGES = 64;
+  private static final int MAX_CHANGES_TO_FREEZE = 64;
 
   /**
    * The outstanding changes must also have at most this many bytes, which a slow network must carry
    * while the slot is frozen.
    */
-  private static final long FEW_BYTES = 1 << 20;
+  private static final long MAX_BYTES_TO_FREEZE = 1 << 20;
 
   private static final int CATCH_UP_CHANGES = 10_000;
   private static final int CATCH_UP_ROUNDS = 32;
@@ -151,7 +151,9 @@ final class SlotMove {
         }
         destination.receive(arrival, changes(export));
       }
-      if (!sent.more() && sent.records() <= FEW_CHANGES && sent.bytes() <= FEW_BYTES) {
+      if (!sent.more()
+          && sent.records() <= MAX_CHANGES_TO_FREEZE
+          && sent.bytes() <= MAX_BYTES_TO_FREEZE) {
         return;
       }
     }

@@ -41,14 +41,14 @@ import org.slf4j.LoggerFactory;
 public final class SlotMover implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotMover.class);
   private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final int SLOTS_PER_BATCH = 4;
+  private static final int MAX_PARALLEL_MOVES = 4;
   private static final Duration HAND_OVER_RETRY = Duration.ofMillis(250);
 
   /**
    * The pause when no slot waits for its hand-over. It is short, because this worker may begin to
    * lead a group at any time.
    */
-  private static final Duration HAND_OVER_REST = Duration.ofSeconds(1);
+  private static final Duration HAND_OVER_IDLE_PAUSE = Duration.ofSeconds(1);
 
   /**
    * The most empty slots in one move: few enough that writes to them wait no longer than for a slot
@@ -68,9 +68,9 @@ public final class SlotMover implements Closeable {
   private final MoveQueue orders = new MoveQueue();
 
   /** One permit for each move that may begin. */
-  private final Semaphore places = new Semaphore(SLOTS_PER_BATCH);
+  private final Semaphore movePermits = new Semaphore(MAX_PARALLEL_MOVES);
 
-  private final Signal placeFreed = new Signal();
+  private final Signal permitReleased = new Signal();
 
   /** The slots whose last move failed, each with a number that rises with every failure. */
   private final Map<Integer, Long> failures = new ConcurrentHashMap<>();
@@ -129,7 +129,7 @@ public final class SlotMover implements Closeable {
     OwnershipTransfer transfer = new OwnershipTransfer(groups, observer);
     this.ownershipTransfers =
         new TaskQueue(scheduler, "slot-hand-over")
-            .job(HAND_OVER_RETRY, () -> transfer.run() ? HAND_OVER_REST : HAND_OVER_RETRY);
+            .job(HAND_OVER_RETRY, () -> transfer.run() ? HAND_OVER_IDLE_PAUSE : HAND_OVER_RETRY);
     this.starter = new TaskQueue(scheduler, "move-starter").job(PAUSE, this::startMoves);
   }
 
@@ -172,34 +172,34 @@ public final class SlotMover implements Closeable {
       if (millis > 0) {
         return Duration.ofMillis(millis);
       }
-      if (!places.tryAcquire()) {
+      if (!movePermits.tryAcquire()) {
         break;
       }
       orders
           .begin()
           .ifPresentOrElse(
-              order -> scheduler.threads("mover").execute(() -> run(order)), places::release);
+              order -> scheduler.threads("mover").execute(() -> run(order)), movePermits::release);
     }
     return Job.UNTIL_WOKEN;
   }
 
   private void run(MoveOrder order) {
     try {
-      turn(order);
-      freePlace();
+      runOrder(order);
+      releasePermit();
     } catch (KittenException e) {
       LOGGER.debug("No move now", e);
-      freePlaceLater();
+      releasePermitLater();
     } catch (IOException | RuntimeException | Error e) {
       // Errors are caught as well, because the move's permit must be released.
-      freePlaceLater();
+      releasePermitLater();
       LOGGER.warn("A move failed unexpectedly; the mover goes on", e);
     }
   }
 
-  private void freePlace() {
-    places.release();
-    placeFreed.raise();
+  private void releasePermit() {
+    movePermits.release();
+    permitReleased.raise();
     starter.wake();
   }
 
@@ -207,12 +207,12 @@ public final class SlotMover implements Closeable {
    * Releases the permit of a failed move only after a pause, because an immediate retry might fail
    * again at once. Other slots move meanwhile.
    */
-  private void freePlaceLater() {
-    scheduler.after(closed ? Duration.ZERO : jitter.spread(PAUSE), this::freePlace);
+  private void releasePermitLater() {
+    scheduler.after(closed ? Duration.ZERO : jitter.spread(PAUSE), this::releasePermit);
     starter.wake();
   }
 
-  private void turn(MoveOrder order) throws IOException {
+  private void runOrder(MoveOrder order) throws IOException {
     boolean none;
     try {
       carryOut(order);
@@ -308,6 +308,7 @@ public final class SlotMover implements Closeable {
     starter.close();
     groups.cancelAll();
     ownershipTransfers.close();
-    placeFreed.awaitUninterruptibly(scheduler, () -> places.availablePermits() == SLOTS_PER_BATCH);
+    permitReleased.awaitUninterruptibly(
+        scheduler, () -> movePermits.availablePermits() == MAX_PARALLEL_MOVES);
   }
 }

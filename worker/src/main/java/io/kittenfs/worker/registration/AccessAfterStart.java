@@ -56,7 +56,7 @@ public final class AccessAfterStart {
   }
 
   private boolean waits() {
-    return !identity.hasLearned() && nanoTime.getAsLong() - end < 0;
+    return !identity.hasReceivedView() && nanoTime.getAsLong() - end < 0;
   }
 
   private static KittenException notYet() {

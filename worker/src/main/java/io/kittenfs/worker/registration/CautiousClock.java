@@ -38,8 +38,8 @@ public final class CautiousClock implements Closeable {
   public static final String CONFIRMED = "confirmed-time";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CautiousClock.class);
-  private static final String SAVED = "cautious-time";
-  private static final String LEADS = "clock-leads.json";
+  private static final String SAVED_TIME_FILE = "cautious-time";
+  private static final String LEADS_FILE = "clock-leads.json";
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   /**
@@ -47,7 +47,7 @@ public final class CautiousClock implements Closeable {
    * expire. A machine that starts with a wrong clock usually gets the right time within this
    * period.
    */
-  private static final Duration SETTLING = Duration.ofMinutes(1);
+  private static final Duration SETTLING_TIME = Duration.ofMinutes(1);
 
   /** The pause between two saves, and so the most time that a crash loses. */
   private static final Duration SAVE_PAUSE = Duration.ofMinutes(10);
@@ -94,11 +94,11 @@ public final class CautiousClock implements Closeable {
     this.scheduler = scheduler;
     this.job = new TaskQueue(scheduler, "cautious-clock").job(PAUSE, this::run);
     this.leads =
-        SyncedFile.read(data.resolve(LEADS))
+        SyncedFile.read(data.resolve(LEADS_FILE))
             .map(CautiousClock::parseLeads)
             .orElse(ClockLeads.FIRST);
     this.savedLeads = leads;
-    SyncedFile.read(data.resolve(SAVED)).ifPresent(content -> resume(parse(content)));
+    SyncedFile.read(data.resolve(SAVED_TIME_FILE)).ifPresent(content -> resume(parse(content)));
   }
 
   /**
@@ -160,7 +160,7 @@ public final class CautiousClock implements Closeable {
     }
     long lead = wall.getAsLong() - millis();
     if (new ClockSkew(lead - leads.last()).isFarAhead()) {
-      settlesAt = OptionalLong.of(steady() + SETTLING.toMillis());
+      settlesAt = OptionalLong.of(steady() + SETTLING_TIME.toMillis());
     }
     Optional<ClockLeads> next = leads.with(lead);
     leads = next.orElse(leads);
@@ -221,12 +221,12 @@ public final class CautiousClock implements Closeable {
     disk.require();
     long now = millis();
     SyncedFile.replace(
-        data.resolve(SAVED),
+        data.resolve(SAVED_TIME_FILE),
         (Instant.ofEpochMilli(now) + "\n").getBytes(StandardCharsets.US_ASCII));
     saved = now;
     ClockLeads present = leads();
     if (!present.equals(savedLeads)) {
-      SyncedFile.replace(data.resolve(LEADS), WireJson.write(present));
+      SyncedFile.replace(data.resolve(LEADS_FILE), WireJson.write(present));
       savedLeads = present;
     }
   }

@@ -27,7 +27,7 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
    * the size of the correction divided by this number. That allows for restarts in between, which
    * add to the lead.
    */
-  private static final int SHORT_BY_ONE_IN = 10;
+  private static final int CORRECTION_TOLERANCE_DIVISOR = 10;
 
   /**
    * A jump of more than this needs the operator's confirmation. Few machines are off for so long,
@@ -70,13 +70,13 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
       return Optional.of(this);
     }
     if (lead > last) {
-      return Optional.of(keeping(millis.size(), lead));
+      return Optional.of(truncatedAndAppended(millis.size(), lead));
     }
     for (int i = millis.size() - 2; i >= 0; i--) {
       long above = lead - millis.get(i);
       if (!new ClockSkew(above).isFar()
-          || (above > 0 && above <= (last - lead) / SHORT_BY_ONE_IN)) {
-        return Optional.of(keeping(i, lead));
+          || (above > 0 && above <= (last - lead) / CORRECTION_TOLERANCE_DIVISOR)) {
+        return Optional.of(truncatedAndAppended(i, lead));
       }
     }
     return Optional.empty();
@@ -86,7 +86,7 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
    * The first {@code count} leads, followed by this one. If they become too many, the oldest is
    * dropped, unless it shows a far jump.
    */
-  private ClockLeads keeping(int count, long lead) {
+  private ClockLeads truncatedAndAppended(int count, long lead) {
     List<Long> kept = new ArrayList<>(millis.subList(0, count));
     kept.add(lead);
     if (kept.size() > MAX_LEADS) {

@@ -68,7 +68,7 @@ record Identity(
         .formatVersion(Releases.FORMAT)
         .incarnation(incarnation + 1)
         .engine(withEngine)
-        .starts(before.and(process))
+        .starts(before.withStart(process))
         .build();
   }
 

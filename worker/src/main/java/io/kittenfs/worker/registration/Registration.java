@@ -37,9 +37,9 @@ public final class Registration implements Closeable {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   /** How long a stopping worker waits for a silent master. */
-  private static final Duration GOODBYE = Duration.ofSeconds(1);
+  private static final Duration LAST_HEARTBEAT_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Duration SOON = Duration.ofMillis(50);
+  private static final Duration EARLY_HEARTBEAT_DELAY = Duration.ofMillis(50);
   private static final Duration WAITING_INTERVAL = Duration.ofMillis(250);
 
   private final WorkerIdentity identity;
@@ -142,7 +142,7 @@ public final class Registration implements Closeable {
 
   /** Sends a heartbeat shortly; calls in quick succession share one. */
   public void heartbeatSoon() {
-    heartbeats.wakeWithin(SOON);
+    heartbeats.wakeWithin(EARLY_HEARTBEAT_DELAY);
   }
 
   private Duration run() {
@@ -154,7 +154,7 @@ public final class Registration implements Closeable {
     if (now == State.REGISTERED && before != State.REGISTERED) {
       // The next heartbeat is sent soon, because it is the first that reports under the index
       // which this worker has just received.
-      return SOON;
+      return EARLY_HEARTBEAT_DELAY;
     }
     boolean isUrgent = now == State.WAITING || (now != State.REGISTERED && masters.hasSeveral());
     boolean waits = isUrgent && pace.interval().compareTo(WAITING_INTERVAL) > 0;
@@ -164,7 +164,7 @@ public final class Registration implements Closeable {
   private RegistrationStatus register() {
     if (!stopped && !queue.isStopped()) {
       NodeUrl master = master();
-      enter(master, attempt(master));
+      updateStatus(master, attempt(master));
     }
     return status;
   }
@@ -173,7 +173,7 @@ public final class Registration implements Closeable {
     try {
       Heartbeat heartbeat = heartbeat();
       HeartbeatReply reply = send(master, heartbeat);
-      if (heartbeat.view() == null && identity.isNews(reply)) {
+      if (heartbeat.view() == null && identity.isFromNewSession(reply)) {
         // The reply comes from a restarted or different master, which lacks this worker's earlier
         // reports. So the heartbeat is repeated with the full view.
         identity.forgetSession();
@@ -206,15 +206,15 @@ public final class Registration implements Closeable {
       Optional<RejectionReason> reason = e.rejection();
       stopped = reason.filter(RejectionReason::mustStop).isPresent();
       if (reason.filter(RejectionReason.REMOVED::equals).isPresent()) {
-        identity.removed();
+        identity.markRemoved();
       } else if (reason.filter(RejectionReason.SUPERSEDED::equals).isPresent()) {
-        identity.superseded();
+        identity.markSuperseded();
       }
       return new RegistrationStatus(State.REFUSED, e.getMessage());
     } catch (NodeUnreachableException e) {
       masters.failed(master);
       return new RegistrationStatus(
-          e.isSomebodyElse() ? State.REFUSED : State.UNREACHABLE, e.getMessage());
+          e.isWrongNode() ? State.REFUSED : State.UNREACHABLE, e.getMessage());
     } catch (KittenException e) {
       return new RegistrationStatus(State.UNREACHABLE, e.getMessage());
     } catch (RuntimeException | Error e) {
@@ -233,7 +233,7 @@ public final class Registration implements Closeable {
                 () ->
                     client.heartbeat(
                         NodeAddress.ofMaster(master), heartbeat, pace.deadline(), calls));
-    if (identity.isNews(reply)) {
+    if (identity.isFromNewSession(reply)) {
       clock.forgetMaster();
     }
     clock.learn(reply.clock(), sent);
@@ -275,7 +275,7 @@ public final class Registration implements Closeable {
     return lastFigures;
   }
 
-  private void enter(NodeUrl master, RegistrationStatus next) {
+  private void updateStatus(NodeUrl master, RegistrationStatus next) {
     RegistrationStatus before = status;
     status = next;
     if (next.state() == State.REGISTERED) {
@@ -304,7 +304,7 @@ public final class Registration implements Closeable {
   private String explained(RegistrationStatus failed) {
     return failed.detail()
         + (failed.state() == State.UNREACHABLE && identity.waitsToVote()
-            ? " " + StartHistory.WAITING_COPIES
+            ? " " + StartHistory.COPIES_CLOSED_MESSAGE
             : "");
   }
 
@@ -332,7 +332,8 @@ public final class Registration implements Closeable {
               client.lastHeartbeat(NodeAddress.ofMaster(master()), last, pace.deadline(), calls);
               return null;
             });
-    if (!scheduler.awaitUninterruptibly(goodbye, GOODBYE) || goodbye.isCompletedExceptionally()) {
+    if (!scheduler.awaitUninterruptibly(goodbye, LAST_HEARTBEAT_TIMEOUT)
+        || goodbye.isCompletedExceptionally()) {
       LOGGER.debug("The master did not answer the last heartbeat");
     }
   }

@@ -74,7 +74,9 @@ public final class ReleaseCheck {
     }
     // A reply without a format may come from 1.1.0, which is supported, or from an older master.
     // To tell them apart, the nodes are asked for their versions.
-    return reply.format() == null && identity.isNews(reply) && !identity.hasOnlySupportedPeers()
+    return reply.format() == null
+            && identity.isFromNewSession(reply)
+            && !identity.hasOnlySupportedPeers()
         ? refusal(reply.viewAfter(identity.view()), List.of(master)).map(Throwable::getMessage)
         : Optional.empty();
   }

@@ -30,13 +30,13 @@ public final class WorkerClock implements InstantSource {
    * Replies that take longer than this many milliseconds are not used, because the time at which a
    * reply was made is uncertain by half of its round trip.
    */
-  private static final long MAX_ROUND_TRIP = 500;
+  private static final long MAX_ROUND_TRIP_MILLIS = 500;
 
   /**
    * For how many milliseconds after a start this clock counts as unchecked if no comparison with
    * the other workers' clocks arrives. After that it is trusted.
    */
-  private static final long MAX_UNCHECKED = 60_000;
+  private static final long MAX_UNCHECKED_MILLIS = 60_000;
 
   private final InstantSource wall;
   private final long startedAt;
@@ -64,7 +64,7 @@ public final class WorkerClock implements InstantSource {
    * Whether the skew was last logged as too large. Only the thread that sends the heartbeats uses
    * this field.
    */
-  private boolean apart;
+  private boolean isSkewLogged;
 
   /**
    * A clock whose skew is not known yet.
@@ -103,7 +103,7 @@ public final class WorkerClock implements InstantSource {
       stopWaiting();
       return;
     }
-    if (roundTrip > MAX_ROUND_TRIP) {
+    if (roundTrip > MAX_ROUND_TRIP_MILLIS) {
       return;
     }
     long master = told.steadyMs() - (sent + roundTrip / 2);
@@ -140,14 +140,14 @@ public final class WorkerClock implements InstantSource {
   }
 
   private void report(ClockSkew skew) {
-    boolean before = apart;
-    apart = skew.isTooLargeToLead(before);
-    if (apart && !before) {
+    boolean before = isSkewLogged;
+    isSkewLogged = skew.isTooLargeToLead(before);
+    if (isSkewLogged && !before) {
       LOGGER.warn(
           "The clock of this worker is {} the median of the workers' clocks, so it does not lead"
               + " replicated groups. Set it, for example with NTP",
           skew);
-    } else if (before && !apart) {
+    } else if (before && !isSkewLogged) {
       LOGGER.info("The clock of this worker agrees with those of the others again");
     }
   }
@@ -157,12 +157,12 @@ public final class WorkerClock implements InstantSource {
    * unknown.
    */
   Optional<Long> offset() {
-    return wallAfter(toMaster);
+    return wallLeadOver(toMaster);
   }
 
   /** How far this clock is from the median of all workers' clocks; empty while unknown. */
   public Optional<ClockSkew> skew() {
-    return wallAfter(toMedian).map(ClockSkew::new);
+    return wallLeadOver(toMedian).map(ClockSkew::new);
   }
 
   /**
@@ -179,7 +179,7 @@ public final class WorkerClock implements InstantSource {
     if (median != null) {
       return CheckedTime.of(now, steady + median, agreed == null ? null : steady + agreed);
     }
-    return expectsOthers && steady - startedAt < MAX_UNCHECKED
+    return expectsOthers && steady - startedAt < MAX_UNCHECKED_MILLIS
         ? CheckedTime.unchecked(now)
         : CheckedTime.trusted(now);
   }
@@ -188,7 +188,7 @@ public final class WorkerClock implements InstantSource {
    * How many milliseconds the wall clock is ahead of another clock. {@code ahead} is that other
    * clock's offset from the steady clock; if it is null, the result is empty.
    */
-  private Optional<Long> wallAfter(Long ahead) {
+  private Optional<Long> wallLeadOver(Long ahead) {
     // The wall clock is read first, so that a pause of this thread in between never looks like a
     // fast clock.
     long now = wall.millis();
@@ -199,7 +199,7 @@ public final class WorkerClock implements InstantSource {
    * The reason why replicated groups must not store the time of this clock, and the remedy; empty
    * while they may.
    */
-  public Optional<String> objection() {
+  public Optional<String> whyWritesAreRefused() {
     return skew()
         .filter(ClockSkew::isFarAhead)
         .map(

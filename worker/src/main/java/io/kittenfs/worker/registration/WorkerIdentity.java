@@ -57,7 +57,7 @@ public final class WorkerIdentity {
   // sent.
   private volatile Heartbeat.AcknowledgedView acknowledgedView;
 
-  private volatile boolean hasLearned;
+  private volatile boolean hasReceivedView;
 
   private WorkerIdentity(IdentityFile file, Identity identity, String process) {
     this.file = file;
@@ -96,7 +96,7 @@ public final class WorkerIdentity {
   }
 
   /** Notes in the data directory that this worker was removed from its cluster. */
-  void removed() {
+  void markRemoved() {
     try {
       file.markRemoved();
     } catch (IOException e) {
@@ -109,7 +109,7 @@ public final class WorkerIdentity {
    * restore from a backup. That start may have cast Raft votes that this directory lacks. Does
    * nothing if the worker has never voted.
    */
-  void superseded() {
+  void markSuperseded() {
     try {
       if (vote().isPresent()) {
         file.markSuperseded();
@@ -168,7 +168,7 @@ public final class WorkerIdentity {
    *
    * @throws KittenException OUTCOME_UNKNOWN when the disk fails
    */
-  public synchronized void keepVote(Member.Vote vote) throws IOException {
+  public synchronized void saveVote(Member.Vote vote) throws IOException {
     boolean isNewPeer = vote().filter(last -> last.peer().equals(vote.peer())).isEmpty();
     if (!vote.equals(identity.vote())) {
       save(identity.withVote(vote));
@@ -243,8 +243,8 @@ public final class WorkerIdentity {
   }
 
   /** Whether this process has received a view from a master. */
-  boolean hasLearned() {
-    return hasLearned;
+  boolean hasReceivedView() {
+    return hasReceivedView;
   }
 
   /** The identity by which other nodes recognise this worker at its address. */
@@ -331,7 +331,7 @@ public final class WorkerIdentity {
   }
 
   /** Whether the reply is from a master that does not have the earlier reports of this process. */
-  boolean isNews(HeartbeatReply reply) {
+  boolean isFromNewSession(HeartbeatReply reply) {
     Heartbeat.AcknowledgedView known = acknowledgedView;
     return known == null || !known.session().equals(reply.session());
   }
@@ -355,7 +355,7 @@ public final class WorkerIdentity {
     // The view takes effect before it is saved, because saving may fail, and a deleted token must
     // stop working at once.
     received = view;
-    hasLearned = true;
+    hasReceivedView = true;
     Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted(reply);
     if (!learned.equals(identity)) {
       save(learned);

@@ -80,7 +80,7 @@ class FirstAnswerAfterARecoveryTest {
 
   /** The master answers, and knows the leader of this term. */
   private void answer(long term, boolean revokes) {
-    copy.answered(copy.group().withLed(new Group.Leader(0, term)), revokes);
+    copy.onMasterReply(copy.group().withLed(new Group.Leader(0, term)), revokes);
   }
 
   @Test
@@ -90,10 +90,10 @@ class FirstAnswerAfterARecoveryTest {
     assertSilent();
     GroupReport told = copy.report(ClusterView.EMPTY, null, Set.of());
     assertThat(told.slots().owned()).isNotEmpty();
-    copy.answered(copy.group(), false);
+    copy.onMasterReply(copy.group(), false);
     answer(told.term() + 1, false);
     answer(told.term(), true);
-    copy.answered(BEFORE.withLed(new Group.Leader(0, told.term())), false);
+    copy.onMasterReply(BEFORE.withLed(new Group.Leader(0, told.term())), false);
     assertSilent();
 
     answer(told.term(), false);
@@ -103,7 +103,7 @@ class FirstAnswerAfterARecoveryTest {
 
   @Test
   void oneThatIsNotAloneWasCheckedBefore() {
-    copy.updateGroup(copy.group().agreed(new Configuration(5, BEFORE.peers())));
+    copy.updateGroup(copy.group().withAgreedConfiguration(new Configuration(5, BEFORE.peers())));
     assertThat(copy.answersFor(SLOT)).isTrue();
   }
 }

@@ -68,8 +68,8 @@ class LeaderChoiceTest {
     PeerReport own = new PeerReport(0, reach, List.of(GROUP.id()), false, Map.of(), null);
     LeaderChoice choice = new LeaderChoice(GROUP, 0, Map.of(0, own, 1, report(1, Fault.NONE)));
 
-    assertThat(choice.ifPreferred(2)).isEmpty();
-    assertThat(choice.better()).containsExactly(1);
+    assertThat(choice.successorIfMasterPrefers(2)).isEmpty();
+    assertThat(choice.betterLeaders()).containsExactly(1);
   }
 
   private static void check(Choices choices) {
@@ -83,7 +83,7 @@ class LeaderChoiceTest {
     LeaderChoice choice = new LeaderChoice(GROUP, 0, reports);
 
     assertThat(choice.ranking()).containsExactly(sound, faulty);
-    assertThat(choice.ifPreferred(faulty)).contains(sound);
-    assertThat(choice.better()).doesNotContain(faulty);
+    assertThat(choice.successorIfMasterPrefers(faulty)).contains(sound);
+    assertThat(choice.betterLeaders()).doesNotContain(faulty);
   }
 }

@@ -39,7 +39,7 @@ class WorkerClockTest {
     clock.learn(null, clock.steadyMillis());
     assertThat(clock.offset()).isEmpty();
     assertThat(clock.skew()).isEmpty();
-    assertThat(clock.objection()).isEmpty();
+    assertThat(clock.whyWritesAreRefused()).isEmpty();
   }
 
   @Test
@@ -66,9 +66,9 @@ class WorkerClockTest {
     wall += 61_000;
     assertThat(skew()).isEqualTo(61_000);
     assertThat(clock.offset()).contains(999_500L + 61_000);
-    assertThat(clock.objection()).get().asString().contains("61.0 s ahead of", "NTP");
+    assertThat(clock.whyWritesAreRefused()).get().asString().contains("61.0 s ahead of", "NTP");
     wall -= 3_600_000;
-    assertThat(clock.objection()).isEmpty();
+    assertThat(clock.whyWritesAreRefused()).isEmpty();
   }
 
   @Test

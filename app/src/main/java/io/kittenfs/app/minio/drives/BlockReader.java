@@ -35,11 +35,11 @@ final class BlockReader {
   private final Map<Integer, byte[]> buffers = new HashMap<>();
 
   /** The shards from which the present block was read, by their numbers. */
-  private final NavigableMap<Integer, byte[]> good = new TreeMap<>();
+  private final NavigableMap<Integer, byte[]> intactShards = new TreeMap<>();
 
   private final Iterator<Map.Entry<Long, Long>> parts;
-  private long leftOfVersion;
-  private long leftOfPart;
+  private long bytesLeftInVersion;
+  private long bytesLeftInPart;
   private long part;
   private long position;
   private int blockBytes;
@@ -52,7 +52,7 @@ final class BlockReader {
     this.layout = layout;
     this.shards = shards;
     this.parts = layout.parts().entrySet().iterator();
-    this.leftOfVersion = size;
+    this.bytesLeftInVersion = size;
     this.bufferBytes = shardBytes((int) Math.min(layout.blockBytes(), size));
   }
 
@@ -66,7 +66,7 @@ final class BlockReader {
   }
 
   boolean hasNext() {
-    return leftOfVersion > 0;
+    return bytesLeftInVersion > 0;
   }
 
   /** Reads the next block. Returns false if there is none; the last block then stays available. */
@@ -75,32 +75,32 @@ final class BlockReader {
       return false;
     }
     position += HighwayHash.BYTES + shardBytes(blockBytes);
-    while (leftOfPart == 0) {
+    while (bytesLeftInPart == 0) {
       Map.Entry<Long, Long> following = parts.next();
       part = following.getKey();
-      leftOfPart = following.getValue();
+      bytesLeftInPart = following.getValue();
       position = 0;
     }
-    blockBytes = (int) Math.min(layout.blockBytes(), leftOfPart);
-    leftOfPart -= blockBytes;
-    leftOfVersion -= blockBytes;
+    blockBytes = (int) Math.min(layout.blockBytes(), bytesLeftInPart);
+    bytesLeftInPart -= blockBytes;
+    bytesLeftInVersion -= blockBytes;
     readShards();
     return true;
   }
 
   private void readShards() throws Loss.Found {
-    good.clear();
-    for (int number = 1; good.size() < layout.dataShards(); number++) {
+    intactShards.clear();
+    for (int number = 1; intactShards.size() < layout.dataShards(); number++) {
       if (number > layout.distribution().size()) {
         throw tooFewShards(layout, lastFault);
       }
       if (read(number)) {
-        good.put(number, buffer(number));
+        intactShards.put(number, buffer(number));
       }
     }
     for (int number = 1; number <= layout.dataShards(); number++) {
-      if (!good.containsKey(number)) {
-        ReedSolomon.compute(number, good, buffer(number), shardBytes(blockBytes));
+      if (!intactShards.containsKey(number)) {
+        ReedSolomon.compute(number, intactShards, buffer(number), shardBytes(blockBytes));
       }
     }
   }
@@ -114,9 +114,11 @@ final class BlockReader {
   boolean compareWithParity() throws Loss.Found {
     int length = shardBytes(blockBytes);
     boolean hasWitness = false;
-    for (int number = good.lastKey() + 1; number <= layout.distribution().size(); number++) {
+    for (int number = intactShards.lastKey() + 1;
+        number <= layout.distribution().size();
+        number++) {
       if (read(number)) {
-        ReedSolomon.compute(number, good, buffer(0), length);
+        ReedSolomon.compute(number, intactShards, buffer(0), length);
         if (!Arrays.equals(buffer(0), 0, length, buffer(number), 0, length)) {
           throw Loss.DAMAGED.because("its shards do not match their parity.");
         }
@@ -141,7 +143,7 @@ final class BlockReader {
   void writeTo(OutputStream out, List<Integer> order) throws IOException {
     int length = shardBytes(blockBytes);
     for (int i = 0, left = blockBytes; left > 0; i++, left -= length) {
-      ReedSolomon.compute(order.get(i), good, buffer(0), length);
+      ReedSolomon.compute(order.get(i), intactShards, buffer(0), length);
       out.write(buffer(0), 0, Math.min(length, left));
     }
   }

@@ -32,13 +32,13 @@ import java.util.Set;
  * of a directory. A drive that cannot be read counts as unknown for the {@link Quorum}.
  */
 public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) {
-  private static final String FOLDER = "__XLDIR__";
+  private static final String FOLDER_SUFFIX = "__XLDIR__";
 
   /**
    * The message for a remnant: data left on a few drives that MinIO has deleted, or whose write it
    * never acknowledged.
    */
-  public static final String REMNANT =
+  public static final String REMNANT_NOTE =
       "not imported, because too few drives have it for MinIO to show it.";
 
   /** Receives each key with its versions, the newest first. */
@@ -53,7 +53,7 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
   }
 
   /** Visits a key and all below it, in any order. */
-  void from(String key) throws IOException {
+  void walkFrom(String key) throws IOException {
     enter(
         key,
         drives.stream().map(drive -> new Place(drive, drive.path().resolve(key))).toList(),
@@ -111,7 +111,8 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
     reportFiles(key, files, failed.keySet());
     Map<Drive, Loss.Found> failedForKey = new HashMap<>(failed);
     List<Shard> shards = read(lists, failedForKey);
-    String name = key.endsWith(FOLDER) ? key.substring(0, key.lastIndexOf(FOLDER)) + "/" : key;
+    String name =
+        key.endsWith(FOLDER_SUFFIX) ? key.substring(0, key.lastIndexOf(FOLDER_SUFFIX)) + "/" : key;
     reportIfHidden(name, failedAbove, failedForKey);
     visit(name, shards, lists, failedForKey.keySet());
     Map<Drive, Loss.Found> failedBelow = new HashMap<>(failed);
@@ -165,7 +166,7 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
       throws IOException {
     Optional<String> name = nameOf(entry);
     if (name.isEmpty()) {
-      findings.lose(
+      findings.reportLoss(
           parent + "/" + entry.getFileName(), Loss.UNSUPPORTED.because("its name is no UTF-8."));
       return;
     }
@@ -198,13 +199,13 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
       return;
     }
     if (!name.matches("part\\.[0-9]+")) {
-      findings.lose(
+      findings.reportLoss(
           key,
           Loss.FILES.because(files.get(0).path() + " is a link, or a file that is no object."));
     } else if (quorum(files.get(0).drive().set(), failed, files).isRemnant(files.size())) {
-      findings.count(key, REMNANT);
+      findings.noteGrouped(key, REMNANT_NOTE);
     } else {
-      findings.lose(key, Loss.DAMAGED.because("no " + XlMeta.NAME + " describes it."));
+      findings.reportLoss(key, Loss.DAMAGED.because("no " + XlMeta.NAME + " describes it."));
     }
   }
 
@@ -228,9 +229,9 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
       String key, Map<Drive, Loss.Found> failedBefore, Map<Drive, Loss.Found> failed) {
     failed.entrySet().stream()
         .filter(it -> !failedBefore.containsKey(it.getKey()))
-        .filter(it -> quorum(it.getKey().set(), failed.keySet(), List.of()).mayHide())
+        .filter(it -> quorum(it.getKey().set(), failed.keySet(), List.of()).mayHideKeys())
         .findFirst()
-        .ifPresent(it -> findings.lose(key, it.getValue()));
+        .ifPresent(it -> findings.reportLoss(key, it.getValue()));
   }
 
   private static List<Shard> read(List<Place> lists, Map<Drive, Loss.Found> failed) {
@@ -259,7 +260,7 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
     Set<String> ids = new HashSet<>();
     for (MinioVersion version : versions) {
       if (version.state() == MinioVersion.State.REMNANT) {
-        findings.count(version.name(key), REMNANT);
+        findings.noteGrouped(version.name(key), REMNANT_NOTE);
       } else if (ids.add(version.facts().id())) {
         shown.add(version);
       }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 public final class Ellipses {
   private static final Pattern RANGE =
       Pattern.compile("\\{(\\p{XDigit}{1,6})\\.\\.\\.(\\p{XDigit}{1,6})}");
-  private static final Pattern ANY = Pattern.compile("\\{[^{}]*\\.\\.[^{}]*}");
+  private static final Pattern RANGE_LIKE = Pattern.compile("\\{[^{}]*\\.\\.[^{}]*}");
   private static final int MAX_DISKS = 256;
 
   private Ellipses() {}
@@ -41,7 +41,7 @@ public final class Ellipses {
   private static void expand(String name, List<Path> all) {
     Matcher range = RANGE.matcher(name);
     if (!range.find()) {
-      if (ANY.matcher(name).find() || all.size() == MAX_DISKS) {
+      if (RANGE_LIKE.matcher(name).find() || all.size() == MAX_DISKS) {
         throw unusable(name);
       }
       all.add(Path.of(name));

@@ -7,7 +7,7 @@ public interface Findings {
   Findings IGNORED = (name, loss) -> {};
 
   /** Reports a loss that stops the import unless the operator has accepted its kind. */
-  void lose(String name, Loss.Found loss);
+  void reportLoss(String name, Loss.Found loss);
 
   /** Reports a change that does not stop the import. */
   default void note(String name, String text) {}
@@ -16,5 +16,5 @@ public interface Findings {
    * Reports a change that does not stop the import, like {@link #note}, but that may apply to many
    * objects. All reports with the same text are printed as one line with a count.
    */
-  default void count(String name, String text) {}
+  default void noteGrouped(String name, String text) {}
 }

@@ -12,7 +12,7 @@ final class HighwayHash {
       "4be734fa8e238acd263e83e6bb968552040f935da39f441497e09d1322de36a0";
   private static final int LANES = 4;
   private static final int FINAL_ROUNDS = 10;
-  private static final long LOW = 0xffffffffL;
+  private static final long LOW_32_BITS = 0xffffffffL;
 
   private final long[] v0 = new long[LANES];
   private final long[] v1 = new long[LANES];
@@ -51,9 +51,9 @@ final class HighwayHash {
   private void update(ByteBuffer packet) {
     for (int i = 0; i < LANES; i++) {
       v1[i] += mul0[i] + packet.getLong();
-      mul0[i] ^= (v1[i] & LOW) * (v0[i] >>> 32);
+      mul0[i] ^= (v1[i] & LOW_32_BITS) * (v0[i] >>> 32);
       v0[i] += mul1[i];
-      mul1[i] ^= (v0[i] & LOW) * (v1[i] >>> 32);
+      mul1[i] ^= (v0[i] & LOW_32_BITS) * (v1[i] >>> 32);
     }
     addShuffled(v1, v0);
     addShuffled(v0, v1);
@@ -95,7 +95,7 @@ final class HighwayHash {
       v0[i] += ((long) size << 32) + size;
       v1[i] =
           ((long) Integer.rotateLeft((int) (v1[i] >>> 32), size) << 32)
-              | (Integer.rotateLeft((int) v1[i], size) & LOW);
+              | (Integer.rotateLeft((int) v1[i], size) & LOW_32_BITS);
     }
     int whole = size - size % Integer.BYTES;
     ByteBuffer packet = wrap(new byte[BYTES]).put(0, rest, 0, whole);

@@ -136,7 +136,7 @@ public final class MinioDrives {
    */
   private void requireHalfOfEachSet() throws CommandFailure {
     for (List<String> set : sets) {
-      if (quorumOf(set).mayHide()) {
+      if (quorumOf(set).mayHideKeys()) {
         throw new CommandFailure(
             "This MinIO has %d drives, of which %d are named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
                 .formatted(
@@ -196,7 +196,7 @@ public final class MinioDrives {
   }
 
   /** A text that changes whenever MinIO starts or stores something. Far cheaper than a walk. */
-  public static String stamp(List<Path> drives) {
+  public static String changeStamp(List<Path> drives) {
     return drives.stream()
         .map(drive -> drive.resolve(SYSTEM).resolve("tmp").toFile().lastModified())
         .toList()
@@ -329,6 +329,6 @@ public final class MinioDrives {
 
   /** Visits a key and all below it, in any order. */
   public void walk(String key, DriveWalk.Visitor visitor, Findings findings) throws IOException {
-    new DriveWalk(drives, visitor, findings).from(key);
+    new DriveWalk(drives, visitor, findings).walkFrom(key);
   }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * is reported, and the others are imported.
  */
 public final class MinioHeaders {
-  private static final String LOCK = "x-amz-object-lock-";
+  private static final String LOCK_HEADER_PREFIX = "x-amz-object-lock-";
   private static final String METADATA = "x-amz-meta-";
 
   /** The headers that have the same name in KittenFS. */
@@ -43,7 +43,7 @@ public final class MinioHeaders {
           "Content-Language",
           RepresentationFields.CACHE_CONTROL);
 
-  private static final int CRC64 = 256;
+  private static final int CRC64_BIT = 256;
 
   /** The algorithms, by their bits in the first number of a stored checksum. */
   private static final ImmutableMap<Integer, Checksum> CHECKSUMS =
@@ -56,11 +56,11 @@ public final class MinioHeaders {
           new Checksum("crc32", 4),
           16,
           new Checksum("crc32c", 4),
-          CRC64,
+          CRC64_BIT,
           new Checksum("crc64nvme", 8));
 
-  private static final int OF_PARTS = 64;
-  private static final int OF_WHOLE = 512;
+  private static final int MULTIPART_BIT = 64;
+  private static final int FULL_OBJECT_BIT = 512;
 
   private record Checksum(String name, int bytes) {}
 
@@ -68,14 +68,14 @@ public final class MinioHeaders {
   private final Findings findings;
 
   /** The stored headers that are not translated yet. */
-  private final Map<String, String> left;
+  private final Map<String, String> untranslated;
 
   private RepresentationFields fields = RepresentationFields.ofType(MediaTypes.BYTES);
 
   private MinioHeaders(String object, XlMeta.Version version, Findings findings) {
     this.object = object;
     this.findings = findings;
-    this.left = new HashMap<>(version.headers());
+    this.untranslated = new HashMap<>(version.headers());
   }
 
   /**
@@ -112,18 +112,18 @@ public final class MinioHeaders {
         this::inUtf8);
     add("tags", RepresentationFields.TAGS, take("x-amz-tagging"), it -> Tags.ofQuery(it).text());
     addMetadata();
-    left.remove("x-amz-storage-class", "STANDARD");
-    left.forEach(
+    untranslated.remove("x-amz-storage-class", "STANDARD");
+    untranslated.forEach(
         (name, value) -> {
           if (!value.isEmpty() && !name.startsWith("x-minio-internal-")) {
-            findings.count(object, "KittenFS does not keep the header " + name + ".");
+            findings.noteGrouped(object, "KittenFS does not keep the header " + name + ".");
           }
         });
     return fields;
   }
 
   private String take(String header) {
-    return Strings.nullToEmpty(left.remove(header));
+    return Strings.nullToEmpty(untranslated.remove(header));
   }
 
   /** Adds a field, or reports its loss and returns false. Empty text needs no field. */
@@ -133,7 +133,7 @@ public final class MinioHeaders {
       fields = value.isEmpty() ? fields : fields.with(field, value);
       return true;
     } catch (KittenException | S3Error | DateTimeException | IllegalArgumentException e) {
-      findings.lose(
+      findings.reportLoss(
           object,
           Loss.HEADERS.because(
               "KittenFS cannot store its %s, which is too long or has an unusual character. The object can come without it."
@@ -148,9 +148,9 @@ public final class MinioHeaders {
   }
 
   private void addLock() {
-    String until = take(LOCK + "retain-until-date");
+    String until = take(LOCK_HEADER_PREFIX + "retain-until-date");
     Optional<Boolean> hold =
-        Optional.ofNullable(Strings.emptyToNull(take(LOCK + "legal-hold")))
+        Optional.ofNullable(Strings.emptyToNull(take(LOCK_HEADER_PREFIX + "legal-hold")))
             .map(text -> Ascii.equalsIgnoreCase(text, "ON"));
     add(
         "legal hold",
@@ -160,7 +160,7 @@ public final class MinioHeaders {
     add(
         "retention",
         RepresentationFields.LOCK,
-        take(LOCK + "mode"),
+        take(LOCK_HEADER_PREFIX + "mode"),
         mode ->
             new ObjectLock(
                     Optional.of(
@@ -188,10 +188,10 @@ public final class MinioHeaders {
   private void addMetadata() {
     List<String> kept = new ArrayList<>();
     List<String> names =
-        left.keySet().stream()
+        untranslated.keySet().stream()
             .filter(name -> name.startsWith(METADATA))
             .sorted(
-                Comparator.comparingInt((String name) -> left.get(name).length())
+                Comparator.comparingInt((String name) -> untranslated.get(name).length())
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
     for (String name : names) {
@@ -201,11 +201,11 @@ public final class MinioHeaders {
           name,
           next ->
               ObjectFields.metadata(
-                  Stream.concat(kept.stream(), Stream.of(next)).toList(), left::get))) {
+                  Stream.concat(kept.stream(), Stream.of(next)).toList(), untranslated::get))) {
         kept.add(name);
       }
     }
-    names.forEach(left::remove);
+    names.forEach(untranslated::remove);
   }
 
   /**
@@ -220,18 +220,19 @@ public final class MinioHeaders {
                 .getOrDefault("x-minio-internal-crc", "\0")
                 .getBytes(StandardCharsets.ISO_8859_1));
     try {
-      int type = number(bytes);
+      int type = readVarint(bytes);
       for (Map.Entry<Integer, Checksum> known : CHECKSUMS.entrySet()) {
         if ((type & known.getKey()) != 0) {
           byte[] sum = new byte[known.getValue().bytes()];
           bytes.get(sum);
           // A CRC-64 always covers the whole object, even if the type bits say that it was
           // computed from the parts.
-          boolean isOfParts = (type & (OF_PARTS | OF_WHOLE | CRC64)) == OF_PARTS;
+          boolean isOfParts =
+              (type & (MULTIPART_BIT | FULL_OBJECT_BIT | CRC64_BIT)) == MULTIPART_BIT;
           return known.getValue().name()
               + "="
               + BaseEncoding.base64().encode(sum)
-              + (isOfParts ? "-" + number(bytes) : "");
+              + (isOfParts ? "-" + readVarint(bytes) : "");
         }
       }
     } catch (BufferUnderflowException e) {
@@ -241,7 +242,7 @@ public final class MinioHeaders {
   }
 
   /** A varint of one or two bytes. */
-  private static int number(ByteBuffer bytes) {
+  private static int readVarint(ByteBuffer bytes) {
     int first = bytes.get();
     return first >= 0 ? first : (first & 0x7f) | (bytes.get() << 7);
   }

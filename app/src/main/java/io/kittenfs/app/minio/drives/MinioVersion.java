@@ -52,7 +52,7 @@ public record MinioVersion(
   }
 
   public boolean isNull() {
-    return facts.id().equals(XlMeta.NULL);
+    return facts.id().equals(XlMeta.NULL_VERSION_ID);
   }
 
   public long size() {
@@ -99,7 +99,7 @@ public record MinioVersion(
   private void requireFiles(long part) throws Loss.Found {
     int found = 0;
     Path missing = null;
-    for (Shard shard : followingNoLink()) {
+    for (Shard shard : shardsWithoutSymlinks()) {
       if (shard.inlineAt().isEmpty()
           && !Files.isRegularFile(shard.fileOf(part), LinkOption.NOFOLLOW_LINKS)) {
         missing = shard.fileOf(part);
@@ -111,7 +111,7 @@ public record MinioVersion(
         layout(), missing == null ? "its directory is a link." : missing + " is missing.");
   }
 
-  private List<Shard> followingNoLink() {
+  private List<Shard> shardsWithoutSymlinks() {
     return shards.stream()
         .filter(shard -> shard.inlineAt().isPresent() || !Files.isSymbolicLink(shard.directory()))
         .toList();
@@ -142,7 +142,7 @@ public record MinioVersion(
     List<RecordedDigest> digests = digests();
     List<RecordedDigest.Comparison> comparisons =
         digests.stream().map(digest -> digest.compare(layout().parts().values())).toList();
-    OutputStream compared = RecordedDigest.feeding(comparisons);
+    OutputStream compared = RecordedDigest.streamInto(comparisons);
     boolean mustMatch = digests.stream().anyMatch(digest -> !mayBeRandom(digest));
     boolean hasWitness = !mustMatch;
     BlockReader blocks = blocks();
@@ -198,7 +198,8 @@ public record MinioVersion(
   }
 
   private BlockReader blocks() {
-    return new BlockReader(layout(), Multimaps.index(followingNoLink(), Shard::number), size());
+    return new BlockReader(
+        layout(), Multimaps.index(shardsWithoutSymlinks(), Shard::number), size());
   }
 
   private List<RecordedDigest> digests() {

@@ -30,7 +30,7 @@ record Quorum(int drives, int unknown) {
   }
 
   /** Whether so many drives are unknown that a key may exist although no readable drive has it. */
-  boolean mayHide() {
+  boolean mayHideKeys() {
     return !isRemnant(0);
   }
 

@@ -54,7 +54,7 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
   }
 
   /** Returns a stream that passes all bytes written to it to each of these comparisons. */
-  public static OutputStream feeding(List<Comparison> comparisons) {
+  public static OutputStream streamInto(List<Comparison> comparisons) {
     OutputStream all = OutputStream.nullOutputStream();
     for (Comparison comparison : comparisons) {
       all = comparison.watching(all);

@@ -36,12 +36,12 @@ record XlMeta(Drive drive, Path file) {
   /** The limit for the list of versions, which is enough for about 40,000 of them. */
   static final int MAX_BYTES = 16 << 20;
 
-  static final String NULL = "null";
+  static final String NULL_VERSION_ID = "null";
   private static final int MAX_BLOCK_BYTES = 10 << 20;
   private static final int MAX_DRIVES = 32;
   private static final int HEAD_BYTES = 8;
-  private static final int OBJECT = 1;
-  private static final int MARKER = 2;
+  private static final int TYPE_OBJECT = 1;
+  private static final int TYPE_DELETE_MARKER = 2;
 
   /**
    * The minor version of the format, by the first bytes of the file. 1 added inline data, 2 a
@@ -187,19 +187,19 @@ record XlMeta(Drive drive, Path file) {
 
   private Shard shard(JsonNode entry, Map<String, Long> inline) throws Loss.Found {
     int type = entry.path("Type").asInt();
-    if (type != OBJECT && type != MARKER) {
+    if (type != TYPE_OBJECT && type != TYPE_DELETE_MARKER) {
       throw Loss.UNSUPPORTED.because(file + " has a version from before July 2020.");
     }
-    JsonNode fields = entry.path(type == OBJECT ? "V2Obj" : "DelObj");
+    JsonNode fields = entry.path(type == TYPE_OBJECT ? "V2Obj" : "DelObj");
     Version version =
         new Version(
             uuid(fields.path("ID")),
             fields.path("MTime").asLong(),
-            type == OBJECT ? Optional.of(layout(fields)) : Optional.empty(),
+            type == TYPE_OBJECT ? Optional.of(layout(fields)) : Optional.empty(),
             texts(fields.path("MetaUsr")),
             texts(fields.path("MetaSys")));
     Preconditions.checkArgument(version.size() == fields.path("Size").asLong());
-    String name = type == OBJECT ? uuid(fields.path("DDir")) : NULL;
+    String name = type == TYPE_OBJECT ? uuid(fields.path("DDir")) : NULL_VERSION_ID;
     Path directory = file.resolveSibling(name);
     return new Shard(
         version,
@@ -217,7 +217,7 @@ record XlMeta(Drive drive, Path file) {
    */
   private static boolean prefersInline(Version version, Path directory) {
     return version.internal().containsKey("x-minio-internal-inline-data")
-        || version.id().equals(NULL)
+        || version.id().equals(NULL_VERSION_ID)
         || !Files.exists(
             directory.resolve("part." + version.layout().orElseThrow().parts().firstKey()),
             LinkOption.NOFOLLOW_LINKS);
@@ -259,7 +259,7 @@ record XlMeta(Drive drive, Path file) {
     ByteBuffer bytes = ByteBuffer.wrap(field.asText().getBytes(StandardCharsets.ISO_8859_1));
     Preconditions.checkArgument(bytes.remaining() == 2 * Long.BYTES);
     UUID id = new UUID(bytes.getLong(), bytes.getLong());
-    return id.equals(new UUID(0, 0)) ? NULL : id.toString();
+    return id.equals(new UUID(0, 0)) ? NULL_VERSION_ID : id.toString();
   }
 
   private static Map<String, String> texts(JsonNode map) {

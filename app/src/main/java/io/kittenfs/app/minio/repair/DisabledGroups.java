@@ -18,7 +18,7 @@ final class DisabledGroups {
 
   static void report(MinioDrives drives, RemoteKeys keys, RepairReport report) throws IOException {
     MinioGroups groups = new MinioGroups(new IamFiles(drives, Findings.IGNORED));
-    if (groups.members().stream().allMatch(user -> groups.disabledOf(user).isEmpty())) {
+    if (groups.members().stream().allMatch(user -> groups.disabledGroupOf(user).isEmpty())) {
       return;
     }
     for (TokenInfo user : keys.ask("/tokens", TokenInfo[].class)) {
@@ -28,7 +28,7 @@ final class DisabledGroups {
           && !user.is(Account.Flag.DISABLED)) {
         String name = user.token().accessKey();
         groups
-            .disabledOf(name)
+            .disabledGroupOf(name)
             .ifPresent(
                 group ->
                     report.addDoubt(

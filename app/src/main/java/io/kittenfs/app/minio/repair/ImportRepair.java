@@ -58,12 +58,12 @@ final class ImportRepair {
   /**
    * For each version that 1.2.0 would misread, the first bytes of the SHA-256 of the wrong content.
    */
-  private final Set<Long> misread = ConcurrentHashMap.newKeySet();
+  private final Set<Long> misreadDigests = ConcurrentHashMap.newKeySet();
 
   /** The entries that are reported already, but not repaired. */
-  private final Set<String> named = ConcurrentHashMap.newKeySet();
+  private final Set<String> reportedEntries = ConcurrentHashMap.newKeySet();
 
-  private final LongAdder absent = new LongAdder();
+  private final LongAdder versionsMissingInStore = new LongAdder();
 
   /**
    * The earliest time at which the store wrote an object that came from the drives, in milliseconds
@@ -90,10 +90,10 @@ final class ImportRepair {
     if (!copies.isEmpty()) {
       walk((key, versions) -> repairCopies(key, versions, copies));
     }
-    if (absent.sum() > 0) {
+    if (versionsMissingInStore.sum() > 0) {
       report.print(
           "note: %,d versions of MinIO are not in the store under their key. They were left behind, or removed or renamed since."
-              .formatted(absent.sum()));
+              .formatted(versionsMissingInStore.sum()));
     }
     DisabledGroups.report(drives, keys, report);
   }
@@ -129,7 +129,7 @@ final class ImportRepair {
 
   private void compare(String key, List<MinioVersion> versions) throws IOException {
     List<StoredEntry> history = historyOf(key);
-    Optional<InventedMarker> invented = InventedMarker.above(history);
+    Optional<InventedMarker> invented = InventedMarker.findAtTopOf(history);
     if (invented.isPresent() && markers.repair(invented.get(), versions)) {
       history = historyOf(key);
     }
@@ -147,7 +147,7 @@ final class ImportRepair {
   }
 
   private void compare(MinioVersion version, List<StoredEntry> imports) throws IOException {
-    absent.add(imports.isEmpty() ? 1 : 0);
+    versionsMissingInStore.add(imports.isEmpty() ? 1 : 0);
     HashCode right;
     try {
       version.requireReadable();
@@ -155,10 +155,10 @@ final class ImportRepair {
       version
           .misreadSha256()
           .filter(it -> !it.equals(right))
-          .ifPresent(it -> misread.add(it.asLong()));
+          .ifPresent(it -> misreadDigests.add(it.asLong()));
     } catch (Loss.Found e) {
       for (StoredEntry entry : imports) {
-        named.add(entry.name());
+        reportedEntries.add(entry.name());
         report.add(
             Outcome.UNKNOWN, entry.name(), "MinIO's files cannot show it: " + e.getMessage());
       }
@@ -190,7 +190,7 @@ final class ImportRepair {
 
   private void repair(StoredEntry entry, MinioVersion right, String why) throws IOException {
     if (isDryRun) {
-      named.add(entry.name());
+      reportedEntries.add(entry.name());
     } else {
       entry.repair(keys, right);
     }
@@ -211,10 +211,11 @@ final class ImportRepair {
               long digest = entry.sha256().map(HashCode::asLong).orElse(0L);
               boolean isFromDrives = isAmong(known, entry, entry.size());
               fromDrives.add(isFromDrives ? 1 : 0);
-              if (isAmong(known, entry, digest) || named.contains(entry.name())) {
+              if (isAmong(known, entry, digest) || reportedEntries.contains(entry.name())) {
                 return;
               }
-              if (misread.contains(digest) && (isFromDrives || entry.size() >= MIN_BYTES_OF_COPY)) {
+              if (misreadDigests.contains(digest)
+                  && (isFromDrives || entry.size() >= MIN_BYTES_OF_COPY)) {
                 copies.put(entry.sha256().orElseThrow(), entry);
               } else if (entry.hasIdOfMinio()
                   || (entry.mayBeImported() && entry.millis() <= importMillis.get())) {
@@ -245,7 +246,8 @@ final class ImportRepair {
         // An unreadable version is not the source of any of the copies.
         continue;
       }
-      for (StoredEntry copy : wrong.map(it -> take(it, version, copies)).orElse(List.of())) {
+      for (StoredEntry copy :
+          wrong.map(it -> takeCopiesToRepair(it, version, copies)).orElse(List.of())) {
         repair(copy, version, "it was copied from the wrong bytes of " + version.name(key) + ".");
       }
     }
@@ -255,7 +257,7 @@ final class ImportRepair {
    * Removes and returns the copies that a version repairs. Several versions may have the same
    * bytes, and only one needs to repair their copies.
    */
-  private synchronized List<StoredEntry> take(
+  private synchronized List<StoredEntry> takeCopiesToRepair(
       HashCode wrong, MinioVersion version, ListMultimap<HashCode, StoredEntry> copies) {
     List<StoredEntry> taken =
         copies.get(wrong).stream()

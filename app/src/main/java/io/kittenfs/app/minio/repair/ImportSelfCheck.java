@@ -43,7 +43,9 @@ final class ImportSelfCheck {
           .forEach(
               entry -> {
                 report.requireUsableStore();
-                threads.taking(1).execute(() -> report.attempt(entry.name(), () -> check(entry)));
+                threads
+                    .withWeight(1)
+                    .execute(() -> report.attempt(entry.name(), () -> check(entry)));
               });
     }
     report.requireUsableStore();
@@ -92,7 +94,7 @@ final class ImportSelfCheck {
     List<RecordedDigest.Comparison> comparisons =
         usualParts(entry.size(), digest.parts()).stream().map(digest::compare).toList();
     try (Value value = entry.open(keys, "GET")) {
-      RemoteKeys.copy(value, RecordedDigest.feeding(comparisons));
+      RemoteKeys.copy(value, RecordedDigest.streamInto(comparisons));
     }
     return comparisons.stream().anyMatch(RecordedDigest.Comparison::matches);
   }

@@ -20,7 +20,7 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
    * The invented marker at the top of a key's history, if any. Such a marker has no author, and its
    * id is one above that of the hidden version.
    */
-  static Optional<InventedMarker> above(List<StoredEntry> history) {
+  static Optional<InventedMarker> findAtTopOf(List<StoredEntry> history) {
     return history.size() > 1
             && history.get(0).entry().kind() == VersionEntry.Kind.MARKER
             && history.get(0).entry().storedBy() == null
@@ -40,7 +40,8 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
    *
    * @throws Loss.Found if the key would then differ from MinIO's present object
    */
-  List<ImportedVersion> missingOf(List<MinioVersion> versions, Instant now) throws Loss.Found {
+  List<ImportedVersion> missingNewerVersions(List<MinioVersion> versions, Instant now)
+      throws Loss.Found {
     versions.get(0).requireReadable();
     List<ImportedVersion> all =
         ImportedVersion.allOf(marker.entry().key(), versions, now, Findings.IGNORED);

@@ -29,7 +29,7 @@ record MarkerRepair(
     String name = invented.marker().name();
     String why = "the import hid it under a delete marker that nobody made.";
     try {
-      List<ImportedVersion> missing = invented.missingOf(versions, now);
+      List<ImportedVersion> missing = invented.missingNewerVersions(versions, now);
       if (missing.isEmpty()) {
         report.add(Outcome.WRONG, name, why + " kittenfs undo brings it back.");
       } else if (isDryRun) {
@@ -42,7 +42,7 @@ record MarkerRepair(
         report.add(Outcome.REPAIRED, name, why);
       }
     } catch (Loss.Found | CommandFailure e) {
-      if (e instanceof CommandFailure failure && !failure.is(ErrorCode.FORBIDDEN)) {
+      if (e instanceof CommandFailure failure && !failure.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw failure;
       }
       report.add(

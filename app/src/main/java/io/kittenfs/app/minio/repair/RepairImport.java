@@ -72,7 +72,7 @@ public final class RepairImport extends ClientCommand {
       throw new CommandFailure(
           "Not everything is known to be right. Correct what is named above, and repeat this. To end the problem in kittenfs status without that, add --accept-loss.");
     }
-    keys.ask(Call.of("POST", ImportState.COMPARED));
+    keys.ask(Call.of("POST", ImportState.MARK_COMPARED_PATH));
     return 0;
   }
 
@@ -80,7 +80,7 @@ public final class RepairImport extends ClientCommand {
     try {
       return Ellipses.expandAll(drives);
     } catch (KittenException e) {
-      throw wrong(e.getMessage());
+      throw usageError(e.getMessage());
     }
   }
 }

@@ -71,7 +71,7 @@ final class RepairReport {
     } catch (IOException | RuntimeException | Error e) {
       // Catch errors, too: a version that was not compared must not count as right.
       CommandFailure failure = CommandFailure.of(e);
-      if (failure.concernsAllKeys() || failure.is(ErrorCode.FORBIDDEN)) {
+      if (failure.concernsAllKeys() || failure.hasStatusOf(ErrorCode.FORBIDDEN)) {
         fatal.set(failure);
       } else {
         failures.add(name, failure);

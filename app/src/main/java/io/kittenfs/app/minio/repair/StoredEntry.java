@@ -72,11 +72,11 @@ record StoredEntry(VersionEntry entry) {
   }
 
   boolean hasIdOfMinio() {
-    return Strings.nullToEmpty(entry.storedBy()).startsWith(GivenOrigin.ofMinio(""));
+    return Strings.nullToEmpty(entry.storedBy()).startsWith(GivenOrigin.minioAuthorName(""));
   }
 
   boolean hasIdOf(MinioVersion version) {
-    return GivenOrigin.ofMinio(version.facts().id()).equals(entry.storedBy());
+    return GivenOrigin.minioAuthorName(version.facts().id()).equals(entry.storedBy());
   }
 
   /**

@@ -60,7 +60,7 @@ public record PolicyStatement(String name, JsonNode json) {
       throw whole.malformed("A policy has the Version " + VERSION + " and a Statement");
     }
     List<PolicyStatement> statements = new ArrayList<>();
-    for (JsonNode json : all(root.get("Statement"))) {
+    for (JsonNode json : elementsOf(root.get("Statement"))) {
       String sid = json.path("Sid").asText();
       PolicyStatement next =
           new PolicyStatement(sid.isEmpty() ? Integer.toString(statements.size() + 1) : sid, json);
@@ -102,7 +102,7 @@ public record PolicyStatement(String name, JsonNode json) {
   }
 
   /** The actions that match an action name in a policy, which may contain stars. */
-  public static Set<Action> meaning(String pattern) {
+  public static Set<Action> actionsMatching(String pattern) {
     return Action.all(
         action -> Wildcards.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action.text())));
   }
@@ -135,7 +135,8 @@ public record PolicyStatement(String name, JsonNode json) {
     }
     requireOnly(condition.iterator().next(), PREFIX);
     List<Grant> grants =
-        lists(new Grant(bucket + "/", false, Set.of(Action.LIST_BUCKET)), PolicyVariables.NONE);
+        narrowToConditions(
+            new Grant(bucket + "/", false, Set.of(Action.LIST_BUCKET)), PolicyVariables.NONE);
     if (condition.toString().matches("(?s).*\\$\\{\\w.*")
         || !grants.stream().allMatch(Grant::isPlain)) {
       throw unsupported("an " + PREFIX + " that is not a prefix with one * at its end");
@@ -147,7 +148,7 @@ public record PolicyStatement(String name, JsonNode json) {
    * Narrows a grant for listing buckets to the list requests that meet this statement's conditions
    * on the prefix and the delimiter.
    */
-  List<Grant> lists(Grant buckets, PolicyVariables variables) {
+  List<Grant> narrowToConditions(Grant buckets, PolicyVariables variables) {
     JsonNode condition = json.path("Condition");
     requireOnly(condition, "StringEquals", "StringLike");
     List<Grant> left = List.of(buckets);
@@ -240,12 +241,12 @@ public record PolicyStatement(String name, JsonNode json) {
     }
   }
 
-  private static List<JsonNode> all(JsonNode oneOrMany) {
+  private static List<JsonNode> elementsOf(JsonNode oneOrMany) {
     return oneOrMany.isArray() ? ImmutableList.copyOf(oneOrMany) : List.of(oneOrMany);
   }
 
   private List<String> texts(JsonNode oneOrMany) {
-    List<JsonNode> all = all(oneOrMany);
+    List<JsonNode> all = elementsOf(oneOrMany);
     if (all.isEmpty() || !all.stream().allMatch(JsonNode::isTextual)) {
       throw malformed(
           "A statement needs an Action, a Resource and for a bucket a Principal, with texts as values");
@@ -255,16 +256,17 @@ public record PolicyStatement(String name, JsonNode json) {
 
   /** The refusal of a malformed statement, with the name of this statement. */
   public Refusal malformed(String message) {
-    return new Refusal(ErrorCode.INVALID_REQUEST, message + end());
+    return new Refusal(ErrorCode.INVALID_REQUEST, message + messageSuffix());
   }
 
   /** The refusal of a feature that KittenFS does not support, with the name of this statement. */
   public Refusal unsupported(String what) {
     return new Refusal(
-        ErrorCode.NOT_IMPLEMENTED, "KittenFS does not support a policy with " + what + end());
+        ErrorCode.NOT_IMPLEMENTED,
+        "KittenFS does not support a policy with " + what + messageSuffix());
   }
 
-  private String end() {
+  private String messageSuffix() {
     return (name.isEmpty() ? "" : " (statement " + name + ")") + ". Nothing was changed.";
   }
 }

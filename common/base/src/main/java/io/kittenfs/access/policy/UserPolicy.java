@@ -28,31 +28,32 @@ import java.util.stream.Stream;
 
 /** Compiles the policies of a token to grants, which never allow more than the documents. */
 public final class UserPolicy {
-  private static final String FOR_ALL =
+  private static final String ALL_RESOURCES_TEMPLATE =
       "{\"Version\":\"2012-10-17\",\"Statement\":[%s{\"Effect\":\"Allow\",\"Action\":[%s],\"Resource\":[\"arn:aws:s3:::*\"]}]}";
 
   /** The policies that every store has, by the names that MinIO's scripts use. */
   private static final ImmutableMap<String, String> BUILT_IN =
       ImmutableMap.of(
           "readwrite",
-          FOR_ALL.formatted("", "\"s3:*\""),
+          ALL_RESOURCES_TEMPLATE.formatted("", "\"s3:*\""),
           "readonly",
-          FOR_ALL.formatted("", "\"s3:GetBucketLocation\",\"s3:GetObject\""),
+          ALL_RESOURCES_TEMPLATE.formatted("", "\"s3:GetBucketLocation\",\"s3:GetObject\""),
           "writeonly",
-          FOR_ALL.formatted("", "\"s3:PutObject\""),
+          ALL_RESOURCES_TEMPLATE.formatted("", "\"s3:PutObject\""),
           "consoleAdmin",
-          FOR_ALL.formatted("{\"Effect\":\"Allow\",\"Action\":[\"admin:*\"]},", "\"s3:*\""));
+          ALL_RESOURCES_TEMPLATE.formatted(
+              "{\"Effect\":\"Allow\",\"Action\":[\"admin:*\"]},", "\"s3:*\""));
 
   /**
    * Actions that a policy may name, but that grant nothing: KittenFS lacks their operations, or the
    * operations need the admin right.
    */
-  private static final Pattern WITHOUT_EFFECT =
+  private static final Pattern ACTIONS_WITHOUT_EFFECT =
       Pattern.compile(
           "(?i)(admin|kms|sts):.*|s3:(.*\\*.*|.*Replicat.*|ListenNotification|(Get|Put|Delete)ObjectVersion(Tagging|Attributes|Acl)|(Get|Put)(Bucket|Object)Acl|Put(Lifecycle|BucketObjectLock)Configuration|DeleteBucketPolicy|GetBucketPolicyStatus|BypassGovernanceRetention|ForceDeleteBucket|HeadBucket|RestoreObject)");
 
   /** What everybody may do for their own account. KittenFS cannot take these rights away. */
-  private static final ImmutableList<String> FOR_EVERYBODY =
+  private static final ImmutableList<String> SELF_SERVICE_ACTIONS =
       ImmutableList.of(
           "admin:createuser",
           "admin:getuser",
@@ -192,14 +193,15 @@ public final class UserPolicy {
   private static Set<Action> actionsOf(PolicyStatement statement) {
     Set<Action> actions = EnumSet.noneOf(Action.class);
     for (String text : statement.actions()) {
-      Set<Action> meant = PolicyStatement.meaning(text);
-      if (text.contains("?") || (meant.isEmpty() && !WITHOUT_EFFECT.matcher(text).matches())) {
+      Set<Action> meant = PolicyStatement.actionsMatching(text);
+      if (text.contains("?")
+          || (meant.isEmpty() && !ACTIONS_WITHOUT_EFFECT.matcher(text).matches())) {
         throw statement.unsupported("the Action " + text);
       }
       actions.addAll(meant);
       if (!statement.allows()) {
         if (text.contains(":")
-            && FOR_EVERYBODY.stream()
+            && SELF_SERVICE_ACTIONS.stream()
                 .anyMatch(own -> Wildcards.match(Ascii.toLowerCase(text), own))) {
           throw statement.unsupported(
               "a Deny of " + text + ", since all users may manage their own keys");
@@ -211,7 +213,7 @@ public final class UserPolicy {
         // KittenFS checks these actions as part of another one, so the Deny must cover that one,
         // too.
         actions.addAll(
-            PolicyStatement.meaning(
+            PolicyStatement.actionsMatching(
                 text.replaceAll("(?i)Version(?=Tagging|Attributes)", "")
                     .replaceAll("(?i)(Bucket|Object|ObjectVersion)Acl", "BucketPolicy")));
       }
@@ -229,7 +231,7 @@ public final class UserPolicy {
     if (isConditional) {
       // This call only validates: it refuses an unsupported condition even if every resource is
       // skipped for a variable without a value.
-      List<Grant> unused = statement.lists(new Grant("", false, ofLists), variables);
+      List<Grant> unused = statement.narrowToConditions(new Grant("", false, ofLists), variables);
       if (ofLists.isEmpty()) {
         throw statement.unsupported("a Condition, except for lists");
       }
@@ -239,14 +241,15 @@ public final class UserPolicy {
         .flatMap(
             resource ->
                 isConditional
-                    ? onBuckets(resource, ofLists)
-                        .flatMap(it -> statement.lists(it, variables).stream())
-                    : Stream.concat(onObjects(resource, actions), onBuckets(resource, actions)))
+                    ? bucketGrants(resource, ofLists)
+                        .flatMap(it -> statement.narrowToConditions(it, variables).stream())
+                    : Stream.concat(
+                        objectGrants(resource, actions), bucketGrants(resource, actions)))
         .filter(grant -> !grant.actions().isEmpty())
         .toList();
   }
 
-  private static Stream<Grant> onObjects(ImmutableIntArray resource, Set<Action> actions) {
+  private static Stream<Grant> objectGrants(ImmutableIntArray resource, Set<Action> actions) {
     Grant grant =
         Grant.of(
             new KeyPattern(KeyPattern.Part.KEY, resource),
@@ -258,10 +261,10 @@ public final class UserPolicy {
    * The grants for the bucket actions on a resource. As in MinIO, a resource applies to a bucket if
    * it is the bucket's name, or matches that name followed by a slash.
    */
-  private static Stream<Grant> onBuckets(ImmutableIntArray resource, Set<Action> actions) {
+  private static Stream<Grant> bucketGrants(ImmutableIntArray resource, Set<Action> actions) {
     KeyPattern pattern = new KeyPattern(KeyPattern.Part.BUCKET, resource);
     Set<Action> ofBucket = Action.all(it -> !it.isOfObject() && actions.contains(it));
-    String start = pattern.start();
+    String start = pattern.literalPrefix();
     if (start.contains("/")) {
       return Stream.of(new Grant(start, false, ofBucket))
           .filter(any -> start.indexOf('/') == start.length() - 1 && pattern.covers(start, true));

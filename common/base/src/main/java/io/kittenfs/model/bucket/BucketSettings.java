@@ -29,7 +29,7 @@ public final class BucketSettings {
   private BucketSettings(Map<Setting<?>, ?> given) {
     for (Setting<?> setting : Setting.ALL) {
       Object value = given.get(setting);
-      if (value != null && !value.equals(setting.none())) {
+      if (value != null && !value.equals(setting.defaultValue())) {
         values.put(setting, immutable(value));
       }
     }
@@ -63,7 +63,7 @@ public final class BucketSettings {
 
   @SuppressWarnings("unchecked") // Each value was given with its setting.
   public <T> T get(Setting<T> setting) {
-    return (T) values.getOrDefault(setting, setting.none());
+    return (T) values.getOrDefault(setting, setting.defaultValue());
   }
 
   /** Whether a setting differs from that of a new bucket. */
@@ -130,7 +130,7 @@ public final class BucketSettings {
   }
 
   /** Whether the bucket has a setting that each write must obey. */
-  public boolean concernWrites() {
+  public boolean affectWrites() {
     return values.keySet().stream().anyMatch(setting -> setting.is(Setting.Trait.OBEYED_BY_WRITES));
   }
 

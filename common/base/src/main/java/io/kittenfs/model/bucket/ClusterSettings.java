@@ -153,7 +153,7 @@ public record ClusterSettings(
                 .filter(
                     rule ->
                         newer
-                            .getOrDefault(top(rule.prefix()), BucketSettings.NONE)
+                            .getOrDefault(firstSegment(rule.prefix()), BucketSettings.NONE)
                             .expiries()
                             .isEmpty()),
             newer.values().stream().flatMap(it -> it.expiries().stream()))
@@ -171,10 +171,10 @@ public record ClusterSettings(
    */
   public static NavigableMap<String, BucketSettings> byBucket(
       PublicPrefixes open, List<LifecycleRule> expiries, Map<String, BucketSettings> others) {
-    Set<String> opened = open.all().map(ClusterSettings::top).collect(Collectors.toSet());
+    Set<String> opened = open.all().map(ClusterSettings::firstSegment).collect(Collectors.toSet());
     IdentityHashMap<List<String>, ListMultimap<String, String>> indexed = new IdentityHashMap<>();
     ListMultimap<String, LifecycleRule> rules =
-        Multimaps.index(expiries, rule -> top(rule.prefix()));
+        Multimaps.index(expiries, rule -> firstSegment(rule.prefix()));
     NavigableMap<String, BucketSettings> all = new TreeMap<>();
     Stream.of(opened, rules.keySet(), others.keySet())
         .flatMap(Set::stream)
@@ -192,19 +192,22 @@ public record ClusterSettings(
                                         .computeIfAbsent(
                                             kind.apply(open),
                                             prefixes ->
-                                                Multimaps.index(prefixes, ClusterSettings::top))
+                                                Multimaps.index(
+                                                    prefixes, ClusterSettings::firstSegment))
                                         .get(name)),
                             rules.get(name))));
     return all;
   }
 
-  private static String top(String prefix) {
+  private static String firstSegment(String prefix) {
     return prefix.substring(0, Math.max(0, prefix.indexOf('/')));
   }
 
   /** The settings that apply to a key, or to a prefix. */
   public BucketSettings of(String start) {
-    return buckets.isEmpty() || start.indexOf('/') < 0 ? BucketSettings.NONE : ofBucket(top(start));
+    return buckets.isEmpty() || start.indexOf('/') < 0
+        ? BucketSettings.NONE
+        : ofBucket(firstSegment(start));
   }
 
   /** The settings of the bucket with this name. */
@@ -267,16 +270,16 @@ public record ClusterSettings(
    *
    * @param queuesEvents whether the cluster has format 7. Before that, stores get no filters
    */
-  public WriteRules forStores(boolean queuesEvents) {
+  public WriteRules writeRulesForStores(boolean queuesEvents) {
     WriteRules all = writeRules();
     return all.withEvents(
         storeVersion(queuesEvents), queuesEvents ? all.events() : new TreeMap<>());
   }
 
   /**
-   * The version of the rules that {@link #forStores} returns. If there are or were any such rules,
-   * it rises by one when the cluster reaches data format 7, so that the stores see a change and add
-   * the event filters.
+   * The version of the rules that {@link #writeRulesForStores} returns. If there are or were any
+   * such rules, it rises by one when the cluster reaches data format 7, so that the stores see a
+   * change and add the event filters.
    */
   public long storeVersion(boolean queuesEvents) {
     return queuesEvents && (writeVersion > 0 || haveEvents()) ? writeVersion + 1 : writeVersion;
@@ -318,7 +321,8 @@ public record ClusterSettings(
       Duration keepDeleted,
       Supplier<Stream<Credential>> tokens) {
     String scope = change.scope();
-    String bucket = change.needsBucket() ? BucketName.require(top(scope)) : top(scope);
+    String bucket =
+        change.needsBucket() ? BucketName.require(firstSegment(scope)) : firstSegment(scope);
     NavigableMap<String, BucketSettings> next = new TreeMap<>(buckets);
     if (scope.contains("/")) {
       next.put(bucket, change.appliedTo(bucket, ofBucket(bucket)));

@@ -34,7 +34,7 @@ public record LockRule(
    * The longest period, unless {@code --max-retention} sets another. It leaves room for a period of
    * one year.
    */
-  public static final Duration DEFAULT_MAX = Duration.ofDays(400);
+  public static final Duration DEFAULT_MAX_RETENTION = Duration.ofDays(400);
 
   /** The rule that {@code kittenfs bucket create --lock} sets. */
   public static LockRule renewing(int days) {
@@ -57,14 +57,14 @@ public record LockRule(
   }
 
   /** Whether a present value lacks the protection that a new one would get. */
-  public boolean findsUnprotected(ObjectLock lock, Instant now) {
+  public boolean lacksDefaultProtection(ObjectLock lock, Instant now) {
     return renews
         ? lock.daysAfter() < days
         : lock.daysAfter() == 0 && !lock.isHeld() && lock.periodAt(now).isEmpty();
   }
 
   /** The refusal of a period that is too long. */
-  public static String tooLong(Duration max) {
+  public static String tooLongMessage(Duration max) {
     return "A lock lasts at most "
         + max.toDays()
         + " days. Only the operator can raise that, with --max-retention. Nothing was changed.";

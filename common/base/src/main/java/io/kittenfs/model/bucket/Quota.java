@@ -99,7 +99,11 @@ public record Quota(Long bytes, Long objects) {
       throw exceeded(
           bucket,
           used,
-          bytesText(used) + ", so " + number(growth.bytes()) + " more do not fit." + hidden(used),
+          bytesText(used)
+              + ", so "
+              + number(growth.bytes())
+              + " more do not fit."
+              + unlistedBytesText(used),
           "--quota SIZE");
     }
     if (!fits(used.overheadBytes(), growth.overheadBytes(), maxOverhead())) {
@@ -150,7 +154,7 @@ public record Quota(Long bytes, Long objects) {
     return remedies(
         bucket,
         used,
-        isNearly(used.bytes(), bytes) || !isNearly(used.objects(), objects)
+        isNearLimit(used.bytes(), bytes) || !isNearLimit(used.objects(), objects)
             ? "--quota SIZE"
             : "--quota-objects COUNT");
   }
@@ -167,7 +171,7 @@ public record Quota(Long bytes, Long objects) {
   }
 
   /** Names the bytes that no list of the bucket shows. */
-  private static String hidden(Usage used) {
+  private static String unlistedBytesText(Usage used) {
     return (used.uploadBytes() > 0
             ? " Unfinished uploads take " + number(used.uploadBytes()) + "."
             : "")
@@ -179,13 +183,13 @@ public record Quota(Long bytes, Long objects) {
 
   /** The use in words, such as "9 of the 10 objects of its quota", if it is nine tenths or more. */
   public Optional<String> nearlyUsedUp(Usage used) {
-    if (isNearly(used.bytes(), bytes)) {
+    if (isNearLimit(used.bytes(), bytes)) {
       return Optional.of(bytesText(used));
     }
-    return isNearly(used.objects(), objects)
+    return isNearLimit(used.objects(), objects)
         ? Optional.of(objectsText(used))
         : Optional.of(overheadText(used))
-            .filter(any -> isNearly(used.overheadBytes(), maxOverhead()));
+            .filter(any -> isNearLimit(used.overheadBytes(), maxOverhead()));
   }
 
   private String overheadText(Usage used) {
@@ -195,7 +199,7 @@ public record Quota(Long bytes, Long objects) {
         + " bytes that its quota allows for keys and headers";
   }
 
-  private static boolean isNearly(long used, Long limit) {
+  private static boolean isNearLimit(long used, Long limit) {
     return limit != null && used >= limit - limit / 10;
   }
 

@@ -130,27 +130,27 @@ public final class Setting<T> {
   private final String nameInChange;
   private final String label;
   private final TypeReference<T> type;
-  private final T none;
+  private final T defaultValue;
   private final Set<Trait> traits;
 
   /**
    * @param name in the JSON of {@link BucketSettings}, which the registry and backups store
    * @param nameInChange in the JSON of a {@link SettingsChange}, which nodes exchange
    * @param label human-readable
-   * @param none the value in a new bucket
+   * @param defaultValue the value in a new bucket
    */
   private Setting(
       String name,
       String nameInChange,
       String label,
       TypeReference<T> type,
-      T none,
+      T defaultValue,
       Trait... traits) {
     this.name = name;
     this.nameInChange = nameInChange;
     this.label = label;
     this.type = type;
-    this.none = none;
+    this.defaultValue = defaultValue;
     this.traits = Set.of(traits);
   }
 
@@ -168,8 +168,8 @@ public final class Setting<T> {
   }
 
   /** Its value in a new bucket. */
-  public T none() {
-    return none;
+  public T defaultValue() {
+    return defaultValue;
   }
 
   boolean is(Trait trait) {
@@ -185,7 +185,7 @@ public final class Setting<T> {
   }
 
   T read(JsonNode json) throws IOException {
-    return json == null || json.isNull() ? none : JSON.treeToValue(json, type);
+    return json == null || json.isNull() ? defaultValue : JSON.treeToValue(json, type);
   }
 
   @Override

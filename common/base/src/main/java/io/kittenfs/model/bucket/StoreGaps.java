@@ -58,7 +58,7 @@ public record StoreGaps(
    * counts as a gap, except for the periods whose history was restored into the bucket from a
    * backup.
    */
-  public List<Gap> below(String prefix, BucketSettings bucket) {
+  public List<Gap> gapsUnder(String prefix, BucketSettings bucket) {
     List<Gap> beforeFounding =
         bucket.get(Setting.RESTORED_GAPS).isEmpty()
             ? List.of(Gap.of("", new Span(0, founded)))
@@ -71,7 +71,7 @@ public record StoreGaps(
             ofRecoveries,
             gaps)
         .flatMap(List::stream)
-        .flatMap(gap -> gap.below(prefix).stream())
+        .flatMap(gap -> gap.restrictedToPrefix(prefix).stream())
         .distinct()
         .toList();
   }

@@ -39,13 +39,13 @@ public record Configuration(
    *     0 when unknown. A later entry with a lower term, such as one of the last entries of a
    *     leader that was cut off, can never be committed
    */
-  public boolean mayCountSince(Group known, long agreed, PeerId vote) {
+  public boolean mayGiveVoteTo(Group known, long agreed, PeerId vote) {
     boolean isVoid = term > 0 && term < agreed;
     return peers.contains(vote) && index > known.configuration() && !isVoid;
   }
 
   /** Whether these are exactly the voters. */
-  public boolean isOf(List<PeerId> others) {
+  public boolean hasVoters(List<PeerId> others) {
     return Set.copyOf(peers).equals(Set.copyOf(others));
   }
 }

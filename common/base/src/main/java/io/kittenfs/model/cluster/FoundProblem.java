@@ -27,7 +27,7 @@ public record FoundProblem(
    * The empty subject, for a problem that concerns the whole store or a whole bucket and so occurs
    * at most once there.
    */
-  public static final String WHOLE = "";
+  public static final String NO_SUBJECT = "";
 
   /** A problem that is not planned, and that all readers may see. */
   public FoundProblem(ProblemType type, String subject, String text, String remedy) {

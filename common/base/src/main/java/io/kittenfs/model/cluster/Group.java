@@ -60,7 +60,7 @@ public record Group(
    * The configuration index of a dissolved group. It is above the index of any entry, so that no
    * report about members can override the dissolution.
    */
-  private static final long DISSOLVED = Long.MAX_VALUE;
+  private static final long DISSOLVED_CONFIGURATION_INDEX = Long.MAX_VALUE;
 
   /** The largest id that a group may have. */
   public static final int MAX_ID = 131_071;
@@ -149,7 +149,7 @@ public record Group(
                 && id > Member.MAX_INDEX
                 && id <= MAX_ID
                 && copies % 2 == 1
-                && members.isEmpty() == (configuration == DISSOLVED)
+                && members.isEmpty() == (configuration == DISSOLVED_CONFIGURATION_INDEX)
                 && new HashSet<>(members).size() == members.size()
                 && peers.stream().map(PeerId::worker).toList().equals(members)
                 && (members.isEmpty() ? preferred == null : members.contains(preferred))
@@ -193,18 +193,18 @@ public record Group(
    *
    * @param agreed the configuration, as any of its members has it
    */
-  public Group agreed(Configuration agreed) {
+  public Group withAgreedConfiguration(Configuration agreed) {
     List<PeerId> sorted =
         agreed.peers().stream().sorted(Comparator.comparing(PeerId::worker)).toList();
     List<Integer> workers = sorted.stream().map(PeerId::worker).toList();
     boolean isGroup = !workers.isEmpty() && new HashSet<>(workers).size() == workers.size();
-    if (agreed.index() == DISSOLVED) {
+    if (agreed.index() == DISSOLVED_CONFIGURATION_INDEX) {
       return dissolved();
     }
     if (agreed.index() <= configuration || !isGroup) {
       return this;
     }
-    boolean isSame = agreed.isOf(peers);
+    boolean isSame = agreed.hasVoters(peers);
     return new Group(
         id,
         kind,
@@ -243,13 +243,23 @@ public record Group(
   /** A copy of this replicated group that is permanently dissolved and has no members. */
   public Group dissolved() {
     return new Group(
-        id, kind, List.of(), uuid, List.of(), null, null, copies, null, DISSOLVED, recoveries);
+        id,
+        kind,
+        List.of(),
+        uuid,
+        List.of(),
+        null,
+        null,
+        copies,
+        null,
+        DISSOLVED_CONFIGURATION_INDEX,
+        recoveries);
   }
 
   /** Whether it is a replicated group that was dissolved. */
   @JsonIgnore
   public boolean isDissolved() {
-    return configuration == DISSOLVED;
+    return configuration == DISSOLVED_CONFIGURATION_INDEX;
   }
 
   /** The voters, as far as this record knows them. */

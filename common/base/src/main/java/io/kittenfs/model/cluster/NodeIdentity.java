@@ -47,7 +47,7 @@ public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
    * @param wantedCluster the cluster that the request names; empty for none
    * @param wantedWorker the worker that the request names; empty for none
    */
-  public boolean isMeant(Optional<String> wantedCluster, Optional<String> wantedWorker) {
+  public boolean isRecipient(Optional<String> wantedCluster, Optional<String> wantedWorker) {
     boolean sameWorker = wantedWorker.isEmpty() || wantedWorker.equals(worker.map(UUID::toString));
     boolean sameCluster =
         wantedCluster.isEmpty()

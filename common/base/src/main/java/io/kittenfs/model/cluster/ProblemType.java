@@ -92,7 +92,7 @@ public enum ProblemType {
   }
 
   /** Whether a normal start, stop or election also causes this problem, for a few seconds. */
-  public boolean isNormalForSeconds() {
+  public boolean mayBeTransient() {
     return kind == Kind.FAULT_IF_LASTING;
   }
 }

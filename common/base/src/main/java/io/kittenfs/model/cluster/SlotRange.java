@@ -41,12 +41,12 @@ public record SlotRange(int from, int to, long epoch) {
   }
 
   /** Each slot as a separate range. */
-  public Stream<SlotRange> each() {
+  public Stream<SlotRange> singleSlotRanges() {
     return IntStream.rangeClosed(from, to).mapToObj(slot -> new SlotRange(slot, slot, epoch));
   }
 
   /** How many slots of a cluster are in none of these ranges. */
-  public static int missingFrom(List<SlotRange> ranges) {
+  public static int countMissingSlots(List<SlotRange> ranges) {
     BitSet owned = new BitSet(SlotTable.SLOTS);
     ranges.forEach(range -> owned.set(range.from(), range.to() + 1));
     return SlotTable.SLOTS - owned.cardinality();

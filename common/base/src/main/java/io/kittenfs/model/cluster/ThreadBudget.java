@@ -10,55 +10,55 @@ public final class ThreadBudget {
    * All request threads of a node. Each may hold a body's buffers; together they stay far below the
    * smallest heap, 128 MB.
    */
-  public static final int REQUESTS = 608;
+  public static final int ALL_REQUEST_THREADS = 608;
 
   /** Threads that receive large bodies from clients, which may be slow. */
-  public static final int CLIENT_BODIES = 64;
+  public static final int THREADS_FOR_CLIENT_BODIES = 64;
 
   /**
-   * How many of the {@link #CLIENT_BODIES} threads may read an HTML form upload whose signature has
-   * not arrived yet, so that its sender is still unauthenticated.
+   * How many of the {@link #THREADS_FOR_CLIENT_BODIES} threads may read an HTML form upload whose
+   * signature has not arrived yet, so that its sender is still unauthenticated.
    */
-  public static final int UNKNOWN_SENDERS = 16;
+  public static final int THREADS_FOR_UNKNOWN_SENDERS = 16;
 
   /** Threads that receive large bodies forwarded by other nodes. */
-  public static final int NODE_BODIES = 64;
+  public static final int THREADS_FOR_NODE_BODIES = 64;
 
   /** Threads that wait for the owner of a key. */
-  public static final int FORWARDING = 96;
+  public static final int THREADS_FOR_FORWARDING = 96;
 
   /** Threads that answer a listing by merging the keys of all workers. */
-  public static final int LISTS = 16;
+  public static final int THREADS_FOR_LISTS = 16;
 
-  /** Threads that wait for one of the {@link #LISTS} places. They hold no buffers. */
-  public static final int WAITING_LISTS = 192;
+  /** Threads that wait for one of the {@link #THREADS_FOR_LISTS} places. They hold no buffers. */
+  public static final int THREADS_FOR_WAITING_LISTS = 192;
 
   /** Threads that wait for slots in the last step of their move. On a worker only. */
-  public static final int FROZEN_SLOTS = 32;
+  public static final int THREADS_FOR_FROZEN_SLOTS = 32;
 
   /** Threads that wait to learn how much of a quota other groups have used. On a worker only. */
-  public static final int QUOTA_CHECKS = 64;
+  public static final int THREADS_FOR_QUOTA_CHECKS = 64;
 
   /** Threads that stream events or the state of the rebalance. On a master only. */
-  public static final int FEEDS = 32;
+  public static final int THREADS_FOR_FEEDS = 32;
 
   /** Threads that wait for the acting master. On a master only. */
-  public static final int ACTING_MASTER = 64;
+  public static final int THREADS_FOR_ACTING_MASTER = 64;
 
   /** Threads that read a page of a list for another node, which waits for it. */
-  public static final int PAGES = 32;
+  public static final int THREADS_FOR_LIST_PAGES = 32;
 
   /** How many of the forwarding threads may wait for one worker that does not answer. */
-  public static final int UNREACHABLE_WORKER = 16;
+  public static final int THREADS_PER_UNREACHABLE_WORKER = 16;
 
   /** How many of the forwarding threads may wait for all workers that do not answer. */
-  public static final int UNREACHABLE_WORKERS = 32;
+  public static final int THREADS_FOR_ALL_UNREACHABLE_WORKERS = 32;
 
   /** Threads that wait until other members have copied or joined a large value. */
-  public static final int REPLICATION = 16;
+  public static final int THREADS_FOR_REPLICATION = 16;
 
   /** Threads that wait for the file of a large value that this copy lacks. */
-  public static final int MISSING_FILES = 16;
+  public static final int THREADS_FOR_MISSING_FILES = 16;
 
   private ThreadBudget() {}
 }

@@ -17,19 +17,19 @@ import java.util.stream.Stream;
  */
 public record EventRule(String id, String arn, List<String> events, String prefix, String suffix) {
   /** The prefix of the names of events that store an object. */
-  public static final String CREATED = "s3:ObjectCreated:";
+  public static final String CREATED_PREFIX = "s3:ObjectCreated:";
 
   /** The prefix of the names of events that remove an object. */
-  public static final String REMOVED = "s3:ObjectRemoved:";
+  public static final String REMOVED_PREFIX = "s3:ObjectRemoved:";
 
   /** The name of the events for reads, which are never sent. */
   public static final String READS = "s3:ObjectAccessed:*";
 
   /** What the name of a webhook looks like. */
-  public static final String TARGET_NAME = "[\\w-]{1,64}";
+  public static final String TARGET_NAME_PATTERN = "[\\w-]{1,64}";
 
   private static final Pattern ARN =
-      Pattern.compile("arn:minio:sqs:[\\w-]*:(" + TARGET_NAME + "):webhook");
+      Pattern.compile("arn:minio:sqs:[\\w-]*:(" + TARGET_NAME_PATTERN + "):webhook");
 
   /** Throws INVALID_REQUEST if the ARN names no webhook. */
   public EventRule {
@@ -57,7 +57,7 @@ public record EventRule(String id, String arn, List<String> events, String prefi
     return new EventFilter(
         target(),
         Stream.of(EventType.values())
-            .filter(type -> events.stream().anyMatch(type::isMeantBy))
+            .filter(type -> events.stream().anyMatch(type::matchesName))
             .collect(Collectors.toSet()),
         prefix,
         suffix);

@@ -22,11 +22,11 @@ public enum EventType {
   }
 
   /** Whether a name in a rule means this type, by itself or with a star. */
-  public boolean isMeantBy(String name) {
+  public boolean matchesName(String name) {
     return name.equals(s3Name()) || name.equals(family() + "*");
   }
 
   private String family() {
-    return creates() ? EventRule.CREATED : EventRule.REMOVED;
+    return creates() ? EventRule.CREATED_PREFIX : EventRule.REMOVED_PREFIX;
   }
 }

@@ -13,7 +13,7 @@ public record ClockJump(Instant from, Instant to, Instant settledAt) {
   /**
    * The more urgent of two jumps: one that is not settled, or else the one that was settled later.
    */
-  public ClockJump orWorse(ClockJump other) {
+  public ClockJump moreUrgentOf(ClockJump other) {
     return settledAt == null || (other.settledAt != null && settledAt.isAfter(other.settledAt))
         ? this
         : other;

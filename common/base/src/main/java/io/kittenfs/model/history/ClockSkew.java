@@ -9,19 +9,19 @@ import java.util.Locale;
  */
 public record ClockSkew(long millis) {
   /** The skew in milliseconds above which a worker should not lead replicated groups. */
-  private static final long APART = 2_000;
+  private static final long MAX_LEADER_SKEW_MILLIS = 2_000;
 
   /**
    * The skew in milliseconds to which a clock must return before it counts as correct again. It is
-   * lower than {@link #APART}, so that a clock near that limit does not flap.
+   * lower than {@link #MAX_LEADER_SKEW_MILLIS}, so that a clock near that limit does not flap.
    */
-  private static final long TOGETHER = 1_500;
+  private static final long RECOVERED_SKEW_MILLIS = 1_500;
 
   /**
    * The skew in milliseconds above which a clock is not trusted: it would store wrong times, and
    * delete too early.
    */
-  private static final long FAR = 60_000;
+  private static final long MAX_TRUSTED_SKEW_MILLIS = 60_000;
 
   /**
    * Whether the clock is too far off for its worker to lead replicated groups.
@@ -29,17 +29,17 @@ public record ClockSkew(long millis) {
    * @param already whether it was too far off before; then a lower limit applies
    */
   public boolean isTooLargeToLead(boolean already) {
-    return Math.abs(millis) > (already ? TOGETHER : APART);
+    return Math.abs(millis) > (already ? RECOVERED_SKEW_MILLIS : MAX_LEADER_SKEW_MILLIS);
   }
 
   /** Whether the other clocks contradict this clock: see {@link CheckedTime}. */
   public boolean isFar() {
-    return Math.abs(millis) > FAR;
+    return Math.abs(millis) > MAX_TRUSTED_SKEW_MILLIS;
   }
 
   /** Whether the clock is so far ahead that its time must not be stored. */
   public boolean isFarAhead() {
-    return millis > FAR;
+    return millis > MAX_TRUSTED_SKEW_MILLIS;
   }
 
   /** Human-readable, such as {@code 3.2 s ahead of}. */

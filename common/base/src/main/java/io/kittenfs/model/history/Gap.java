@@ -59,7 +59,7 @@ public record Gap(String prefix, Instant from, Instant to) {
   }
 
   /** The part that concerns keys with a prefix; empty if there is none. */
-  public Optional<Gap> below(String wanted) {
+  public Optional<Gap> restrictedToPrefix(String wanted) {
     return Optional.of(concerns(wanted) ? new Gap(wanted, from, to) : this)
         .filter(part -> part.prefix.startsWith(wanted) && !span().isEmpty());
   }

@@ -119,7 +119,7 @@ public record GivenOrigin(
   }
 
   /** Replaces the names of the tokens. */
-  public GivenOrigin by(String storing, String ending) {
+  public GivenOrigin withTokenNames(String storing, String ending) {
     return with().storedBy(storing).endedBy(ending).build();
   }
 
@@ -130,7 +130,7 @@ public record GivenOrigin(
   /**
    * The author to record for a version that had this id in MinIO. No token can have such a name.
    */
-  public static String ofMinio(String id) {
+  public static String minioAuthorName(String id) {
     return "minio:" + id;
   }
 }

@@ -35,7 +35,11 @@ public record GivenVersion(
    */
   public static GivenVersion ofObject(String storedBy) {
     return new GivenVersion(
-        VersionId.NULL, Kind.OBJECT, false, Optional.empty(), GivenOrigin.NONE.by(storedBy, ""));
+        VersionId.NULL,
+        Kind.OBJECT,
+        false,
+        Optional.empty(),
+        GivenOrigin.NONE.withTokenNames(storedBy, ""));
   }
 
   /** Replaces its origin. */

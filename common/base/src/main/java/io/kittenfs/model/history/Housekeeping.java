@@ -26,7 +26,7 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
         undoGivenUp,
         clockJump == null
             ? other.clockJump
-            : other.clockJump == null ? clockJump : clockJump.orWorse(other.clockJump));
+            : other.clockJump == null ? clockJump : clockJump.moreUrgentOf(other.clockJump));
   }
 
   /**
@@ -43,7 +43,7 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
   public Housekeeping withJumpAhead(Duration jump, Instant now) {
     ClockJump ahead = new ClockJump(now.minus(jump), now, null);
     return new Housekeeping(
-        verifiedAt, undoGivenUp, clockJump == null ? ahead : clockJump.orWorse(ahead));
+        verifiedAt, undoGivenUp, clockJump == null ? ahead : clockJump.moreUrgentOf(ahead));
   }
 
   /** Leaves out a jump of the clock that was settled before a time. */

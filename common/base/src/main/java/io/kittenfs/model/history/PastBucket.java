@@ -57,17 +57,17 @@ public record PastBucket(String bucket, Instant time) {
   }
 
   /** Translates a key or a prefix in this past bucket to the key or prefix in the real bucket. */
-  public String source(String start) {
+  public String toRealKey(String start) {
     return bucket + start.substring(start.indexOf('/'));
   }
 
-  /** The inverse of {@link #source}. */
+  /** The inverse of {@link #toRealKey}. */
   public Key inPastBucket(Key source) {
     return Key.of(name() + source.text().substring(bucket.length()));
   }
 
   /** The refusal of anything but reading and listing its objects. */
-  public KittenException readOnly() {
+  public KittenException readOnlyError() {
     return new KittenException(
         ErrorCode.FORBIDDEN,
         "%1$s stands for the bucket %2$s as it was at %3$s, so its objects can only be read and listed. Nothing was changed. To restore a real bucket of this name, start the store with --buckets %1$s."

@@ -44,7 +44,7 @@ public record SavedSettings(
                   it.keys() != null
                       && it.followsPolicies()
                       && it.account().revision() == 0
-                      && !it.id().equals(Credential.ROOT)
+                      && !it.id().equals(Credential.ROOT_ID)
                       && (it.id() + " " + it.sha256() + " " + it.name())
                           .matches("[0-9a-f]{12} [0-9a-f]{64} [\\w.@-]{1,64}"))) {
         throw KittenException.invalid("Each user needs an id, a hash, a name and keys.");
@@ -86,7 +86,7 @@ public record SavedSettings(
 
   /** Whether any bucket has a setting that each write must obey. */
   public boolean hasWriteRules() {
-    return buckets.values().stream().anyMatch(BucketSettings::concernWrites);
+    return buckets.values().stream().anyMatch(BucketSettings::affectWrites);
   }
 
   /** Whether any bucket has a quota. */

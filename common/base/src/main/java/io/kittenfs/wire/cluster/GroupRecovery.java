@@ -69,7 +69,7 @@ public record GroupRecovery(
   }
 
   /** A copy of this record that is marked as recovered. */
-  public GroupRecovery done() {
+  public GroupRecovery markedRecovered() {
     return withRecovered(true);
   }
 }

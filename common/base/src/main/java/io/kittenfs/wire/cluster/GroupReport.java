@@ -56,11 +56,12 @@ public record GroupReport(
    * The most log entries by which a member may be behind and still be chosen as the new leader. A
    * leader that is further behind would delay writes.
    */
-  public static final long MAX_LAG = 1_000;
+  public static final long MAX_NEW_LEADER_LAG_ENTRIES = 1_000;
 
-  private static final String STALLED = "This copy is behind its leader and makes no progress.";
+  private static final String STALLED_MESSAGE =
+      "This copy is behind its leader and makes no progress.";
 
-  private static final String DIVERGED = "This copy has changes that its group lacks.";
+  private static final String DIVERGED_MESSAGE = "This copy has changes that its group lacks.";
 
   /** Checks what arrives from other nodes. */
   public GroupReport {
@@ -74,22 +75,22 @@ public record GroupReport(
 
   /** This report about a copy that the master has found to make no progress. */
   public GroupReport asStalled() {
-    return with().slots(null).problem(STALLED).failed(true).build();
+    return with().slots(null).problem(STALLED_MESSAGE).failed(true).build();
   }
 
   /** Whether this report is from {@link #asStalled}. */
   public boolean hasStalled() {
-    return STALLED.equals(problem);
+    return STALLED_MESSAGE.equals(problem);
   }
 
   /** This report about a copy that must be kept, because it has changes that its group lacks. */
   public GroupReport asDiverged() {
-    return with().problem(DIVERGED).failed(false).build();
+    return with().problem(DIVERGED_MESSAGE).failed(false).build();
   }
 
   /** Whether this report is from {@link #asDiverged}. */
   public boolean hasDiverged() {
-    return DIVERGED.equals(problem);
+    return DIVERGED_MESSAGE.equals(problem);
   }
 
   /** Whether the report is about this group, and not about another one with the same number. */

@@ -36,7 +36,7 @@ public record SlotReport(
     lost = lost == null ? List.of() : List.copyOf(lost);
     released = released == null ? List.of() : List.copyOf(released);
     sendingTo = sendingTo == null ? Set.of() : new TreeSet<>(sendingTo);
-    if (Stream.of(owned, lost, released).flatMap(List::stream).anyMatch(SlotReport::isNone)) {
+    if (Stream.of(owned, lost, released).flatMap(List::stream).anyMatch(SlotReport::isOutOfRange)) {
       throw new IllegalArgumentException("no such slot");
     }
     if (group != null) {
@@ -44,7 +44,7 @@ public record SlotReport(
     }
   }
 
-  private static boolean isNone(SlotRange range) {
+  private static boolean isOutOfRange(SlotRange range) {
     return range.to() >= SlotTable.SLOTS;
   }
 }

@@ -17,12 +17,12 @@ public record StartHistory(long accepted, List<String> later) {
    * The message for a worker that has started but keeps its copies closed until a master has
    * accepted the start. It includes the remedies.
    */
-  public static final String WAITING_COPIES =
+  public static final String COPIES_CLOSED_MESSAGE =
       "The copies of a worker stay closed until a master has checked that its directory is not"
           + " from a backup. Start a master or another machine; or, if the directory is not from a"
           + " backup, restart with KITTEN_START_WITHOUT_MASTER=true.";
 
-  private static final int MAX_LATER = 100;
+  private static final int MAX_UNACCEPTED_STARTS = 100;
 
   /** Copies the list. */
   public StartHistory {
@@ -35,11 +35,11 @@ public record StartHistory(long accepted, List<String> later) {
   }
 
   /** A copy of this history with one more start, by the process with this id. */
-  public StartHistory and(String process) {
+  public StartHistory withStart(String process) {
     return new StartHistory(
         accepted,
         Stream.concat(later.stream(), Stream.of(process))
-            .skip(Math.max(0, later.size() + 1 - MAX_LATER))
+            .skip(Math.max(0, later.size() + 1 - MAX_UNACCEPTED_STARTS))
             .toList());
   }
 

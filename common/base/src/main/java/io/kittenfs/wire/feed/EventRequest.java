@@ -16,7 +16,7 @@ public record EventRequest(List<String> done, String prefix, int limit, boolean 
   public static final int MAX_EVENTS = 500;
 
   /** Asks for the name of the oldest event in each queue. */
-  public static final EventRequest SURVEY = new EventRequest(List.of(), "", 1, false);
+  public static final EventRequest OLDEST_OF_EACH_QUEUE = new EventRequest(List.of(), "", 1, false);
 
   /** Checks that nothing is missing. */
   public EventRequest {

@@ -20,7 +20,7 @@ public record FeedPage(
     boolean more,
     boolean gone) {
   /** The answer to a cursor that is too old. */
-  public static FeedPage goneAfter(FeedCursor cursor) {
+  public static FeedPage ofExpiredCursor(FeedCursor cursor) {
     return new FeedPage(List.of(), cursor, List.of(), false, true);
   }
 }

@@ -33,7 +33,7 @@ public record FeedPosition(long version, long backlog, String after) {
   }
 
   /** A copy with another version. */
-  public FeedPosition reaching(long later) {
+  public FeedPosition withVersion(long later) {
     return new FeedPosition(later, backlog, after);
   }
 
@@ -41,7 +41,7 @@ public record FeedPosition(long version, long backlog, String after) {
    * The oldest version from which the consumer still needs changes. The store must still have its
    * records of the keys that were deleted after this version.
    */
-  public long oldest() {
+  public long oldestNeededVersion() {
     return backlog > 0 ? backlog : version;
   }
 }

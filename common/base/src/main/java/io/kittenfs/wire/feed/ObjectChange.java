@@ -66,7 +66,7 @@ public record ObjectChange(
   }
 
   /** This change as an entry of a page. */
-  public ListedKey listed() {
+  public ListedKey toListedKey() {
     return new ListedKey(Key.of(key), WireJson.text(this));
   }
 }

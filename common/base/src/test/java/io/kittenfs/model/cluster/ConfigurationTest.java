@@ -22,40 +22,40 @@ class ConfigurationTest {
 
   @Test
   void theHighestIndexIsRight() {
-    Group changed = FOUNDED.agreed(of(7, 3));
+    Group changed = FOUNDED.withAgreedConfiguration(of(7, 3));
     assertThat(changed.members()).containsExactly(1, 2, 3);
-    assertThat(changed.agreed(of(6, 0))).isSameAs(changed);
-    assertThat(changed.agreed(of(8, 0)).members()).containsExactly(0, 1, 2);
+    assertThat(changed.withAgreedConfiguration(of(6, 0))).isSameAs(changed);
+    assertThat(changed.withAgreedConfiguration(of(8, 0)).members()).containsExactly(0, 1, 2);
   }
 
   @Test
   void aLaterEntryWithTheSameMembersMakesThoseBeforeItOld() {
-    Group confirmed = FOUNDED.agreed(of(9, 0));
+    Group confirmed = FOUNDED.withAgreedConfiguration(of(9, 0));
     assertThat(confirmed.peers()).isEqualTo(FOUNDED.peers());
-    assertThat(confirmed.agreed(of(8, 3))).isSameAs(confirmed);
+    assertThat(confirmed.withAgreedConfiguration(of(8, 3))).isSameAs(confirmed);
   }
 
   @Test
   void aWorkerVotesOnce() {
     Configuration twice =
         new Configuration(9, List.of(vote(0), vote(1), new PeerId(1, "0000000b")));
-    assertThat(FOUNDED.agreed(twice)).isSameAs(FOUNDED);
+    assertThat(FOUNDED.withAgreedConfiguration(twice)).isSameAs(FOUNDED);
   }
 
   @Test
   void aVoteMayCountByALaterEntry() {
-    Group changed = FOUNDED.agreed(of(7, 3));
-    assertThat(of(8, 0).mayCountSince(changed, 5, vote(0))).isTrue();
-    assertThat(of(7, 0).mayCountSince(changed, 5, vote(0))).isFalse();
-    assertThat(of(8, 3).mayCountSince(changed, 5, vote(0))).isFalse();
+    Group changed = FOUNDED.withAgreedConfiguration(of(7, 3));
+    assertThat(of(8, 0).mayGiveVoteTo(changed, 5, vote(0))).isTrue();
+    assertThat(of(7, 0).mayGiveVoteTo(changed, 5, vote(0))).isFalse();
+    assertThat(of(8, 3).mayGiveVoteTo(changed, 5, vote(0))).isFalse();
   }
 
   @Test
   void aLaterEntryOfAnEarlierTermIsVoid() {
-    Group changed = FOUNDED.agreed(of(7, 3));
+    Group changed = FOUNDED.withAgreedConfiguration(of(7, 3));
     List<PeerId> peers = of(8, 0).peers();
-    assertThat(new Configuration(8, 4, peers).mayCountSince(changed, 5, vote(0))).isFalse();
-    assertThat(new Configuration(8, 5, peers).mayCountSince(changed, 5, vote(0))).isTrue();
-    assertThat(new Configuration(8, 4, peers).mayCountSince(changed, 0, vote(0))).isTrue();
+    assertThat(new Configuration(8, 4, peers).mayGiveVoteTo(changed, 5, vote(0))).isFalse();
+    assertThat(new Configuration(8, 5, peers).mayGiveVoteTo(changed, 5, vote(0))).isTrue();
+    assertThat(new Configuration(8, 4, peers).mayGiveVoteTo(changed, 0, vote(0))).isTrue();
   }
 }

@@ -119,8 +119,8 @@ class GroupTest {
     assertThat(group.isDissolved()).isFalse();
     assertThat(ended.members()).isEmpty();
     assertThat(ended.leader()).isEmpty();
-    assertThat(ended.agreed(new Configuration(9, group.peers()))).isEqualTo(ended);
-    assertThat(group.agreed(ended.configured())).isEqualTo(ended);
+    assertThat(ended.withAgreedConfiguration(new Configuration(9, group.peers()))).isEqualTo(ended);
+    assertThat(group.withAgreedConfiguration(ended.configured())).isEqualTo(ended);
     assertThat(WireJson.read(WireJson.write(ended), Group.class)).isEqualTo(ended);
     assertThat(WireJson.write(ended))
         .asString(StandardCharsets.UTF_8)

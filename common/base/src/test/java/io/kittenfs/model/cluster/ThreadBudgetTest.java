@@ -12,39 +12,41 @@ class ThreadBudgetTest {
   @Test
   void everyWorkerHasThreadsLeftForWhatOthersWaitFor() {
     assertThat(
-            ThreadBudget.CLIENT_BODIES
-                + ThreadBudget.NODE_BODIES
-                + ThreadBudget.FORWARDING
-                + ThreadBudget.LISTS
-                + ThreadBudget.WAITING_LISTS
-                + ThreadBudget.FROZEN_SLOTS
-                + ThreadBudget.QUOTA_CHECKS
-                + ThreadBudget.REPLICATION
-                + ThreadBudget.MISSING_FILES
+            ThreadBudget.THREADS_FOR_CLIENT_BODIES
+                + ThreadBudget.THREADS_FOR_NODE_BODIES
+                + ThreadBudget.THREADS_FOR_FORWARDING
+                + ThreadBudget.THREADS_FOR_LISTS
+                + ThreadBudget.THREADS_FOR_WAITING_LISTS
+                + ThreadBudget.THREADS_FOR_FROZEN_SLOTS
+                + ThreadBudget.THREADS_FOR_QUOTA_CHECKS
+                + ThreadBudget.THREADS_FOR_REPLICATION
+                + ThreadBudget.THREADS_FOR_MISSING_FILES
                 + LEFT)
-        .isLessThanOrEqualTo(ThreadBudget.REQUESTS);
+        .isLessThanOrEqualTo(ThreadBudget.ALL_REQUEST_THREADS);
   }
 
   @Test
   void theMasterHasThemToo() {
     assertThat(
-            ThreadBudget.CLIENT_BODIES
-                + ThreadBudget.FORWARDING
-                + ThreadBudget.LISTS
-                + ThreadBudget.WAITING_LISTS
-                + ThreadBudget.FEEDS
+            ThreadBudget.THREADS_FOR_CLIENT_BODIES
+                + ThreadBudget.THREADS_FOR_FORWARDING
+                + ThreadBudget.THREADS_FOR_LISTS
+                + ThreadBudget.THREADS_FOR_WAITING_LISTS
+                + ThreadBudget.THREADS_FOR_FEEDS
                 + LEFT)
-        .isLessThanOrEqualTo(ThreadBudget.REQUESTS);
+        .isLessThanOrEqualTo(ThreadBudget.ALL_REQUEST_THREADS);
   }
 
   @Test
   void pagesForOthersLeaveThreadsForTheStepsOfMoves() {
-    assertThat(ThreadBudget.PAGES).isLessThan(LEFT);
+    assertThat(ThreadBudget.THREADS_FOR_LIST_PAGES).isLessThan(LEFT);
   }
 
   @Test
   void aWorkerThatDoesNotAnswerLeavesRoomForTheOthers() {
-    assertThat(ThreadBudget.UNREACHABLE_WORKER).isLessThan(ThreadBudget.UNREACHABLE_WORKERS);
-    assertThat(ThreadBudget.UNREACHABLE_WORKERS).isLessThan(ThreadBudget.FORWARDING);
+    assertThat(ThreadBudget.THREADS_PER_UNREACHABLE_WORKER)
+        .isLessThan(ThreadBudget.THREADS_FOR_ALL_UNREACHABLE_WORKERS);
+    assertThat(ThreadBudget.THREADS_FOR_ALL_UNREACHABLE_WORKERS)
+        .isLessThan(ThreadBudget.THREADS_FOR_FORWARDING);
   }
 }

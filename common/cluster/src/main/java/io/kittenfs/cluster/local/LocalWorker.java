@@ -35,7 +35,7 @@ public interface LocalWorker {
   boolean answersFor(int slot);
 
   /** Whether this worker has found that another worker does not answer. Does not wait. */
-  default boolean cannotCall(int worker) {
+  default boolean knowsUnreachable(int worker) {
     return false;
   }
 

@@ -38,14 +38,16 @@ public final class NearestBytes {
    * The options with which to ask the owner. If this process may have the bytes of a large value,
    * the owner is asked to leave them out.
    */
-  public ReadOptions question(ReadOptions read) {
-    return read.source() == ReadSource.Current.NEAREST && read.wantsContent() && first().isPresent()
+  public ReadOptions optionsForOwner(ReadOptions read) {
+    return read.source() == ReadSource.Current.NEAREST
+            && read.wantsContent()
+            && firstLocalWorker().isPresent()
         ? read.withSource(ReadSource.Current.UNLESS_LARGE)
         : read;
   }
 
   /** The first worker in this process, whose file cache serves the whole process. */
-  private Optional<LocalWorker> first() {
+  private Optional<LocalWorker> firstLocalWorker() {
     return local.find(any -> true);
   }
 
@@ -62,7 +64,7 @@ public final class NearestBytes {
     Optional<ByteRange.Part> range = ValueHeaders.range(answer);
     ByteRange.Part part = range.orElseGet(() -> new ByteRange.Part(0, version.size()));
     Optional<LocalWorker> holder =
-        local.find(worker -> worker.hasCopyOf(key.slot())).or(this::first);
+        local.find(worker -> worker.hasCopyOf(key.slot())).or(this::firstLocalWorker);
     if (holder.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -77,12 +79,16 @@ public final class NearestBytes {
                             version,
                             range,
                             new ResumingChannel(
-                                bytes, part, rest -> rest(owner, key, version, rest), scheduler),
+                                bytes,
+                                part,
+                                rest -> readRestFromOwner(owner, key, version, rest),
+                                scheduler),
                             false)),
             openers);
   }
 
-  private static Value rest(KeyOperations owner, Key key, ValueInfo version, ByteRange.Part part) {
+  private static Value readRestFromOwner(
+      KeyOperations owner, Key key, ValueInfo version, ByteRange.Part part) {
     return owner
         .getAgain(key, version, Optional.of(part))
         .orElseThrow(

@@ -36,7 +36,7 @@ record KnownGroup(List<Integer> members, Optional<Group.Leader> led) {
    * Merges older knowledge of the group into this one, keeping the leader of the higher term. A
    * group without members and leader is returned unchanged, because it may have been dissolved.
    */
-  KnownGroup over(KnownGroup older) {
+  KnownGroup mergeOlder(KnownGroup older) {
     return members.isEmpty() && led.isEmpty() ? this : older.led.map(this::led).orElse(this);
   }
 

@@ -64,7 +64,7 @@ public final class MapCache {
   private final AtomicReference<Known> known =
       new AtomicReference<>(new Known(-1, Map.of(), SlotTable.EMPTY, Map.of()));
   private final Supplier<ClusterView> source;
-  private volatile ClusterView learned = ClusterView.EMPTY;
+  private volatile ClusterView lastLearnedView = ClusterView.EMPTY;
 
   /** A cache that starts empty, and is filled only by maps and refusals from other nodes. */
   public MapCache() {
@@ -95,9 +95,9 @@ public final class MapCache {
   @SuppressWarnings("ReferenceEquality")
   private Known known() {
     ClusterView view = source.get();
-    if (view != learned) {
+    if (view != lastLearnedView) {
       learn(ClusterMap.of(view));
-      learned = view;
+      lastLearnedView = view;
     }
     return known.get();
   }
@@ -134,7 +134,7 @@ public final class MapCache {
                 merged.merge(
                     id,
                     KnownGroup.of(told),
-                    (old, fresh) -> isOlder ? old.over(fresh) : fresh.over(old)));
+                    (old, fresh) -> isOlder ? old.mergeOlder(fresh) : fresh.mergeOlder(old)));
     return merged;
   }
 
@@ -144,7 +144,7 @@ public final class MapCache {
    *
    * @param next the group that took the slot, and the worker that leads it
    */
-  public boolean correct(int slot, SlotRoute next) {
+  public boolean learnOwner(int slot, SlotRoute next) {
     return change(
         before -> {
           if (next.epoch() <= before.slots().epoch(slot)) {

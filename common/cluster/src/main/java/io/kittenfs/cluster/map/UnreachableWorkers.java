@@ -29,10 +29,10 @@ public final class UnreachableWorkers {
    * How long a failure counts as recent. Within this time, the master reports a worker that stays
    * down.
    */
-  private static final Duration RECENT = Duration.ofSeconds(10);
+  private static final Duration RECENT_FAILURE_WINDOW = Duration.ofSeconds(10);
 
   private final InstantSource clock;
-  private final IntFunction<Optional<Instant>> givenUp;
+  private final IntFunction<Optional<Instant>> declaredDownSince;
   private final Duration timeout;
   private final Map<Integer, Failing> failing = new ConcurrentHashMap<>();
 
@@ -40,11 +40,12 @@ public final class UnreachableWorkers {
    * The workers that the master has declared down but that have answered here since, each with the
    * time at which the master last heard from it.
    */
-  private final Map<Integer, Instant> disproved = new ConcurrentHashMap<>();
+  private final Map<Integer, Instant> answeredDespiteMaster = new ConcurrentHashMap<>();
 
-  private final Map<Integer, Instant> looks = new ConcurrentHashMap<>();
-  private final Map<Integer, Semaphore> places = new ConcurrentHashMap<>();
-  private final Semaphore all = new Semaphore(ThreadBudget.UNREACHABLE_WORKERS);
+  private final Map<Integer, Instant> lastProbeTimes = new ConcurrentHashMap<>();
+  private final Map<Integer, Semaphore> waitingPlacesByWorker = new ConcurrentHashMap<>();
+  private final Semaphore totalWaitingPlaces =
+      new Semaphore(ThreadBudget.THREADS_FOR_ALL_UNREACHABLE_WORKERS);
 
   /**
    * A worker that does not answer here.
@@ -56,22 +57,22 @@ public final class UnreachableWorkers {
   private record Failing(NodeAddress address, Instant since, Instant last) {}
 
   /**
-   * @param givenUp when the master last heard from a worker that it has declared down; empty for
-   *     others; called often
+   * @param declaredDownSince when the master last heard from a worker that it has declared down;
+   *     empty for others; called often
    * @param timeout the time after which a worker that keeps failing here is known to be down, and
    *     how long it stays so without another failure
    */
   public UnreachableWorkers(
-      InstantSource clock, IntFunction<Optional<Instant>> givenUp, Duration timeout) {
+      InstantSource clock, IntFunction<Optional<Instant>> declaredDownSince, Duration timeout) {
     this.clock = clock;
-    this.givenUp = givenUp;
+    this.declaredDownSince = declaredDownSince;
     this.timeout = timeout;
   }
 
   /** Since when a worker is known to be down; empty while it is not. */
   public Optional<Instant> downSince(int worker, NodeAddress address) {
-    Optional<Instant> said = givenUp.apply(worker);
-    if (said.isPresent() && !said.get().equals(disproved.get(worker))) {
+    Optional<Instant> said = declaredDownSince.apply(worker);
+    if (said.isPresent() && !said.get().equals(answeredDespiteMaster.get(worker))) {
       return said.map(since -> since.truncatedTo(ChronoUnit.SECONDS));
     }
     Instant before = clock.instant().minus(timeout);
@@ -85,10 +86,10 @@ public final class UnreachableWorkers {
   /** Whether it is this caller's turn to check whether a worker is back. */
   public boolean mayProbe(int worker) {
     Instant now = clock.instant();
-    Instant last = looks.putIfAbsent(worker, now);
+    Instant last = lastProbeTimes.putIfAbsent(worker, now);
     return last == null
         || (Duration.between(last, now).abs().compareTo(PROBE_INTERVAL) >= 0
-            && looks.replace(worker, last, now));
+            && lastProbeTimes.replace(worker, last, now));
   }
 
   /** Whether the last request from this node to the worker failed. */
@@ -102,7 +103,7 @@ public final class UnreachableWorkers {
    */
   public boolean hasFailedRecently(int worker) {
     Failing known = failing.get(worker);
-    return known != null && known.last().plus(RECENT).isAfter(clock.instant());
+    return known != null && known.last().plus(RECENT_FAILURE_WINDOW).isAfter(clock.instant());
   }
 
   public void failed(int worker, NodeAddress address) {
@@ -117,31 +118,34 @@ public final class UnreachableWorkers {
 
   public void answered(int worker) {
     failing.remove(worker);
-    givenUp
+    declaredDownSince
         .apply(worker)
-        .ifPresentOrElse(said -> disproved.put(worker, said), () -> disproved.remove(worker));
+        .ifPresentOrElse(
+            said -> answeredDespiteMaster.put(worker, said),
+            () -> answeredDespiteMaster.remove(worker));
   }
 
   /**
    * Takes one of the limited places for requests that wait for a worker. Returns false if none is
    * free.
    */
-  public boolean enter(int worker) {
+  public boolean tryTakeWaitingPlace(int worker) {
     Semaphore one =
-        places.computeIfAbsent(worker, index -> new Semaphore(ThreadBudget.UNREACHABLE_WORKER));
+        waitingPlacesByWorker.computeIfAbsent(
+            worker, index -> new Semaphore(ThreadBudget.THREADS_PER_UNREACHABLE_WORKER));
     if (!one.tryAcquire()) {
       return false;
     }
-    if (!all.tryAcquire()) {
+    if (!totalWaitingPlaces.tryAcquire()) {
       one.release();
       return false;
     }
     return true;
   }
 
-  /** Releases a place that {@link #enter} has taken. */
-  public void leave(int worker) {
-    all.release();
-    places.get(worker).release();
+  /** Releases a place that {@link #tryTakeWaitingPlace} has taken. */
+  public void releaseWaitingPlace(int worker) {
+    totalWaitingPlaces.release();
+    waitingPlacesByWorker.get(worker).release();
   }
 }

@@ -40,14 +40,14 @@ class MapCacheTest {
   @Test
   void aRefusalWithAHigherEpochAlsoKnowsWhereTheOwnerIsNow() {
     learnMap();
-    assertThat(maps.correct(3, new SlotRoute(1, 6, 1, NEW))).isTrue();
+    assertThat(maps.learnOwner(3, new SlotRoute(1, 6, 1, NEW))).isTrue();
     assertThat(maps.route(3)).contains(new SlotRoute(1, 6, 1, NEW));
   }
 
   @Test
   void aRefusalThatIsNoNewerThanTheMapChangesNothing() {
     learnMap();
-    assertThat(maps.correct(3, new SlotRoute(1, 5, 1, NEW))).isFalse();
+    assertThat(maps.learnOwner(3, new SlotRoute(1, 5, 1, NEW))).isFalse();
     assertThat(maps.workers()).containsEntry(1, OLD);
     assertThat(maps.route(3)).get().extracting(SlotRoute::leader).isEqualTo(0);
   }
@@ -55,7 +55,7 @@ class MapCacheTest {
   @Test
   void aSlotLeadsToItsGroupAndTheGroupToTheWorkerThatLeadsIt() {
     learnMap();
-    maps.correct(3, new SlotRoute(1, 6, 1, NEW));
+    maps.learnOwner(3, new SlotRoute(1, 6, 1, NEW));
 
     assertThat(maps.route(3)).contains(new SlotRoute(1, 6, 1, NEW));
     assertThat(maps.routeTo(1, 9)).contains(new SlotRoute(1, 9, 1, NEW));
@@ -170,7 +170,7 @@ class MapCacheTest {
   @Test
   void aRefusalLeadsToAGroupThatNoMapHasToldOf() {
     learnMap();
-    assertThat(maps.correct(3, new SlotRoute(GROUP, 6, 1, NEW))).isTrue();
+    assertThat(maps.learnOwner(3, new SlotRoute(GROUP, 6, 1, NEW))).isTrue();
     assertThat(maps.route(3)).contains(new SlotRoute(GROUP, 6, 1, NEW));
     // A map that names the term takes precedence.
     maps.learn(mapOfGroup(8, new Group.Leader(0, 1)));

@@ -28,7 +28,7 @@ class UnreachableWorkersTest {
       new UnreachableWorkers(clock, index -> Optional.ofNullable(told.get(index)), TIMEOUT);
 
   private long entering(int worker, int times) {
-    return IntStream.range(0, times).filter(i -> down.enter(worker)).count();
+    return IntStream.range(0, times).filter(i -> down.tryTakeWaitingPlace(worker)).count();
   }
 
   @Test
@@ -36,7 +36,7 @@ class UnreachableWorkersTest {
     assertThat(entering(0, 20)).isEqualTo(16);
     assertThat(entering(1, 20)).isEqualTo(16);
     assertThat(entering(2, 20)).isZero();
-    down.leave(0);
+    down.releaseWaitingPlace(0);
     assertThat(entering(1, 20)).isZero();
     assertThat(entering(2, 20)).isEqualTo(1);
   }

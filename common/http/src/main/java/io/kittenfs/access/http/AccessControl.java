@@ -31,20 +31,20 @@ import java.util.random.RandomGenerator;
  * allowed. Safe for use by many threads.
  */
 public final class AccessControl {
-  private static final Set<String> READING = Set.of("GET", "HEAD");
+  private static final Set<String> READING_METHODS = Set.of("GET", "HEAD");
   private static final String DRY_RUN = "dry_run";
 
   /** Null without a secret. */
   private final Callers callers;
 
   /** Null without a secret. */
-  private final SignedUrls signed;
+  private final SignedUrls signedUrls;
 
   private final HistoryAccess history;
-  private final FailedAttempts failed;
+  private final FailedAttempts failedAttempts;
   private final InstantSource clock;
   private final Supplier<ClusterSettings> rules;
-  private final Consumer<Credential> uses;
+  private final Consumer<Credential> tokenUseListener;
 
   /** The access control of a node without a root user and without rules. */
   public AccessControl(
@@ -65,25 +65,25 @@ public final class AccessControl {
   /**
    * @param secret the secret of the cluster; empty when it has none
    * @param tokens the current tokens, in an immutable list
-   * @param uses is called for each use of a token; must not wait
+   * @param tokenUseListener is called for each use of a token; must not wait
    */
   public AccessControl(
       Optional<ClusterSecret> secret,
       Optional<ChosenKeys> root,
       Supplier<List<Credential>> tokens,
       Supplier<ClusterSettings> rules,
-      Consumer<Credential> uses,
+      Consumer<Credential> tokenUseListener,
       InstantSource clock) {
     this.rules = rules;
-    this.uses = uses;
+    this.tokenUseListener = tokenUseListener;
     this.clock = clock;
     this.callers =
         secret
             .map(known -> new Callers(known, root.map(Credential::ofRoot), tokens, rules, clock))
             .orElse(null);
-    this.signed = callers == null ? null : new SignedUrls(callers, clock);
+    this.signedUrls = callers == null ? null : new SignedUrls(callers, clock);
     this.history = new HistoryAccess(rules, clock);
-    this.failed = new FailedAttempts(clock);
+    this.failedAttempts = new FailedAttempts(clock);
   }
 
   /** The access control of a cluster without a secret. */
@@ -115,7 +115,7 @@ public final class AccessControl {
         (access == Access.PER_KEY_OR_SIGNED
                     || access == Access.PER_LIST
                     || access == Access.PER_FOLDER)
-                && READING.contains(exchange.method())
+                && READING_METHODS.contains(exchange.method())
             ? PublicReads.admit(exchange, rules().of(start), access, start)
             : Optional.empty();
     if (callers == null || access == Access.EVERYBODY) {
@@ -137,14 +137,14 @@ public final class AccessControl {
     }
     Caller caller = callerOf(exchange);
     if (ofAnybody.isPresent()
-        && countsAsAnybody(caller, KeyActions.of(exchange, access, start), start)) {
+        && fallsBackToPublicAccess(caller, KeyActions.of(exchange, access, start), start)) {
       return ofAnybody.get();
     }
     require(exchange, caller, access, start);
     if (!rules().deletions().isEmpty()
         && (access == Access.PER_HISTORY || exchange.query().get("deleted").isPresent())) {
-      if (READING.contains(exchange.method())) {
-        requireOwnNames(exchange, start);
+      if (READING_METHODS.contains(exchange.method())) {
+        requireOwnHistoryForListing(exchange, start);
       } else {
         requireOwnHistory(exchange, start);
       }
@@ -153,7 +153,7 @@ public final class AccessControl {
   }
 
   /** A token that lacks a right may still read what is public, unless its policy denies that. */
-  private static boolean countsAsAnybody(Caller caller, KeyActions actions, String start) {
+  private static boolean fallsBackToPublicAccess(Caller caller, KeyActions actions, String start) {
     return !caller.may(actions, start)
         && actions.all().stream()
             .noneMatch(
@@ -166,7 +166,7 @@ public final class AccessControl {
    * keeps of the old bucket.
    */
   public void requireOwnHistory(Exchange exchange, String start) {
-    tokenOf(exchange).ifPresent(token -> history.requireOwn(token, start));
+    tokenOf(exchange).ifPresent(token -> history.requireOwnHistory(token, start));
   }
 
   /**
@@ -174,8 +174,8 @@ public final class AccessControl {
    * of the old bucket. Unlike {@link #requireOwnHistory}, this admits a token that may list the
    * versions of all keys.
    */
-  public void requireOwnNames(Exchange exchange, String start) {
-    tokenOf(exchange).ifPresent(token -> history.requireOwnNames(token, start));
+  public void requireOwnHistoryForListing(Exchange exchange, String start) {
+    tokenOf(exchange).ifPresent(token -> history.requireOwnHistoryForListing(token, start));
   }
 
   /** The checks for access to the history of buckets. */
@@ -184,7 +184,7 @@ public final class AccessControl {
   }
 
   private static Exchange restricted(Exchange exchange, Access access, Caller caller) {
-    if (caller.mayDestroy() || READING.contains(exchange.method())) {
+    if (caller.mayDestroy() || READING_METHODS.contains(exchange.method())) {
       return exchange;
     }
     return access == Access.KNOWN
@@ -197,7 +197,7 @@ public final class AccessControl {
    * operations that could discard data. A lock must hold even against a stolen admin token, and
    * only the cluster's machines have the secret.
    */
-  public void requireSecretBesideLocks(Exchange exchange) {
+  public void requireSecretIfLocksExist(Exchange exchange) {
     if (callers != null
         && identified(exchange)
             .token()
@@ -222,7 +222,7 @@ public final class AccessControl {
       case ADMINS, ADMINS_AND_THEIR_SESSIONS, NODES -> {
         caller.require(Right.ADMIN);
         if (!caller.equals(Caller.NODE)) {
-          exchange.notes().administers();
+          exchange.notes().markAsAdministrative();
         }
         if (access != Access.ADMINS_AND_THEIR_SESSIONS) {
           caller.token().ifPresent(Credential::requireNoSession);
@@ -290,7 +290,7 @@ public final class AccessControl {
     try {
       Caller caller =
           UrlSignature.isIn(exchange.query())
-              ? signed.signerOf(exchange, UrlSignature.of(exchange.query()), "GET", key)
+              ? signedUrls.signerOf(exchange, UrlSignature.of(exchange.query()), "GET", key)
               : identified(exchange);
       return caller.token().map(token -> showsTags(token, key)).orElse(true);
     } catch (KittenException e) {
@@ -305,13 +305,13 @@ public final class AccessControl {
         .grants()
         .allow(
             Action.GET_OBJECT_TAGGING,
-            history.pastOf(key).map(past -> past.source(key)).orElse(key),
+            history.pastOf(key).map(past -> past.toRealKey(key)).orElse(key),
             true);
   }
 
   /** Whether a request has the credentials of a node, as far as the cluster has any. */
   public boolean isFromNode(Exchange exchange) {
-    return callers == null || areOfNode(exchange.header("Authorization").orElse(null));
+    return callers == null || areNodeCredentials(exchange.header("Authorization").orElse(null));
   }
 
   /**
@@ -319,8 +319,8 @@ public final class AccessControl {
    *
    * @param credentials null for none
    */
-  public boolean areOfNode(String credentials) {
-    return callers != null && credentials != null && callers.areOfNode(credentials);
+  public boolean areNodeCredentials(String credentials) {
+    return callers != null && credentials != null && callers.areNodeCredentials(credentials);
   }
 
   /** Whether a request lacks a valid token in a cluster with a secret. A signed URL is no token. */
@@ -438,7 +438,7 @@ public final class AccessControl {
   /** Checks that a token, which has sent this request, has the admin right, and notes its use. */
   public void requireAdmin(Exchange exchange, Credential token) {
     require(token, Right.ADMIN);
-    exchange.notes().administers();
+    exchange.notes().markAsAdministrative();
   }
 
   /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
@@ -453,7 +453,7 @@ public final class AccessControl {
 
   /** Counts a request with an invalid signature. */
   public void countFailure(Exchange exchange) {
-    failed.add(exchange.remoteAddress());
+    failedAttempts.add(exchange.remoteAddress());
   }
 
   /** Whether the sender of a request, which has been allowed, may do the same with all keys. */
@@ -470,15 +470,15 @@ public final class AccessControl {
     String method = used.equals("HEAD") ? "GET" : used;
     Caller signer;
     try {
-      signer = signed.signerOf(exchange, UrlSignature.of(exchange.query()), method, key);
+      signer = signedUrls.signerOf(exchange, UrlSignature.of(exchange.query()), method, key);
     } catch (KittenException e) {
       if (e.code() == ErrorCode.FORBIDDEN) {
-        failed.add(exchange.remoteAddress());
+        failedAttempts.add(exchange.remoteAddress());
       }
       throw e;
     }
     signer.token().ifPresent(token -> noteUse(exchange, token));
-    requirePresent(key);
+    refusePastBucket(key);
     require(signer, KeyActions.of(exchange, access, key), key);
     SignedRequests.requireAsSigned(exchange);
     return signer;
@@ -501,17 +501,17 @@ public final class AccessControl {
               + " start all nodes with --cluster-secret-file.");
     }
     Caller caller = callerOf(exchange);
-    requirePresent(key);
+    refusePastBucket(key);
     require(caller, KeyActions.of(method), key);
     Credential token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
-    return signed.sign(token, method, key, ttl);
+    return signedUrls.sign(token, method, key, ttl);
   }
 
   /**
    * Refuses signed URLs for keys in a view of a bucket at a past time. This is checked both when a
    * URL is signed and when it is used, since programs can sign without asking a node.
    */
-  private void requirePresent(String key) {
+  private void refusePastBucket(String key) {
     if (history.pastOf(key).isPresent()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
@@ -540,7 +540,7 @@ public final class AccessControl {
   public void noteUse(Exchange exchange, Credential token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
     if (token.session() == null || token.session().kind() == Session.Kind.TOKEN) {
-      uses.accept(token);
+      tokenUseListener.accept(token);
     }
   }
 
@@ -551,7 +551,7 @@ public final class AccessControl {
       // A request without credentials is not counted as a failed attempt, because browsers always
       // send their first request without any.
       if (e.code() == ErrorCode.UNAUTHENTICATED && exchange.header("Authorization").isPresent()) {
-        failed.add(exchange.remoteAddress());
+        failedAttempts.add(exchange.remoteAddress());
       }
       throw e;
     }

@@ -17,10 +17,10 @@ public final class AdminLog {
   private AdminLog() {}
 
   /**
-   * Logs a finished request if it was {@link RequestNotes#administers marked as an administrative
-   * change}. Failed requests are logged too, since they may have taken effect.
+   * Logs a finished request if it was {@link RequestNotes#markAsAdministrative marked as an
+   * administrative change}. Failed requests are logged too, since they may have taken effect.
    */
-  public static void ended(Exchange exchange, int status) {
+  public static void logIfAdminChange(Exchange exchange, int status) {
     exchange
         .notes()
         .takeAdministrator()
@@ -52,6 +52,7 @@ public final class AdminLog {
     String query = exchange.query().raw();
     String target =
         LogText.withoutCredentials(exchange.rawPath() + (query.isEmpty() ? "" : "?" + query));
-    return LogText.visible(target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length())));
+    return LogText.onlyVisibleAscii(
+        target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length())));
   }
 }

@@ -41,7 +41,7 @@ public final class AdmittedTokens implements Supplier<List<Credential>> {
   }
 
   /** Whether a token is admitted unchanged. */
-  public boolean leaves(Credential token) {
+  public boolean admitsUnchanged(Credential token) {
     return admitted(token).filter(token::equals).isPresent();
   }
 

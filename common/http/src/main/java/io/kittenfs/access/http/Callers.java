@@ -106,7 +106,7 @@ final class Callers {
     if (credentials.size() > 1) {
       throw unknown();
     }
-    if (secret.isOfNode(credentials.get(0))) {
+    if (secret.matchesNodeCredentials(credentials.get(0))) {
       return Caller.NODE;
     }
     for (String password : passwords(credentials.get(0))) {
@@ -157,8 +157,8 @@ final class Callers {
     return known().sessions();
   }
 
-  boolean areOfNode(String credentials) {
-    return secret.isOfNode(credentials);
+  boolean areNodeCredentials(String credentials) {
+    return secret.matchesNodeCredentials(credentials);
   }
 
   /** The token with this access key, if it is valid now. */

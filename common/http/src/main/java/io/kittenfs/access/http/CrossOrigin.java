@@ -19,7 +19,7 @@ public final class CrossOrigin {
    * Lets the pages that the bucket's rules allow read a response; without rules, the pages of any
    * site. Pages that sent the visitor's credentials are never allowed.
    */
-  public static void share(Exchange exchange, List<CorsRule> rules) {
+  public static void allowCrossOriginReads(Exchange exchange, List<CorsRule> rules) {
     if (rules.isEmpty()) {
       // Also set without an Origin: a browser reuses its cached response for an image when a script
       // fetches the same URL.

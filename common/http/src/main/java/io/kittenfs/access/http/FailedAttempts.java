@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FailedAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(FailedAttempts.class);
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_ADDRESSES = 1_000;
   private static final String OTHERS = "other addresses";
 
@@ -24,7 +24,7 @@ final class FailedAttempts {
   /** The attempts from one address. */
   private static final class Attempts {
     private Instant lastLine = Instant.MIN;
-    private long untold;
+    private long unloggedCount;
   }
 
   FailedAttempts(InstantSource clock) {
@@ -45,7 +45,7 @@ final class FailedAttempts {
 
   private synchronized String nameOf(String address) {
     if (byAddress.size() >= MAX_ADDRESSES) {
-      Instant quiet = clock.instant().minus(PAUSE);
+      Instant quiet = clock.instant().minus(LOG_INTERVAL);
       byAddress.values().removeIf(attempts -> attempts.lastLine.isBefore(quiet));
     }
     boolean hasRoom = byAddress.size() < MAX_ADDRESSES || byAddress.containsKey(address);
@@ -57,13 +57,13 @@ final class FailedAttempts {
    */
   private synchronized long count(String address) {
     Attempts attempts = byAddress.computeIfAbsent(address, unused -> new Attempts());
-    attempts.untold++;
+    attempts.unloggedCount++;
     Instant now = clock.instant();
-    if (now.isBefore(attempts.lastLine.plus(PAUSE))) {
+    if (now.isBefore(attempts.lastLine.plus(LOG_INTERVAL))) {
       return 0;
     }
-    long toTell = attempts.untold;
-    attempts.untold = 0;
+    long toTell = attempts.unloggedCount;
+    attempts.unloggedCount = 0;
     attempts.lastLine = now;
     return toTell;
   }

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 public final class HistoryAccess {
   private final Supplier<ClusterSettings> rules;
   private final InstantSource clock;
-  private volatile Function<String, Optional<PastBucket>> pasts = any -> Optional.empty();
+  private volatile Function<String, Optional<PastBucket>> pastBucketFinder =
+      any -> Optional.empty();
 
   HistoryAccess(Supplier<ClusterSettings> rules, InstantSource clock) {
     this.rules = rules;
@@ -28,8 +29,8 @@ public final class HistoryAccess {
   }
 
   /** Sets the function behind {@link #pastOf}. Call this before the node serves requests. */
-  public void findPastWith(Function<String, Optional<PastBucket>> finder) {
-    pasts = finder;
+  public void setPastBucketFinder(Function<String, Optional<PastBucket>> finder) {
+    pastBucketFinder = finder;
   }
 
   /**
@@ -38,7 +39,7 @@ public final class HistoryAccess {
    * recognises the name of such a view.
    */
   public Optional<PastBucket> pastOf(String start) {
-    return pasts.apply(start);
+    return pastBucketFinder.apply(start);
   }
 
   /**
@@ -48,7 +49,7 @@ public final class HistoryAccess {
   public void refusePast(String start) {
     Optional<PastBucket> past = pastOf(start);
     if (past.isPresent()) {
-      throw past.get().readOnly();
+      throw past.get().readOnlyError();
     }
   }
 
@@ -58,9 +59,9 @@ public final class HistoryAccess {
    */
   void require(Credential token, Action action, PastBucket past, String start, boolean isKey) {
     if (!action.verb().reads()) {
-      throw past.readOnly();
+      throw past.readOnlyError();
     }
-    String source = past.source(start);
+    String source = past.toRealKey(start);
     Action ofVersions =
         action.isOfObject()
             ? Action.GET_OBJECT_VERSION
@@ -80,17 +81,17 @@ public final class HistoryAccess {
               + past.bucket()
               + " keeps no versions. Its past is what undo keeps, and reading that needs the admin right.");
     }
-    requireOwn(token, source);
+    requireOwnHistory(token, source);
   }
 
   /**
    * Prevents the new owner of a deleted bucket's name from listing the keys that undo still keeps
-   * of the old bucket. Unlike {@link #requireOwn}, this admits a token that may list the versions
-   * of all keys.
+   * of the old bucket. Unlike {@link #requireOwnHistory}, this admits a token that may list the
+   * versions of all keys.
    */
-  void requireOwnNames(Credential token, String start) {
+  void requireOwnHistoryForListing(Credential token, String start) {
     if (!seesAllNames(token)) {
-      requireOwn(token, start);
+      requireOwnHistory(token, start);
     }
   }
 
@@ -98,10 +99,12 @@ public final class HistoryAccess {
    * Returns the deleted buckets whose former keys must stay hidden from this token, each with the
    * time of its deletion.
    */
-  public Map<String, Instant> closedNames(Credential token, String start) {
+  public Map<String, Instant> hiddenBucketDeletionTimes(Credential token, String start) {
     return seesAllNames(token)
         ? Map.of()
-        : Map.copyOf(Maps.transformValues(closedTo(token, start), ClusterSettings.Deletion::time));
+        : Map.copyOf(
+            Maps.transformValues(
+                deletedBucketsHiddenFrom(token, start), ClusterSettings.Deletion::time));
   }
 
   /**
@@ -109,15 +112,15 @@ public final class HistoryAccess {
    * buckets; otherwise a deleted bucket would stop the backups of a whole store.
    */
   private static boolean seesAllNames(Credential token) {
-    return token.mayForAll(Action.LIST_BUCKET_VERSIONS, "");
+    return token.isAllowedForAllKeys(Action.LIST_BUCKET_VERSIONS, "");
   }
 
   /**
    * Prevents the new owner of a deleted bucket's name from reaching the objects that undo still
    * keeps of the old bucket.
    */
-  void requireOwn(Credential token, String start) {
-    closedTo(token, start)
+  void requireOwnHistory(Credential token, String start) {
+    deletedBucketsHiddenFrom(token, start)
         .forEach(
             (bucket, deletion) -> {
               throw new KittenException(
@@ -127,7 +130,8 @@ public final class HistoryAccess {
             });
   }
 
-  private Map<String, ClusterSettings.Deletion> closedTo(Credential token, String start) {
+  private Map<String, ClusterSettings.Deletion> deletedBucketsHiddenFrom(
+      Credential token, String start) {
     return Maps.filterEntries(
         rules.get().deletions(),
         bucket ->

@@ -37,8 +37,8 @@ public record KeyActions(List<Action> all, boolean isForKey) {
       new KeyActions(List.of(Action.GET_OBJECT, Action.LIST_BUCKET), false);
 
   /** Parameters that make a change destructive, so that it needs all of {@link #WRITE}. */
-  private static final List<String> DESTRUCTIVE =
-      List.of(KvProtocol.TTL, KvProtocol.EXPIRES_AT, KvProtocol.FOREVER, KvProtocol.HELD);
+  private static final List<String> DESTRUCTIVE_PARAMETERS =
+      List.of(KvProtocol.TTL, KvProtocol.EXPIRES_AT, KvProtocol.FOREVER, KvProtocol.HELD_PARAMETER);
 
   /** One action on all keys with a prefix, or on its bucket. */
   public static KeyActions forAll(Action action) {
@@ -80,7 +80,8 @@ public record KeyActions(List<Action> all, boolean isForKey) {
           Action.all(action -> action.isOfObject() && !action.verb().reads()).asList(), false);
     }
     if (!exchange.query().raw().isEmpty()
-        && DESTRUCTIVE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+        && DESTRUCTIVE_PARAMETERS.stream()
+            .anyMatch(name -> exchange.query().get(name).isPresent())) {
       return WRITE;
     }
     return switch (access) {

@@ -19,7 +19,7 @@ final class PasswordGuesses {
   /**
    * The number of wrong passwords that are allowed in a burst; after that, one in each interval.
    */
-  private static final int BURST = 100;
+  private static final int MAX_BURST_OF_FAILURES = 100;
 
   private static final long INTERVAL_MILLIS = 2_000;
 
@@ -72,7 +72,7 @@ final class PasswordGuesses {
    */
   <T> Optional<T> check(Exchange exchange, Credential user, Supplier<Optional<T>> comparison) {
     if (user.hasPassword() && forgottenAt.size() > 0) {
-      sources(exchange, user).forEach(this::requireTurn);
+      sources(exchange, user).forEach(this::requireBelowLimit);
     }
     Optional<T> result = comparison.get();
     if (user.hasPassword() && result.isEmpty()) {
@@ -90,14 +90,16 @@ final class PasswordGuesses {
     return result;
   }
 
-  private void requireTurn(Source source) {
+  private void requireBelowLimit(Source source) {
     Long end = forgottenAt.getIfPresent(source);
     long left = end == null ? 0 : end - clock.millis();
     if (left < 0
         || left
-            > 10 * BURST * INTERVAL_MILLIS) { // The penalty has ended, or the clock was set back.
+            > 10
+                * MAX_BURST_OF_FAILURES
+                * INTERVAL_MILLIS) { // The penalty has ended, or the clock was set back.
       forgottenAt.invalidate(source);
-    } else if (left >= BURST * INTERVAL_MILLIS) {
+    } else if (left >= MAX_BURST_OF_FAILURES * INTERVAL_MILLIS) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "Too many wrong passwords for this user came from this address. Try again in some seconds.");

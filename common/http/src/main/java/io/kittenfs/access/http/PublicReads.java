@@ -12,7 +12,8 @@ import java.util.Optional;
 /** The requests for {@code /kv} that public prefixes allow. */
 final class PublicReads {
   /** Parameters that could show a value that is deleted, or the name of one. */
-  static final List<String> PRIVATE = List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
+  static final List<String> PRIVATE_PARAMETERS =
+      List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
 
   private PublicReads() {}
 
@@ -32,10 +33,11 @@ final class PublicReads {
           case PER_FOLDER -> open.mayList(start) && open.mayReadAll(start);
           default -> false;
         };
-    if (!isPublic || PRIVATE.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+    if (!isPublic
+        || PRIVATE_PARAMETERS.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       return Optional.empty();
     }
-    CrossOrigin.share(exchange, bucket.get(Setting.CORS));
+    CrossOrigin.allowCrossOriginReads(exchange, bucket.get(Setting.CORS));
     if (!start.endsWith("/") || open.mayList(start)) {
       return Optional.of(exchange);
     }

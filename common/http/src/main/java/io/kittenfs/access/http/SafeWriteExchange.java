@@ -14,8 +14,8 @@ final class SafeWriteExchange extends ForwardingExchange {
    * data. With {@code MODIFIED_AT}, a thief could make a new value look as if it had been stored
    * before the token was stolen.
    */
-  private static final List<String> REFUSED =
-      List.of(KvProtocol.FOREVER, KvProtocol.HELD, KvProtocol.MODIFIED_AT);
+  private static final List<String> REFUSED_PARAMETERS =
+      List.of(KvProtocol.FOREVER, KvProtocol.HELD_PARAMETER, KvProtocol.MODIFIED_AT);
 
   SafeWriteExchange(Exchange exchange) {
     super(exchange);
@@ -26,11 +26,11 @@ final class SafeWriteExchange extends ForwardingExchange {
    */
   static Exchange ofChange(Exchange exchange, Access access) {
     if (!access.canHold()
-        || REFUSED.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
+        || REFUSED_PARAMETERS.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write allows only PUT and DELETE at /kv, without "
-              + String.join(", ", REFUSED)
+              + String.join(", ", REFUSED_PARAMETERS)
               + ". Nothing was changed.");
     }
     return new SafeWriteExchange(exchange);

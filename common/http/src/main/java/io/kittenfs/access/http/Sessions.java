@@ -27,13 +27,13 @@ final class Sessions {
   static final String PREFIX = "kfss_";
 
   private static final BaseEncoding BASE64 = BaseEncoding.base64Url().omitPadding();
-  private static final int KEPT = 1_000;
+  private static final int MAX_CACHED_SESSIONS = 1_000;
 
   private final ClusterSecret key;
   private final TokenResolver tokens;
 
   private final Cache<String, Credential> opened =
-      CacheBuilder.newBuilder().maximumSize(KEPT).build();
+      CacheBuilder.newBuilder().maximumSize(MAX_CACHED_SESSIONS).build();
 
   Sessions(ClusterSecret secret, TokenResolver tokens) {
     this.key = secret.forPurpose("session");
@@ -88,7 +88,7 @@ final class Sessions {
                           : UserPolicy.compile(session.policy(), tokens.variablesOf(parent))
                               .within(parent.grants()),
                       parent.isExpired(end) ? parent.expiresAt() : end)
-                  .as(
+                  .forSession(
                       new Session.Keys(
                           session.owner().kind(),
                           accessKey,

@@ -19,13 +19,13 @@ final class SignedRequests {
   private static final Set<String> PARAMETERS_OF_CHANGES =
       Set.of("key", "pretty", "ID", KvProtocol.TTL, KvProtocol.EXPIRES_AT);
 
-  private static final String OWN_HEADERS = "kitten-";
+  private static final String KITTEN_HEADER_PREFIX = "kitten-";
 
   /**
    * The KittenFS header fields that are allowed. They only describe the uploaded value or the
    * client.
    */
-  private static final Set<String> HEADERS =
+  private static final Set<String> ALLOWED_KITTEN_HEADERS =
       Set.of("kitten-body", "kitten-md5", "kitten-metadata", "kitten-tags", "kitten-console");
 
   private SignedRequests() {}
@@ -42,7 +42,7 @@ final class SignedRequests {
               // Reads ignore unknown parameters, which mail programs and web sites append to links.
               boolean isAdmitted =
                   reads
-                      ? !PublicReads.PRIVATE.contains(name)
+                      ? !PublicReads.PRIVATE_PARAMETERS.contains(name)
                       : PARAMETERS_OF_CHANGES.contains(name)
                           || UrlSignature.PARAMETERS.contains(name);
               if (!isAdmitted) {
@@ -51,7 +51,7 @@ final class SignedRequests {
             });
     for (String header : exchange.headerNames()) {
       String name = Ascii.toLowerCase(header);
-      if (name.startsWith(OWN_HEADERS) && !HEADERS.contains(name)) {
+      if (name.startsWith(KITTEN_HEADER_PREFIX) && !ALLOWED_KITTEN_HEADERS.contains(name)) {
         throw refused(header);
       }
     }

@@ -19,7 +19,7 @@ final class SignedUrls {
   private static final Duration MAX_TTL = Duration.ofDays(90);
 
   /** How far the clock of the signer may be ahead. */
-  private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
   private final Callers callers;
   private final InstantSource clock;
@@ -75,7 +75,7 @@ final class SignedUrls {
         .check(
             exchange,
             signer,
-            () -> Optional.of(signer).filter(it -> signature.isOf(it, method, key)))
+            () -> Optional.of(signer).filter(it -> signature.isSignedBy(it, method, key)))
         .isEmpty()) {
       throw refused(
           "This URL was signed for another method, key or time. Use it unchanged, with the method"
@@ -87,7 +87,7 @@ final class SignedUrls {
       throw refused(
           "This URL expired at " + end + ". Ask the person who gave it to you for another.");
     }
-    if (signature.end().isAfter(now.plus(MAX_TTL).plus(CLOCKS_APART))) {
+    if (signature.end().isAfter(now.plus(MAX_TTL).plus(MAX_CLOCK_SKEW))) {
       throw refused(
           "This URL was signed until "
               + signature.end()

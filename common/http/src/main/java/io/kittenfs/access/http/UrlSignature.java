@@ -33,7 +33,7 @@ public record UrlSignature(String token, String until, String signature) {
    * Whether a query has a signature. If so, the response must contain only what the URL was signed
    * for.
    */
-  public static boolean isWhatIsAskedFor(Query query) {
+  public static boolean hasSignature(Query query) {
     return query.get("signature").isPresent();
   }
 
@@ -72,7 +72,7 @@ public record UrlSignature(String token, String until, String signature) {
   }
 
   /** Whether this token signed this method and key. */
-  boolean isOf(Credential signer, String method, String key) {
+  boolean isSignedBy(Credential signer, String method, String key) {
     // A constant-time comparison, so that the timing reveals nothing.
     return MessageDigest.isEqual(
         hmac(signer, method, until, key).getBytes(StandardCharsets.UTF_8),

@@ -29,7 +29,7 @@ public final class BrokenResponses {
       return;
     }
     EndPoint end = connection.getConnection().getEndPoint();
-    EndPoint socket = Sockets.below(end);
+    EndPoint socket = Sockets.unwrapTls(end);
     try {
       if (socket.getTransport() instanceof SocketChannel channel) {
         channel.setOption(StandardSocketOptions.SO_LINGER, 0);

@@ -9,13 +9,13 @@ import java.util.Set;
 
 /** Checks requests for routes that read no body. */
 public final class EmptyBody {
-  private static final Set<String> NOTHING = Set.of("", "{}", "null");
+  private static final Set<String> EMPTY_DOCUMENTS = Set.of("", "{}", "null");
 
   /**
    * The longest body, in bytes, that is read to check whether it stands for no content, as {@code
    * null} does.
    */
-  private static final int NOTHING_BYTES = 8;
+  private static final int MAX_EMPTY_DOCUMENT_BYTES = 8;
 
   private EmptyBody() {}
 
@@ -29,8 +29,10 @@ public final class EmptyBody {
   public static void require(Exchange exchange, boolean mayWait) throws IOException {
     boolean isChunked = exchange.header("Transfer-Encoding").isPresent();
     long length = exchange.contentLength();
-    boolean isRead = mayWait && (isChunked || (length > 0 && length <= NOTHING_BYTES));
-    if (isRead ? !isEmptyDocument(exchange.body().readNBytes(NOTHING_BYTES + 1)) : length > 0) {
+    boolean isRead = mayWait && (isChunked || (length > 0 && length <= MAX_EMPTY_DOCUMENT_BYTES));
+    if (isRead
+        ? !isEmptyDocument(exchange.body().readNBytes(MAX_EMPTY_DOCUMENT_BYTES + 1))
+        : length > 0) {
       throw invalid(
           "This route accepts no body. Put parameters into the query, such as ?name=value. Nothing"
               + " was changed.");
@@ -38,6 +40,6 @@ public final class EmptyBody {
   }
 
   private static boolean isEmptyDocument(byte[] body) {
-    return NOTHING.contains(new String(body, StandardCharsets.ISO_8859_1).strip());
+    return EMPTY_DOCUMENTS.contains(new String(body, StandardCharsets.ISO_8859_1).strip());
   }
 }

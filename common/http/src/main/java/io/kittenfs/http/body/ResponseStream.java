@@ -14,14 +14,14 @@ import org.eclipse.jetty.util.Callback;
  * client. Used by one thread at a time.
  */
 public final class ResponseStream extends OutputStream {
-  private static final int KEPT_BYTES = 64 << 10;
+  private static final int MAX_BUFFERED_BYTES = 64 << 10;
 
   private final Request request;
   private final Response response;
-  private final ByteArrayOutputStream kept = new ByteArrayOutputStream(512);
+  private final ByteArrayOutputStream buffered = new ByteArrayOutputStream(512);
 
   /** The destination of bytes that are not kept; null while all are. */
-  private OutputStream sent;
+  private OutputStream streamToClient;
 
   public ResponseStream(Request request, Response response) {
     this.request = request;
@@ -35,19 +35,19 @@ public final class ResponseStream extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    if (sent == null && kept.size() + length <= KEPT_BYTES) {
-      kept.write(bytes, offset, length);
+    if (streamToClient == null && buffered.size() + length <= MAX_BUFFERED_BYTES) {
+      buffered.write(bytes, offset, length);
     } else {
       send().write(bytes, offset, length);
     }
   }
 
   private OutputStream send() throws IOException {
-    if (sent == null) {
-      sent = Response.asBufferedOutputStream(request, response);
-      kept.writeTo(sent);
+    if (streamToClient == null) {
+      streamToClient = Response.asBufferedOutputStream(request, response);
+      buffered.writeTo(streamToClient);
     }
-    return sent;
+    return streamToClient;
   }
 
   @Override
@@ -63,10 +63,10 @@ public final class ResponseStream extends OutputStream {
 
   /** Sends the rest, without waiting if it is small, and then completes the callback. */
   public void end(Callback callback) throws IOException {
-    if (sent == null) {
-      response.write(true, ByteBuffer.wrap(kept.toByteArray()), callback);
+    if (streamToClient == null) {
+      response.write(true, ByteBuffer.wrap(buffered.toByteArray()), callback);
     } else {
-      sent.close();
+      streamToClient.close();
       callback.succeeded();
     }
   }

@@ -26,13 +26,13 @@ public final class UnreadBody {
 
   private static final int PIECE_BYTES = 8 << 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final long SILENCE_MILLIS = 2_000;
+  private static final long IDLE_TIMEOUT_MILLIS = 2_000;
 
   /**
    * Limits the threads that wait for the rest of a body, since even unauthenticated clients can
    * cause such a wait.
    */
-  private final Semaphore threads = new Semaphore(ThreadBudget.CLIENT_BODIES / 2);
+  private final Semaphore threads = new Semaphore(ThreadBudget.THREADS_FOR_CLIENT_BODIES / 2);
 
   /**
    * Whether some of the body may still arrive.
@@ -40,7 +40,7 @@ public final class UnreadBody {
    * @param fields of the request
    * @param asked whether the body was requested: a client that waits for that has not sent it
    */
-  public static boolean mayCome(HttpFields fields, boolean asked) {
+  public static boolean mayStillArrive(HttpFields fields, boolean asked) {
     boolean hasBody =
         fields.contains(HttpHeader.CONTENT_LENGTH) || fields.contains(HttpHeader.TRANSFER_ENCODING);
     return hasBody && (asked || !fields.contains(HttpHeader.EXPECT));
@@ -55,7 +55,7 @@ public final class UnreadBody {
    * @throws IOException when the client is gone, or silent, or when too many threads are here
    *     already
    */
-  public void take(Request request, InputStream rest, boolean asked) throws IOException {
+  public void discardRest(Request request, InputStream rest, boolean asked) throws IOException {
     ConnectionMetaData connection = request.getConnectionMetaData();
     if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
       // In HTTP/2 a request ends by itself, even if the client still sends.
@@ -65,16 +65,17 @@ public final class UnreadBody {
       throw new IOException("too many clients still send bodies of finished requests");
     }
     try {
-      takeFrom(connection.getConnection().getEndPoint(), rest, asked ? Long.MAX_VALUE : MAX_BYTES);
+      discardFrom(
+          connection.getConnection().getEndPoint(), rest, asked ? Long.MAX_VALUE : MAX_BYTES);
     } finally {
       threads.release();
     }
   }
 
-  private static void takeFrom(EndPoint socket, InputStream rest, long maxBytes)
+  private static void discardFrom(EndPoint socket, InputStream rest, long maxBytes)
       throws IOException {
     long usual = socket.getIdleTimeout();
-    socket.setIdleTimeout(Math.min(usual, SILENCE_MILLIS));
+    socket.setIdleTimeout(Math.min(usual, IDLE_TIMEOUT_MILLIS));
     try {
       exhaust(rest, maxBytes);
     } finally {

@@ -28,7 +28,7 @@ public final class ValueStreams {
    * took only part of the previous one. On systems where that happens, such as Wine, a large buffer
    * would corrupt the response.
    */
-  private final Semaphore largeLeft =
+  private final Semaphore freeLargeBuffers =
       new Semaphore(System.getProperty("os.name").startsWith("Windows") ? 0 : LARGE_BUFFERS);
 
   private final ByteBufferPool large =
@@ -36,7 +36,7 @@ public final class ValueStreams {
 
   /** Sends the rest of a response, and closes the channel. */
   public void send(ReadableByteChannel value, Response response, Callback done) {
-    boolean isLarge = largeLeft.tryAcquire();
+    boolean isLarge = freeLargeBuffers.tryAcquire();
     ByteBufferPool.Sized buffers =
         isLarge
             ? new ByteBufferPool.Sized(large, true, LARGE_BYTES)
@@ -47,7 +47,7 @@ public final class ValueStreams {
             value instanceof NonBlockingChannel arriving ? arriving : NonBlockingChannel.of(value),
             buffers.acquire(),
             response,
-            isLarge ? Callback.from(done, () -> largeLeft.release()) : done);
+            isLarge ? Callback.from(done, () -> freeLargeBuffers.release()) : done);
     if (Thread.currentThread() instanceof RequestThread) {
       sender.iterate();
     } else {

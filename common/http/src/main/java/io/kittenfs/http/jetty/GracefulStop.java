@@ -20,7 +20,7 @@ import org.eclipse.jetty.util.Callback;
  */
 public final class GracefulStop extends GracefulHandler {
   /** How many requests are in flight on a connection; the next may begin before one has ended. */
-  private final Map<EndPoint, Integer> busy = new ConcurrentHashMap<>();
+  private final Map<EndPoint, Integer> requestsInFlight = new ConcurrentHashMap<>();
 
   private final long silenceMillis;
 
@@ -33,14 +33,14 @@ public final class GracefulStop extends GracefulHandler {
   }
 
   /** Lets only this class decide when the connections of a stopping server are closed. */
-  public static void govern(AbstractConnector connector) {
+  public static void disableShutdownIdleTimeout(AbstractConnector connector) {
     connector.setShutdownIdleTimeout(-1);
   }
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     EndPoint connection = socket(request.getConnectionMetaData().getConnection().getEndPoint());
-    busy.merge(connection, 1, Integer::sum);
+    requestsInFlight.merge(connection, 1, Integer::sum);
     Request.addCompletionListener(request, failure -> finished(connection));
     return super.handle(request, response, callback);
   }
@@ -50,11 +50,11 @@ public final class GracefulStop extends GracefulHandler {
    * that wraps it.
    */
   public static EndPoint socket(EndPoint connection) {
-    return Sockets.below(connection);
+    return Sockets.unwrapTls(connection);
   }
 
   private void finished(EndPoint connection) {
-    busy.computeIfPresent(connection, (it, count) -> count == 1 ? null : count - 1);
+    requestsInFlight.computeIfPresent(connection, (it, count) -> count == 1 ? null : count - 1);
     if (isShutdown()) {
       closeUnlessBusy(connection);
     }
@@ -72,7 +72,7 @@ public final class GracefulStop extends GracefulHandler {
   }
 
   private void closeUnlessBusy(EndPoint connection) {
-    if (!busy.containsKey(connection)) {
+    if (!requestsInFlight.containsKey(connection)) {
       connection.setIdleTimeout(silenceMillis);
     }
   }

@@ -46,7 +46,7 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
     // those that have one.
     setInitialSessionRecvWindow(MAX_CONCURRENT_STREAMS * UNREAD_BYTES);
     setConnectProtocolEnabled(false);
-    setRateControlFactory(new Misbehaviour.Factory());
+    setRateControlFactory(new SuspiciousFrameLimit.Factory());
     http.addCustomizer(
         (request, fields) -> {
           request.addHttpStreamWrapper(RefusedBody::new);
@@ -58,10 +58,10 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
    * Closes connections of clients that send too many suspicious frames. Jetty also counts frames
    * that follow the end of a stream, though Go's client sends those for each body it reads.
    */
-  private static final class Misbehaviour extends WindowRateControl {
+  private static final class SuspiciousFrameLimit extends WindowRateControl {
     private static final int MAX_PER_SECOND = 1024;
 
-    private Misbehaviour() {
+    private SuspiciousFrameLimit() {
       super(MAX_PER_SECOND, Duration.ofSeconds(1));
     }
 
@@ -75,7 +75,7 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
     private static final class Factory implements RateControl.Factory {
       @Override
       public RateControl newRateControl(EndPoint connection) {
-        return new Misbehaviour();
+        return new SuspiciousFrameLimit();
       }
     }
   }

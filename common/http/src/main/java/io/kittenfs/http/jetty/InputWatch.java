@@ -14,28 +14,28 @@ import org.eclipse.jetty.util.Callback;
  */
 public final class InputWatch implements Callback {
   private final AbstractEndPoint client;
-  private final Object reading;
+  private final Object readLock;
   private final Consumer<ByteBuffer> putBack;
   private final Runnable listener;
 
-  /** Guarded by {@link #reading}. */
+  /** Guarded by {@link #readLock}. */
   private boolean isOver;
 
   /**
-   * @param reading the lock that every reader of the connection holds
+   * @param readLock the lock that every reader of the connection holds
    * @param putBack gets the first byte of the next request
    * @param listener runs at most once, and must not block
    */
   public InputWatch(
-      AbstractEndPoint client, Object reading, Consumer<ByteBuffer> putBack, Runnable listener) {
+      AbstractEndPoint client, Object readLock, Consumer<ByteBuffer> putBack, Runnable listener) {
     this.client = client;
-    this.reading = reading;
+    this.readLock = readLock;
     this.putBack = putBack;
     this.listener = listener;
   }
 
   public void start() {
-    synchronized (reading) {
+    synchronized (readLock) {
       client.fillInterested(this);
     }
   }
@@ -45,7 +45,7 @@ public final class InputWatch implements Callback {
    * end of a request.
    */
   public void stop() {
-    synchronized (reading) {
+    synchronized (readLock) {
       if (!isOver) {
         isOver = true;
         client.getFillInterest().onFail(new CancellationException());
@@ -55,7 +55,7 @@ public final class InputWatch implements Callback {
 
   @Override
   public void succeeded() {
-    synchronized (reading) {
+    synchronized (readLock) {
       if (isOver) {
         return;
       }
@@ -87,7 +87,7 @@ public final class InputWatch implements Callback {
 
   @Override
   public void failed(Throwable cause) {
-    synchronized (reading) {
+    synchronized (readLock) {
       if (isOver) {
         return;
       }

@@ -15,7 +15,7 @@ public final class RequestThreads extends QueuedThreadPool {
   private static final int IDLE_MILLIS = 60_000;
 
   public RequestThreads() {
-    super(ThreadBudget.REQUESTS, MIN_THREADS, IDLE_MILLIS);
+    super(ThreadBudget.ALL_REQUEST_THREADS, MIN_THREADS, IDLE_MILLIS);
     setName("http");
   }
 

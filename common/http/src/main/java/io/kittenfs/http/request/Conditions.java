@@ -69,7 +69,7 @@ public final class Conditions {
    *
    * @throws KittenException INVALID_REQUEST when there is one
    */
-  public static void refuse(RequestHeaders request) {
+  public static void requireNoConditions(RequestHeaders request) {
     for (String name : List.of("If-Match", "If-None-Match", "If-Unmodified-Since")) {
       if (request.header(name).isPresent()) {
         throw invalid(

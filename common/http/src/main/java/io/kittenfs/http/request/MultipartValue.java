@@ -26,7 +26,7 @@ import org.eclipse.jetty.io.Content;
 public final class MultipartValue extends MultiPart.AbstractPartsListener {
 
   private static final int BUFFER_BYTES = 32 * 1024;
-  private static final Set<String> UNCODED = Set.of("7bit", "8bit", "binary");
+  private static final Set<String> IDENTITY_ENCODINGS = Set.of("7bit", "8bit", "binary");
   private static final int MAX_PARTS = 100;
   private static final int MAX_HEADER_BYTES = 16 * 1024;
 
@@ -147,7 +147,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     }
     partIsCoded |=
         name.equalsIgnoreCase("Content-Transfer-Encoding")
-            && !UNCODED.contains(value.strip().toLowerCase(Locale.ROOT));
+            && !IDENTITY_ENCODINGS.contains(value.strip().toLowerCase(Locale.ROOT));
   }
 
   @Override

@@ -53,7 +53,7 @@ public final class StructuredDictionary {
               + ")|"
               + PARAMETERS
               + ")(?=[ \t,]|$)");
-  private static final Pattern BETWEEN = Pattern.compile("[ \t]*+(?:$|,[ \t]*+(?!$))");
+  private static final Pattern MEMBER_SEPARATOR = Pattern.compile("[ \t]*+(?:$|,[ \t]*+(?!$))");
 
   private StructuredDictionary() {}
 
@@ -69,7 +69,7 @@ public final class StructuredDictionary {
     }
     Map<String, Optional<byte[]>> members = new LinkedHashMap<>();
     Matcher member = MEMBER.matcher(dictionary);
-    Matcher between = BETWEEN.matcher(dictionary);
+    Matcher between = MEMBER_SEPARATOR.matcher(dictionary);
     int at = 0;
     while (at < dictionary.length()) {
       if (!member.region(at, dictionary.length()).lookingAt()

@@ -43,7 +43,7 @@ final class AccessLines {
           "dry_run",
           "replaced",
           KvProtocol.FOREVER,
-          KvProtocol.HELD);
+          KvProtocol.HELD_PARAMETER);
 
   private static final List<String> PARAMETERS_OF_S3 = List.of("prefix", "versionId");
 
@@ -65,23 +65,23 @@ final class AccessLines {
   void append(AnsweredRequest request, StringBuilder out) {
     AnsweredRequest.End end = request.end();
     out.append("{\"time\":\"").append(time(end.millis())).append('"');
-    text(out, "request_id", request.id() == null ? RequestId.make() : request.id());
+    appendString(out, "request_id", request.id() == null ? RequestId.make() : request.id());
     request.notes().sender().ifPresent(sender -> sender(out, sender));
     if (request.client() instanceof InetSocketAddress client) {
-      text(out, "address", client.getAddress().getHostAddress());
+      appendString(out, "address", client.getAddress().getHostAddress());
     }
-    text(out, "method", request.method());
-    subject(out, request);
+    appendString(out, "method", request.method());
+    appendOperationAndKey(out, request);
     request
         .notes()
         .source()
         .ifPresent(
             source -> {
-              text(out, "source", source.key());
+              appendString(out, "source", source.key());
               version(out, "source_version", source);
             });
     if (end.status() == 0) {
-      listed(out, request.listed());
+      appendListedKeys(out, request.listed());
       out.append(",\"continues\":true}\n");
       return;
     }
@@ -94,7 +94,7 @@ final class AccessLines {
     long micros = end.nanos() / 1000;
     out.append(",\"duration_ms\":").append(micros / 1000).append('.');
     out.append(micros / 100 % 10).append(micros / 10 % 10).append(micros % 10);
-    listed(out, request.listed());
+    appendListedKeys(out, request.listed());
     out.append("}\n");
   }
 
@@ -107,38 +107,40 @@ final class AccessLines {
   }
 
   private static void sender(StringBuilder out, RequestNotes.Sender sender) {
-    text(out, "token", sender.id());
+    appendString(out, "token", sender.id());
     if (sender.name() != null) {
-      text(out, "token_name", sender.name());
+      appendString(out, "token_name", sender.name());
     }
   }
 
-  private void subject(StringBuilder out, AnsweredRequest request) {
+  private void appendOperationAndKey(StringBuilder out, AnsweredRequest request) {
     String path = request.path();
     Query query = new Query(request.query());
     Optional<String> route = request.isForS3() ? Optional.of("") : keyRoutes.apply(path);
     Optional<String> key;
     List<String> shown = PARAMETERS;
     if (route.isEmpty()) {
-      text(out, "operation", LogText.withoutCredentials(path));
+      appendString(out, "operation", LogText.withoutCredentials(path));
       key = Optional.empty();
     } else if (request.isForS3() || route.get().equals(Routes.AWS)) {
       RequestNotes notes = request.notes();
-      text(out, "operation", notes.operation().map(AccessLines::ofS3).orElse(S3));
+      appendString(out, "operation", notes.operation().map(AccessLines::ofS3).orElse(S3));
       key = notes.key().or(() -> keyIn(path, route.get()));
       shown = PARAMETERS_OF_S3;
 
     } else {
-      text(out, "operation", route.get());
+      appendString(out, "operation", route.get());
       key = keyIn(path, route.get()).or(() -> parameter(query, "key"));
     }
-    key.filter(text -> !text.isEmpty()).ifPresent(text -> text(out, "key", text));
+    key.filter(text -> !text.isEmpty()).ifPresent(text -> appendString(out, "key", text));
     if (!request.query().isEmpty()) {
       shown.forEach(
           name ->
               parameter(query, name)
                   .ifPresent(
-                      it -> text(out, name.equals("versionId") ? KvProtocol.VERSION : name, it)));
+                      it ->
+                          appendString(
+                              out, name.equals("versionId") ? KvProtocol.VERSION : name, it)));
     }
   }
 
@@ -171,16 +173,16 @@ final class AccessLines {
     }
   }
 
-  private static void listed(StringBuilder out, List<RequestNotes.NamedKey> keys) {
+  private static void appendListedKeys(StringBuilder out, List<RequestNotes.NamedKey> keys) {
     String before = ",\"keys\":[";
     for (RequestNotes.NamedKey key : keys) {
       out.append(before).append("{\"method\":\"").append(key.method()).append('"');
-      text(out, "key", key.key());
+      appendString(out, "key", key.key());
       version(out, KvProtocol.VERSION, key);
       if (key.removal() == Removal.Kind.FOREVER) {
-        text(out, KvProtocol.FOREVER, "true");
+        appendString(out, KvProtocol.FOREVER, "true");
       } else if (key.removal() == Removal.Kind.HELD) {
-        text(out, KvProtocol.HELD, "true");
+        appendString(out, KvProtocol.HELD_PARAMETER, "true");
       }
       if (key.status() != 0) {
         out.append(",\"status\":").append(key.status());
@@ -195,7 +197,7 @@ final class AccessLines {
 
   private static void version(StringBuilder out, String name, RequestNotes.NamedKey key) {
     if (!key.version().isEmpty()) {
-      text(out, name, key.version());
+      appendString(out, name, key.version());
     }
   }
 
@@ -203,7 +205,7 @@ final class AccessLines {
    * Appends a string member. Also escapes characters that JSON allows, but that terminals interpret
    * or some programs take for a line end.
    */
-  private static void text(StringBuilder out, String name, String raw) {
+  private static void appendString(StringBuilder out, String name, String raw) {
     String value = LogText.withoutTokens(raw);
     out.append(",\"").append(name).append("\":\"");
     int start = 0;

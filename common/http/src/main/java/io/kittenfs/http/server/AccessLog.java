@@ -64,7 +64,7 @@ final class AccessLog implements MultiCollector, AutoCloseable {
       dropped.increment();
       return;
     }
-    int bytes = request.memory();
+    int bytes = request.estimatedMemoryBytes();
     waitingBytes.addAndGet(bytes);
     waiting.add(new Waiting(request, bytes));
   }

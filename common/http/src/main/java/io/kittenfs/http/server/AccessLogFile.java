@@ -94,7 +94,7 @@ public final class AccessLogFile implements AccessLog.Output {
         ErrorCode.FORBIDDEN,
         "The access log cannot be opened: "
             + (cause instanceof FileSystemException refusal
-                ? Directories.why(refusal)
+                ? Directories.describeFailure(refusal)
                 : cause.getMessage())
             + ". Its directory must exist, and be writable for the user that runs this node.",
         cause);

@@ -39,7 +39,7 @@ record AnsweredRequest(
   record End(long millis, long nanos, int status, long received, long sent, boolean isWhole) {}
 
   /** About how many bytes of memory this record takes. */
-  int memory() {
+  int estimatedMemoryBytes() {
     int bytes = OBJECT_BYTES + 2 * (method.length() + path.length() + query.length());
     for (RequestNotes.NamedKey one : listed) {
       bytes += KEY_BYTES + 2 * (one.key().length() + one.version().length());

@@ -25,9 +25,9 @@ import org.eclipse.jetty.util.Callback;
  */
 final class AwsRequests extends Handler.Wrapper {
   /** The prefix of the Authorization field in all versions of AWS's signatures. */
-  private static final String HEADER = "AWS";
+  private static final String AUTHORIZATION_PREFIX = "AWS";
 
-  private static final String MARK = AwsRequests.class.getName();
+  private static final String S3_REQUEST_ATTRIBUTE = AwsRequests.class.getName();
 
   private final KeyRouter keys;
   private final AccessControl control;
@@ -64,13 +64,13 @@ final class AwsRequests extends Handler.Wrapper {
     if (!isForS3(request)) {
       return super.handle(request, response, callback);
     }
-    request.setAttribute(MARK, true);
+    request.setAttribute(S3_REQUEST_ATTRIBUTE, true);
     return super.handle(redirected(request), response, callback);
   }
 
   /** Whether a request was routed to S3. */
   static boolean wasForS3(Request request) {
-    return request.getAttribute(MARK) != null;
+    return request.getAttribute(S3_REQUEST_ATTRIBUTE) != null;
   }
 
   private boolean isForS3(Request request) {
@@ -202,7 +202,7 @@ final class AwsRequests extends Handler.Wrapper {
         query != null
             && (hasParameter(query, "&X-Amz-Signature=")
                 || hasParameter(query, "&AWSAccessKeyId="));
-    return isSignedUrl || (credentials != null && credentials.startsWith(HEADER));
+    return isSignedUrl || (credentials != null && credentials.startsWith(AUTHORIZATION_PREFIX));
   }
 
   private static boolean hasParameter(String query, String ampersandAndName) {

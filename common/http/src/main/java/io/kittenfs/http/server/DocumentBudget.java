@@ -24,7 +24,7 @@ final class DocumentBudget {
    * Each request may take this much outside the budget, so small documents always pass. The number
    * of threads limits how many there are.
    */
-  private static final long FREE_BYTES = 64 << 10;
+  private static final long UNCOUNTED_BYTES_PER_REQUEST = 64 << 10;
 
   private final long limit;
 
@@ -39,7 +39,7 @@ final class DocumentBudget {
     this.limit = Math.max(MIN_BYTES, heap / 4);
   }
 
-  /** Runs a route that may call {@link Exchange#reserve}. */
+  /** Runs a route that may call {@link Exchange#reserveMemory}. */
   void run(Exchange exchange, Route route) throws IOException {
     try (Share share = new Share(exchange)) {
       route.handle(share);
@@ -75,14 +75,14 @@ final class DocumentBudget {
     }
 
     @Override
-    public void reserve(long bytes) {
+    public void reserveMemory(long bytes) {
       wanted += bytes;
       if (wanted > limit) {
         throw new KittenException(
             ErrorCode.VALUE_TOO_LARGE,
             "This document needs more memory than this node has for one. Nothing was changed; send a smaller one.");
       }
-      if (wanted > FREE_BYTES) {
+      if (wanted > UNCOUNTED_BYTES_PER_REQUEST) {
         if (sender == null) {
           sender = notes().sender().map(RequestNotes.Sender::id).orElseGet(this::remoteAddress);
         }

@@ -37,10 +37,10 @@ final class GetFastPath {
    * Header fields that the fast path allows: guards and routes may read them, but Jetty does not
    * act on them.
    */
-  private static final Set<String> HARMLESS = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+  private static final Set<String> ALLOWED_HEADERS = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
   static {
-    HARMLESS.addAll(
+    ALLOWED_HEADERS.addAll(
         Set.of(
             "Host",
             "User-Agent",
@@ -62,7 +62,7 @@ final class GetFastPath {
   private final Http1Connections.SingleReaderConnection connection;
 
   /** The fields of the request that was last handed to Jetty; null unless it is a plain read. */
-  private volatile byte[] last;
+  private volatile byte[] lastHeaderBytes;
 
   /**
    * The header fields of an earlier, accepted request. The fast path answers requests that repeat
@@ -91,7 +91,7 @@ final class GetFastPath {
    * fields that are stored are parsed from the recorded bytes.
    */
   void enableFor(HttpFields accepted) {
-    byte[] sent = last;
+    byte[] sent = lastHeaderBytes;
     if (sent != null && accepted.stream().allMatch(GetFastPath::isHarmless)) {
       FieldParser.parse(sent)
           .filter(accepted::isEqualTo)
@@ -100,7 +100,7 @@ final class GetFastPath {
   }
 
   private static boolean isHarmless(HttpField field) {
-    return HARMLESS.contains(field.getName())
+    return ALLOWED_HEADERS.contains(field.getName())
         || (field.is("Connection") && field.getValue().equalsIgnoreCase("keep-alive"));
   }
 
@@ -111,7 +111,7 @@ final class GetFastPath {
    * @param mayHaveArrived if not, the connection only begins to wait for a request
    */
   boolean answer(boolean mayHaveArrived) {
-    last = null;
+    lastHeaderBytes = null;
     boolean begins = connection.isRequestBufferEmpty() && connection.getParser().isStart();
     if (!begins || connection.getConnector().isShutdown()) {
       return false;
@@ -143,14 +143,14 @@ final class GetFastPath {
   private boolean answer(byte[] sent, long begun) {
 
     Route route = sent.length > 5 && sent[5] == 'l' ? NODE_ROUTE : CLIENT_ROUTE;
-    int fields = fields(sent, route.start());
+    int fields = headerStartOffset(sent, route.start());
     if (fields == 0) {
       return false;
     }
     Known same = known;
     if (same == null
         || !Arrays.equals(sent, fields, sent.length, same.sent(), 0, same.sent().length)) {
-      last = Arrays.copyOfRange(sent, fields, sent.length);
+      lastHeaderBytes = Arrays.copyOfRange(sent, fields, sent.length);
       return false;
     }
     int method = "GET ".length();
@@ -162,12 +162,12 @@ final class GetFastPath {
             target,
             same.fields(),
             client.getRemoteSocketAddress(),
-            log.isPresent() ? RequestNotes.ofSender() : RequestNotes.NONE);
-    if (!keys.read(exchange, route.path())) {
+            log.isPresent() ? RequestNotes.recordingOnlySender() : RequestNotes.NONE);
+    if (!keys.answerFromMemory(exchange, route.path())) {
       // Forget the fields: the ordinary path through Jetty may find that they are no longer
       // accepted.
       known = null;
-      last = same.sent();
+      lastHeaderBytes = same.sent();
       return false;
     }
     send(exchange, route, begun);
@@ -179,7 +179,7 @@ final class GetFastPath {
    *
    * @param start how the first line begins
    */
-  private static int fields(byte[] sent, byte[] start) {
+  private static int headerStartOffset(byte[] sent, byte[] start) {
     if (!Arrays.equals(sent, 0, Math.min(start.length, sent.length), start, 0, start.length)) {
       return 0;
     }
@@ -192,7 +192,7 @@ final class GetFastPath {
         end > start.length
             && fields < sent.length
             && Arrays.equals(sent, end, fields, VERSION, 0, VERSION.length);
-    return isPlain && endsOnce(sent, fields) ? fields : 0;
+    return isPlain && isExactlyOneRequest(sent, fields) ? fields : 0;
   }
 
   private static byte[] bytes(String text) {
@@ -216,7 +216,7 @@ final class GetFastPath {
   }
 
   /** Whether the empty line that ends a request is there, and is the end of what was sent. */
-  private static boolean endsOnce(byte[] sent, int fields) {
+  private static boolean isExactlyOneRequest(byte[] sent, int fields) {
     for (int i = fields; i + END.length <= sent.length; i++) {
       if (sent[i] == '\r' && Arrays.equals(sent, i, i + END.length, END, 0, END.length)) {
         return i + END.length == sent.length;
@@ -226,7 +226,7 @@ final class GetFastPath {
   }
 
   private void send(ReadExchange exchange, Route route, long begun) {
-    metrics.answered(route.path(), begun, exchange.length());
+    metrics.countFastPathRead(route.path(), begun, exchange.length());
     RetainableByteBuffer response =
         connection.getConnector().getByteBufferPool().acquire(exchange.maxBytes(), true);
     ByteBuffer out = response.getByteBuffer();

@@ -21,7 +21,7 @@ final class Guards {
   private final HostNames names;
   private final boolean hasSecret;
   private final Supplier<NodeIdentity> self;
-  private volatile Consumer<Exchange> misdirected = exchange -> {};
+  private volatile Consumer<Exchange> misdirectedListener = exchange -> {};
 
   /**
    * @param self the identity of this node; called for each request that names a recipient
@@ -37,7 +37,7 @@ final class Guards {
   }
 
   void onMisdirected(Consumer<Exchange> listener) {
-    misdirected = listener;
+    misdirectedListener = listener;
   }
 
   /**
@@ -108,8 +108,8 @@ final class Guards {
       return;
     }
     NodeIdentity identity = self.get();
-    if (!identity.isMeant(cluster, worker)) {
-      misdirected.accept(exchange);
+    if (!identity.isRecipient(cluster, worker)) {
+      misdirectedListener.accept(exchange);
       throw new KittenException(
           ErrorCode.MISDIRECTED,
           "This is "

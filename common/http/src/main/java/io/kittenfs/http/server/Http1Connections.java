@@ -20,9 +20,9 @@ final class Http1Connections extends HttpConnectionFactory {
    * The system property that turns {@link GetFastPath} off, to compare it with Jetty's ordinary
    * path.
    */
-  static final String OFF = "kittenfs.http.no-repeated-reads";
+  static final String DISABLE_FAST_PATH_PROPERTY = "kittenfs.http.no-repeated-reads";
 
-  private final boolean isOff = Boolean.getBoolean(OFF);
+  private final boolean isFastPathDisabled = Boolean.getBoolean(DISABLE_FAST_PATH_PROPERTY);
   private final KeyRouter keys;
   private final RequestMetrics metrics;
   private final Optional<LoggedRequests> log;
@@ -54,7 +54,7 @@ final class Http1Connections extends HttpConnectionFactory {
    * jetty.project#12939).
    */
   final class SingleReaderConnection extends HttpConnection {
-    private final Object reading = new Object();
+    private final Object readLock = new Object();
     private boolean isHandedOver;
     private boolean skipsRead;
     private volatile boolean hasInvalidRequest;
@@ -139,13 +139,13 @@ final class Http1Connections extends HttpConnectionFactory {
     /** Starts an {@link InputWatch}, for a request that was read to its end. */
     InputWatch watchInput(Runnable listener) {
       InputWatch watch =
-          new InputWatch((AbstractEndPoint) getEndPoint(), reading, this::passToJetty, listener);
+          new InputWatch((AbstractEndPoint) getEndPoint(), readLock, this::passToJetty, listener);
       watch.start();
       return watch;
     }
 
     /** The fast path, which answers repeated reads on this connection. */
-    GetFastPath reads() {
+    GetFastPath fastPath() {
       return reads;
     }
 
@@ -166,8 +166,8 @@ final class Http1Connections extends HttpConnectionFactory {
 
     private void read(boolean mayHaveArrived) {
       // Nothing blocks under this lock: work that may wait has separate threads.
-      synchronized (reading) {
-        if (isOff || !reads.answer(mayHaveArrived)) {
+      synchronized (readLock) {
+        if (isFastPathDisabled || !reads.answer(mayHaveArrived)) {
           super.onFillable();
           isHandedOver = false;
         }

@@ -166,10 +166,11 @@ public final class HttpService implements Port.Service {
     config.routes.exception(
         HttpResponseException.class,
         (e, context) ->
-            Failures.answerServer(new JavalinExchange(context), e.getStatus(), e.getDetails()));
+            Failures.answerServerRefusal(
+                new JavalinExchange(context), e.getStatus(), e.getDetails()));
     config.routes.exception(
         Exception.class, (e, context) -> Failures.answer(new JavalinExchange(context), e));
-    config.router.javaLangErrorHandler(Failures::answerError);
+    config.router.javaLangErrorHandler(Failures::answerJvmError);
   }
 
   /** The port on which it listens, 1 to 65,535. */

@@ -27,7 +27,7 @@ final class ImportGate extends Handler.Wrapper {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    if (!settings.importing().isRunning() || isOwn(request)) {
+    if (!settings.importing().isRunning() || isAllowedDuringImport(request)) {
       return super.handle(request, response, callback);
     }
     request.setAttribute(REASON, settings.importing().progress());
@@ -35,7 +35,7 @@ final class ImportGate extends Handler.Wrapper {
     return true;
   }
 
-  private boolean isOwn(Request request) {
+  private boolean isAllowedDuringImport(Request request) {
 
     String credentials = Strings.nullToEmpty(request.getHeaders().get(HttpHeader.AUTHORIZATION));
     boolean isProbe =
@@ -48,7 +48,7 @@ final class ImportGate extends Handler.Wrapper {
             .secret()
             .filter(
                 secret ->
-                    secret.isOfNode(credentials)
+                    secret.matchesNodeCredentials(credentials)
                         || secret.hasHash(
                             Credential.hashOf(credentials.substring(credentials.indexOf(' ') + 1))))
             .isPresent();

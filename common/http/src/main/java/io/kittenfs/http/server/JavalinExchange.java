@@ -7,7 +7,7 @@ import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.body.BrokenResponses;
 import io.kittenfs.http.body.ClientStream;
 import io.kittenfs.http.body.UnreadBody;
-import io.kittenfs.http.jetty.LastingFields;
+import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import io.kittenfs.model.RequestId;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -27,7 +27,7 @@ import org.eclipse.jetty.http.HttpStatus;
 /** An exchange on Javalin's context: the only class, besides the bootstrap, that knows Javalin. */
 final class JavalinExchange implements Exchange {
   /** The attribute of a request whose body was asked for. */
-  private static final String ASKED = JavalinExchange.class.getName();
+  private static final String BODY_REQUESTED_ATTRIBUTE = JavalinExchange.class.getName();
 
   private final Context context;
   private final HttpServletRequest request;
@@ -107,7 +107,7 @@ final class JavalinExchange implements Exchange {
 
   @Override
   public InputStream body() throws IOException {
-    request.setAttribute(ASKED, true);
+    request.setAttribute(BODY_REQUESTED_ATTRIBUTE, true);
     return new ClientStream(request.getInputStream());
   }
 
@@ -160,7 +160,7 @@ final class JavalinExchange implements Exchange {
 
   @Override
   public void reset() {
-    List<HttpField> lasting = LastingFields.of(fields());
+    List<HttpField> lasting = FieldsKeptOnReset.of(fields());
     response.reset();
     lasting.forEach(fields()::put);
   }
@@ -177,13 +177,13 @@ final class JavalinExchange implements Exchange {
   static void finish(Context context, UnreadBody unread) {
     HttpServletRequest request = context.req();
     ServletContextRequest jetty = ServletContextRequest.getServletContextRequest(request);
-    boolean asked = request.getAttribute(ASKED) != null;
-    if (!UnreadBody.mayCome(jetty.getHeaders(), asked)) {
+    boolean asked = request.getAttribute(BODY_REQUESTED_ATTRIBUTE) != null;
+    if (!UnreadBody.mayStillArrive(jetty.getHeaders(), asked)) {
       return;
     }
     try {
       context.res().getOutputStream().close();
-      unread.take(jetty, request.getInputStream(), asked);
+      unread.discardRest(jetty, request.getInputStream(), asked);
     } catch (IOException | RuntimeException e) {
       jetty.getServletChannel().abort(e);
     }

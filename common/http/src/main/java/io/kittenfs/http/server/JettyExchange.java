@@ -9,7 +9,7 @@ import io.kittenfs.http.body.ResponseStream;
 import io.kittenfs.http.body.SmallBodies;
 import io.kittenfs.http.body.UnreadBody;
 import io.kittenfs.http.body.ValueStreams;
-import io.kittenfs.http.jetty.LastingFields;
+import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,10 +51,10 @@ final class JettyExchange implements ServedExchange {
   private ResponseStream output;
 
   /** The rest of the response; null when there is none, or it was written. */
-  private ReadableByteChannel rest;
+  private ReadableByteChannel pendingResponseBody;
 
   /** The part of the body that was read before a route asked for it. */
-  private byte[] arrived = NOTHING;
+  private byte[] arrivedBytes = NOTHING;
 
   /** The rest of the body. */
   private Content.Source source;
@@ -62,7 +62,7 @@ final class JettyExchange implements ServedExchange {
   /** Whether a small body is still arriving, and no thread should wait for it. */
   private boolean isArriving;
 
-  private boolean asked;
+  private boolean isBodyRequested;
   private boolean aborted;
 
   /** Whether the request was read to its end. */
@@ -137,7 +137,7 @@ final class JettyExchange implements ServedExchange {
   @Override
   public String requestId() {
     if (requestId == null) {
-      requestId = LastingFields.requestId(request, response);
+      requestId = FieldsKeptOnReset.requestId(request, response);
     }
     return requestId;
   }
@@ -161,8 +161,8 @@ final class JettyExchange implements ServedExchange {
    * {@link BodyAwaitedException}. Other bodies are left to {@link #body}: large ones, those that
    * the client sends only on request, those that broke off, and those for which there is no memory.
    */
-  void takeArrived() {
-    if (UnreadBody.mayCome(request.getHeaders(), false)) {
+  void readArrivedBody() {
+    if (UnreadBody.mayStillArrive(request.getHeaders(), false)) {
       isArriving = isSmall(contentLength()) && memory.take() && takeChunks();
     } else {
       isRead = !request.getHeaders().contains(HttpHeader.EXPECT);
@@ -174,7 +174,7 @@ final class JettyExchange implements ServedExchange {
     if (response.getStatus() == 200
         && request.getConnectionMetaData().getConnection()
             instanceof Http1Connections.SingleReaderConnection connection) {
-      connection.reads().enableFor(request.getHeaders());
+      connection.fastPath().enableFor(request.getHeaders());
     }
   }
 
@@ -216,9 +216,9 @@ final class JettyExchange implements ServedExchange {
         source.fail(chunk.getFailure());
         return false;
       }
-      int before = arrived.length;
-      arrived = Arrays.copyOf(arrived, before + chunk.remaining());
-      chunk.getByteBuffer().get(arrived, before, arrived.length - before);
+      int before = arrivedBytes.length;
+      arrivedBytes = Arrays.copyOf(arrivedBytes, before + chunk.remaining());
+      chunk.getByteBuffer().get(arrivedBytes, before, arrivedBytes.length - before);
       chunk.release();
       if (chunk.isLast()) {
         isRead = true;
@@ -231,7 +231,7 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public Optional<byte[]> arrivedBody() {
-    return isRead ? Optional.of(arrived) : Optional.empty();
+    return isRead ? Optional.of(arrivedBytes) : Optional.empty();
   }
 
   @Override
@@ -239,11 +239,11 @@ final class JettyExchange implements ServedExchange {
     if (isArriving) {
       throw new BodyAwaitedException();
     }
-    asked = true;
+    isBodyRequested = true;
     InputStream more = new ClientStream(Content.Source.asInputStream(source));
-    return arrived.length == 0
+    return arrivedBytes.length == 0
         ? more
-        : new SequenceInputStream(new ByteArrayInputStream(arrived), more);
+        : new SequenceInputStream(new ByteArrayInputStream(arrivedBytes), more);
   }
 
   @Override
@@ -293,7 +293,7 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public void send(ReadableByteChannel body) {
-    rest = body;
+    pendingResponseBody = body;
   }
 
   @Override
@@ -311,13 +311,13 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public void reset() {
-    List<HttpField> lasting = LastingFields.of(response.getHeaders());
+    List<HttpField> lasting = FieldsKeptOnReset.of(response.getHeaders());
     response.reset();
     lasting.forEach(response.getHeaders()::put);
     output = null;
     isSent = false;
-    IO.close(rest);
-    rest = null;
+    IO.close(pendingResponseBody);
+    pendingResponseBody = null;
   }
 
   @Override
@@ -333,7 +333,7 @@ final class JettyExchange implements ServedExchange {
   @Override
   public void finish(Consumer<Throwable> brokenOff) throws IOException {
     if (aborted) {
-      IO.close(rest);
+      IO.close(pendingResponseBody);
       return;
     }
     waiting.ifPresent(WaitingClient::end);
@@ -344,11 +344,11 @@ final class JettyExchange implements ServedExchange {
     }
     if (isSent) {
       callback.succeeded();
-    } else if (rest != null) {
-      streams.send(rest, response, Callback.from(callback::succeeded, brokenOff));
-    } else if (!isRead && UnreadBody.mayCome(request.getHeaders(), asked)) {
+    } else if (pendingResponseBody != null) {
+      streams.send(pendingResponseBody, response, Callback.from(callback::succeeded, brokenOff));
+    } else if (!isRead && UnreadBody.mayStillArrive(request.getHeaders(), isBodyRequested)) {
       output().close();
-      unread.take(request, Content.Source.asInputStream(source), asked);
+      unread.discardRest(request, Content.Source.asInputStream(source), isBodyRequested);
       callback.succeeded();
     } else if (output != null) {
       output.end(callback);

@@ -64,9 +64,9 @@ final class JettySetup {
                   ? TlsConnections.of(tls, http, http1)
                   : new ConnectionFactory[] {http1};
           ServerConnector connector = new ServerConnector(server, 1, selectors(), connections);
-          takeOver(connector, port);
+          useBoundPort(connector, port);
           connector.setIdleTimeout(settings.idleTimeout().toMillis());
-          GracefulStop.govern(connector);
+          GracefulStop.disableShutdownIdleTimeout(connector);
           return connector;
         });
   }
@@ -79,7 +79,7 @@ final class JettySetup {
     return Runtime.getRuntime().availableProcessors() < 4 ? 2 : -1;
   }
 
-  private static void takeOver(ServerConnector connector, ListeningPort port) {
+  private static void useBoundPort(ServerConnector connector, ListeningPort port) {
     try {
       connector.open(port.channel());
     } catch (IOException e) {

@@ -3,7 +3,7 @@ package io.kittenfs.http.server;
 import io.kittenfs.http.body.SmallBodies;
 import io.kittenfs.http.body.UnreadBody;
 import io.kittenfs.http.body.ValueStreams;
-import io.kittenfs.http.jetty.LastingFields;
+import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.eclipse.jetty.server.Handler;
@@ -49,7 +49,7 @@ final class KeyHandler extends Handler.Wrapper {
     // A request that waits for a thread, or for another node, must not time out. While a thread
     // waits for the client, its read or write fails by itself.
     request.addIdleTimeoutListener(silence -> false);
-    Optional<String> unused = LastingFields.addRequestId(request, response);
+    Optional<String> unused = FieldsKeptOnReset.addRequestId(request, response);
     Optional<String> prefix = keys.prefix(request.getHttpURI().getPath());
     if (prefix.isEmpty()) {
       threads.execute(() -> passOn(request, response, callback));
@@ -57,7 +57,7 @@ final class KeyHandler extends Handler.Wrapper {
     }
     JettyExchange exchange =
         new JettyExchange(request, response, callback, unread, bodies, streams);
-    exchange.takeArrived();
+    exchange.readArrivedBody();
     keys.answer(exchange, prefix.get());
     return true;
   }

@@ -47,31 +47,31 @@ final class KeyRouter {
   private final Map<String, Map<String, NonBlockingRoute>> nonBlockingRoutes = new HashMap<>();
 
   /** Reads of values that are on this node, by the start of their path. */
-  private final Map<String, MemoryRead> reads = new HashMap<>();
+  private final Map<String, MemoryRead> memoryReads = new HashMap<>();
 
   /** The routes for requests that name no key, by the start of their path and by method. */
   private final Map<String, Map<String, Route>> lists = new HashMap<>();
 
   /** The asynchronous GET routes, such as long polls, by their whole path. */
-  private final Map<String, Later> later = new HashMap<>();
+  private final Map<String, Later> asyncRoutes = new HashMap<>();
 
   private record Later(Predicate<Exchange> takes, AsyncRoute route) {}
 
   /** The paths at which a route answers GET without a token. */
   private final Set<String> openPaths = new HashSet<>();
 
-  private final List<Runnable> atStop = new ArrayList<>();
+  private final List<Runnable> stopActions = new ArrayList<>();
   private final Guards guards;
   private final DocumentBudget documents;
   private final Executor threads;
 
   /** The threads for bodies from clients, which may be slow. */
-  private final Executor forClients;
+  private final Executor clientBodyThreads;
 
   /**
    * The threads for bodies that other nodes forward, which must not wait for those from clients.
    */
-  private final Executor forNodes;
+  private final Executor nodeBodyThreads;
 
   KeyRouter(Guards guards, DocumentBudget documents, Executor threads) {
     this.documents = documents;
@@ -79,8 +79,8 @@ final class KeyRouter {
 
     this.threads = threads;
 
-    this.forClients = new ThreadShare(threads, ThreadBudget.CLIENT_BODIES);
-    this.forNodes = new ThreadShare(threads, ThreadBudget.NODE_BODIES);
+    this.clientBodyThreads = new ThreadShare(threads, ThreadBudget.THREADS_FOR_CLIENT_BODIES);
+    this.nodeBodyThreads = new ThreadShare(threads, ThreadBudget.THREADS_FOR_NODE_BODIES);
   }
 
   DocumentBudget documents() {
@@ -99,8 +99,8 @@ final class KeyRouter {
     nonBlockingRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
-  void addLater(String path, Predicate<Exchange> which, AsyncRoute route) {
-    later.put(path, new Later(which, route));
+  void addAsync(String path, Predicate<Exchange> which, AsyncRoute route) {
+    asyncRoutes.put(path, new Later(which, route));
   }
 
   void addOpenPath(String path) {
@@ -112,18 +112,18 @@ final class KeyRouter {
   }
 
   void onStop(Runnable action) {
-    atStop.add(action);
+    stopActions.add(action);
   }
 
   /**
    * Ends the requests that only wait, before the stopping server waits for all requests to finish.
    */
   void stop() {
-    atStop.forEach(Runnable::run);
+    stopActions.forEach(Runnable::run);
   }
 
-  void addRead(String path, MemoryRead route) {
-    reads.put(path, route);
+  void addMemoryRead(String path, MemoryRead route) {
+    memoryReads.put(path, route);
   }
 
   void addList(String method, String path, Route route) {
@@ -137,7 +137,7 @@ final class KeyRouter {
   Stream<String> all() {
     return Stream.concat(
         Stream.concat(all(routes, "/{key}"), all(lists, "")),
-        later.keySet().stream()
+        asyncRoutes.keySet().stream()
             .filter(path -> !path.equals(Routes.AWS))
             .map(path -> "GET " + path));
   }
@@ -158,12 +158,12 @@ final class KeyRouter {
     NonBlockingRoute nonBlocking =
         nonBlockingRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
     Optional<byte[]> body = exchange.arrivedBody();
-    Later waiting = later.get(prefix);
+    Later waiting = asyncRoutes.get(prefix);
     if (waiting != null && waiting.takes().test(exchange)) {
       execute(
           threadsFor(exchange, prefix),
           exchange,
-          () -> answerLater(exchange, prefix, waiting.route()));
+          () -> answerAsync(exchange, prefix, waiting.route()));
     } else if (nonBlocking == null || body.isEmpty()) {
       answerOnThread(exchange, prefix);
     } else if (Thread.currentThread() instanceof RequestThread) {
@@ -182,8 +182,8 @@ final class KeyRouter {
    * Answers a read with a small value. Returns whether the response is in the exchange; if not,
    * nothing happened. Never fails: the ordinary route then reports the error to the client.
    */
-  boolean read(ReadExchange exchange, String prefix) {
-    MemoryRead route = reads.get(prefix);
+  boolean answerFromMemory(ReadExchange exchange, String prefix) {
+    MemoryRead route = memoryReads.get(prefix);
     if (route == null) {
       return false;
     }
@@ -201,7 +201,7 @@ final class KeyRouter {
     if (routes.containsKey(one)) {
       return Optional.of(one);
     }
-    return later.containsKey(path)
+    return asyncRoutes.containsKey(path)
         ? Optional.of(path)
         : Optional.of(firstSegments(path, 2)).filter(routes::containsKey);
   }
@@ -229,7 +229,7 @@ final class KeyRouter {
               .whenComplete(
                   (isAnswered, failure) -> {
                     if (failure != null) {
-                      refused(exchange, prefix, failure);
+                      handleNonBlockingFailure(exchange, prefix, failure);
                     } else if (isAnswered) {
                       exchange.enableFastPath();
                       finish(exchange);
@@ -238,7 +238,7 @@ final class KeyRouter {
                     }
                   });
     } catch (IOException | RuntimeException | Error e) {
-      refused(exchange, prefix, e);
+      handleNonBlockingFailure(exchange, prefix, e);
     }
   }
 
@@ -247,7 +247,7 @@ final class KeyRouter {
    * thread that may block. The failure goes to the client at once if a PUT may have been stored, or
    * if the sender lacks valid credentials or the right, so that such senders cannot occupy threads.
    */
-  private void refused(ServedExchange exchange, String prefix, Throwable failure) {
+  private void handleNonBlockingFailure(ServedExchange exchange, String prefix, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof KittenException refusal
         && !(refusal.code().mayHaveWritten() && exchange.method().equals("PUT"))
@@ -262,7 +262,7 @@ final class KeyRouter {
   }
 
   private void answerOnThread(ServedExchange exchange, String prefix) {
-    execute(threadsFor(exchange, prefix), exchange, () -> answerWaiting(exchange, prefix));
+    execute(threadsFor(exchange, prefix), exchange, () -> answerBlocking(exchange, prefix));
   }
 
   private static void execute(Executor threads, ServedExchange exchange, Runnable answering) {
@@ -278,10 +278,10 @@ final class KeyRouter {
     if (exchange.arrivedBody().isPresent() || exchange.isArriving()) {
       return threads;
     }
-    return prefix.startsWith("/local/") ? forNodes : forClients;
+    return prefix.startsWith("/local/") ? nodeBodyThreads : clientBodyThreads;
   }
 
-  private void answerWaiting(ServedExchange exchange, String prefix) {
+  private void answerBlocking(ServedExchange exchange, String prefix) {
     try {
       guards.check(exchange, prefix);
       Map<String, KeyRoute> methods = routes.get(prefix);
@@ -307,7 +307,7 @@ final class KeyRouter {
     }
   }
 
-  private void answerLater(ServedExchange exchange, String path, AsyncRoute route) {
+  private void answerAsync(ServedExchange exchange, String path, AsyncRoute route) {
     try {
       guards.check(exchange, path);
       if (!exchange.method().equals("GET")) {
@@ -351,7 +351,7 @@ final class KeyRouter {
   private void finish(ServedExchange exchange) {
     try {
       if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
-        AdminLog.ended(exchange, exchange.status());
+        AdminLog.logIfAdminChange(exchange, exchange.status());
       }
       exchange.finish(brokenOff -> fail(exchange, brokenOff));
     } catch (IOException | RuntimeException | Error e) {

@@ -52,7 +52,7 @@ public final class ListeningPort implements Port {
     try {
       return new ListeningPort(settings, bound(settings.host(), settings.port()));
     } catch (IOException | UnresolvedAddressException e) {
-      throw explained(settings.host(), settings.port(), e);
+      throw explainBindFailure(settings.host(), settings.port(), e);
     }
   }
 
@@ -72,9 +72,9 @@ public final class ListeningPort implements Port {
    * Finds out by probing why the port could not be bound, since the system reports the cause only
    * as localised text.
    */
-  private static KittenException explained(String host, int port, Exception cause) {
+  private static KittenException explainBindFailure(String host, int port, Exception cause) {
     String what = "Cannot listen on " + host + " port " + port + ": ";
-    if (!isHere(host)) {
+    if (!isLocalAddress(host)) {
       return new KittenException(
           ErrorCode.UNAVAILABLE,
           what + "this is not an address of this machine. Choose one of its own with --host.",
@@ -96,7 +96,7 @@ public final class ListeningPort implements Port {
         cause);
   }
 
-  private static boolean isHere(String host) {
+  private static boolean isLocalAddress(String host) {
     try {
       bound(host, 0).close();
       return true;

@@ -3,7 +3,7 @@ package io.kittenfs.http.server;
 import com.google.common.base.Strings;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.RequestNotes;
-import io.kittenfs.http.jetty.LastingFields;
+import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tasks.SystemScheduler;
 import java.nio.file.Path;
@@ -25,10 +25,10 @@ import org.eclipse.jetty.util.NanoTime;
  * threads.
  */
 final class LoggedRequests implements RequestLog, AutoCloseable {
-  private static final String NOTES = RequestNotes.class.getName();
+  private static final String NOTES_ATTRIBUTE = RequestNotes.class.getName();
 
   /** The routes that nodes poll on each other. They change nothing, and show no key. */
-  private static final Set<String> POLLED = Set.of("/health", "/map", "/stats");
+  private static final Set<String> POLLED_PATHS = Set.of("/health", "/map", "/stats");
 
   private final SystemScheduler scheduler = new SystemScheduler();
   private final AccessControl control;
@@ -50,7 +50,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
    */
   Request withNotes(Request request) {
     request.setAttribute(
-        NOTES,
+        NOTES_ATTRIBUTE,
         new RequestNotes(
             id -> log(request, id, new AnsweredRequest.End(clock.millis(), 0, 0, 0, 0, true))));
     return request;
@@ -58,9 +58,9 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
 
   /** The notes of a request. */
   static RequestNotes notesOf(Request request) {
-    return request.getAttribute(NOTES) instanceof RequestNotes notes
+    return request.getAttribute(NOTES_ATTRIBUTE) instanceof RequestNotes notes
         ? notes
-        : RequestNotes.ofSender();
+        : RequestNotes.recordingOnlySender();
   }
 
   @Override
@@ -68,7 +68,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     boolean isHead = request.getMethod().equals("HEAD");
     log(
         request,
-        LastingFields.knownRequestId(request, response),
+        FieldsKeptOnReset.knownRequestId(request, response),
         new AnsweredRequest.End(
             clock.millis(),
             NanoTime.since(request.getBeginNanoTime()),
@@ -142,10 +142,10 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     if (control.isOpen()) {
       return path.startsWith("/local/")
           || path.equals("/heartbeat")
-          || (POLLED.contains(path) && fields.contains(NodeIdentity.CLUSTER));
+          || (POLLED_PATHS.contains(path) && fields.contains(NodeIdentity.CLUSTER));
     }
-    return control.areOfNode(fields.get(HttpHeader.AUTHORIZATION))
-        || control.areOfNode(fields.get(NodeIdentity.FORWARDER));
+    return control.areNodeCredentials(fields.get(HttpHeader.AUTHORIZATION))
+        || control.areNodeCredentials(fields.get(NodeIdentity.FORWARDER));
   }
 
   /**

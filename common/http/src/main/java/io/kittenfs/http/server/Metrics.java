@@ -18,7 +18,7 @@ final class Metrics {
   private final RequestMetrics requests = new RequestMetrics();
 
   /** Made on first use, which keeps the start of a node short. */
-  private final Supplier<ExpositionFormats> formats = Suppliers.memoize(this::begin);
+  private final Supplier<ExpositionFormats> formats = Suppliers.memoize(this::initializeFormats);
 
   Metrics() {
     registry.register(requests);
@@ -34,7 +34,7 @@ final class Metrics {
     registry.register(others);
   }
 
-  private ExpositionFormats begin() {
+  private ExpositionFormats initializeFormats() {
     // The JVM metrics use the default registry: the library keeps each registry that it gets for
     // ever, and this node's registry would keep the whole node in memory.
     JvmMetrics.builder().register(PrometheusRegistry.defaultRegistry);
@@ -43,7 +43,7 @@ final class Metrics {
   }
 
   /** Answers {@code GET /metrics}. */
-  void write(Exchange exchange, FigureMetrics figures) throws IOException {
+  void write(Exchange exchange, JsonStatisticsMetrics figures) throws IOException {
     ExpositionFormatWriter wanted = formats.get().findWriter(exchange.header("Accept").orElse(""));
     // Prometheus may prefer Protocol Buffers, which are not available here, but also accepts text.
     ExpositionFormatWriter writer =

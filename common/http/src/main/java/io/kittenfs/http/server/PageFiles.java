@@ -60,7 +60,7 @@ public final class PageFiles {
     if (type == null || !name.matches("[a-z]+\\.[a-z]+")) {
       throw missing();
     }
-    byte[] content = exchange.rawPath().equals(path) ? fromParent(read(name)) : read(name);
+    byte[] content = exchange.rawPath().equals(path) ? fixRelativeLinks(read(name)) : read(name);
     String etag = '"' + Hashing.sha256().hashBytes(content).toString().substring(0, 16) + '"';
     exchange.header("ETag", etag);
     exchange.header("Cache-Control", "no-cache");
@@ -77,7 +77,7 @@ public final class PageFiles {
   }
 
   /** Fixes the relative links of a page whose URL has no final slash. */
-  private byte[] fromParent(byte[] page) {
+  private byte[] fixRelativeLinks(byte[] page) {
     return new String(page, StandardCharsets.UTF_8)
         .replace("=\"./", "=\"." + path + "/")
         .getBytes(StandardCharsets.UTF_8);

@@ -70,7 +70,7 @@ final class ReadExchange extends InternalExchange {
 
   /** The bytes of the value. */
   int length() {
-    return answeredBody().size();
+    return responseBody().size();
   }
 
   /** An upper bound for the bytes of the response. */
@@ -87,8 +87,8 @@ final class ReadExchange extends InternalExchange {
     out.put(OK);
     HttpGenerator.putTo(date, out);
     // This also writes the empty line that ends the header fields.
-    HttpGenerator.putTo(answered(), out);
-    out.put(answeredBody().toByteArray());
+    HttpGenerator.putTo(responseHeaders(), out);
+    out.put(responseBody().toByteArray());
   }
 
   @Override

@@ -28,7 +28,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   private static final String OTHER = "other";
 
   /** The routes by which clients read and write keys. */
-  private static final List<String> KEYS =
+  private static final List<String> KEY_ROUTES =
       List.of("/kv", "/get", "/put", "/delete", KeyRouter.firstSegments(Routes.AWS, 1));
 
   private static final List<String> METHODS =
@@ -69,7 +69,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
   @Override
   public void log(Request request, Response response) {
     String path = AwsRequests.wasForS3(request) ? Routes.AWS : request.getHttpURI().getPath();
-    if (response.getHeaders().contains(KvProtocol.WAITED)) {
+    if (response.getHeaders().contains(KvProtocol.WAITED_HEADER)) {
       // This request was a long poll, so its duration says nothing about the speed of its route.
       // It is counted with the feed of changes instead.
       path = KvProtocol.CHANGES;
@@ -93,14 +93,14 @@ final class RequestMetrics implements RequestLog, MultiCollector {
    * @param begun when it arrived, by {@link System#nanoTime}
    * @param bytes the length of the value
    */
-  void answered(String path, long begun, long bytes) {
+  void countFastPathRead(String path, long begun, long bytes) {
     routes.get(KeyRouter.firstSegments(path, 1)).add("GET", 200, begun, bytes);
   }
 
   /** The requests of clients for keys since the start. */
   Traffic traffic() {
     Traffic sum = Traffic.NONE;
-    for (String path : KEYS) {
+    for (String path : KEY_ROUTES) {
       Route route = routes.get(path);
       if (route != null) {
         for (Map.Entry<Integer, Histogram> kind : route.times.entrySet()) {

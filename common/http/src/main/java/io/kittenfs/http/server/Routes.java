@@ -57,7 +57,7 @@ public final class Routes {
   public static final String MINIO_HEALTH = "/minio/health/";
 
   /** The query parameters with which an admin agrees to lose data. */
-  private static final List<String> GIVING_UP = List.of("accept_loss", "discard");
+  private static final List<String> DATA_LOSS_PARAMETERS = List.of("accept_loss", "discard");
 
   private final OtherRoutes others;
   private final KeyRouter keys;
@@ -176,7 +176,7 @@ public final class Routes {
    * Adds a route that only reads, like {@link #get}, but redirects requests that ask for HTML to a
    * page. The redirect needs no token, because the page has its own login.
    */
-  public Routes getOrPage(String path, Route route, Supplier<String> page) {
+  public Routes getOrRedirectToPage(String path, Route route, Supplier<String> page) {
     openTo(Access.EVERYBODY)
         .get(
             path,
@@ -198,7 +198,7 @@ public final class Routes {
    */
   public Routes changingGet(String path, Route route, String... parameters) {
     addChangingGet(path, route, parameters);
-    return command(path, route, parameters);
+    return postWithoutBody(path, route, parameters);
   }
 
   /**
@@ -242,7 +242,8 @@ public final class Routes {
         path,
         exchange ->
             metrics.write(
-                exchange, new FigureMetrics(figures, prefix -> control.mayRead(exchange, prefix))));
+                exchange,
+                new JsonStatisticsMetrics(figures, prefix -> control.mayRead(exchange, prefix))));
   }
 
   /** Counts the requests of clients for keys that the node has answered. */
@@ -251,8 +252,8 @@ public final class Routes {
   }
 
   /** Adds a GET that may wait without a thread. Its rights are those for its {@code ?prefix=}. */
-  public Routes getLater(String path, AsyncRoute route) {
-    return getLater(path, route, (exchange, refusal) -> CompletableFuture.failedFuture(refusal));
+  public Routes getAsync(String path, AsyncRoute route) {
+    return getAsync(path, route, (exchange, refusal) -> CompletableFuture.failedFuture(refusal));
   }
 
   /**
@@ -260,12 +261,12 @@ public final class Routes {
    *
    * @param refuse answers what the access check or the route throws
    */
-  public Routes getLater(
+  public Routes getAsync(
       String path,
       AsyncRoute route,
       BiFunction<AsyncExchange, KittenException, CompletableFuture<?>> refuse) {
     metrics.requests().add(path);
-    keys.addLater(
+    keys.addAsync(
         path,
         any -> true,
         exchange -> {
@@ -295,29 +296,31 @@ public final class Routes {
     boolean hasBody = endpoint.body().isPresent();
     return switch (endpoint.method()) {
       case "GET" -> get(path, route);
-      case "POST" -> hasBody ? post(path, route, parameters) : command(path, route, parameters);
-      case "PUT" -> hasBody ? put(path, route, parameters) : set(path, route, parameters);
+      case "POST" ->
+          hasBody ? post(path, route, parameters) : postWithoutBody(path, route, parameters);
+      case "PUT" ->
+          hasBody ? put(path, route, parameters) : putWithoutBody(path, route, parameters);
       default -> throw new IllegalArgumentException("no method of a call: " + endpoint.method());
     };
   }
 
   /** Adds a POST without a body. */
-  public Routes command(String path, Route route, String... parameters) {
+  public Routes postWithoutBody(String path, Route route, String... parameters) {
     return addChange(HandlerType.POST, path, withoutBody(checked(route, parameters)));
   }
 
   /** Adds a POST that reads the body. */
   public Routes post(String path, Route route, String... parameters) {
-    return addChange(HandlerType.POST, path, budgeted(checked(route, parameters)));
+    return addChange(HandlerType.POST, path, withDocumentBudget(checked(route, parameters)));
   }
 
   /** Adds a PUT that reads the body. */
   public Routes put(String path, Route route, String... parameters) {
-    return addChange(HandlerType.PUT, path, budgeted(checked(route, parameters)));
+    return addChange(HandlerType.PUT, path, withDocumentBudget(checked(route, parameters)));
   }
 
   /** Adds a PUT without a body. */
-  public Routes set(String path, Route route, String... parameters) {
+  public Routes putWithoutBody(String path, Route route, String... parameters) {
     return addChange(HandlerType.PUT, path, withoutBody(checked(route, parameters)));
   }
 
@@ -353,8 +356,8 @@ public final class Routes {
    * Adds a shorter way to GET small values, in addition to {@link #getValue}, for requests without
    * conditions or further parameters.
    */
-  public Routes readValue(String path, MemoryRead route) {
-    keys.addRead(
+  public Routes getValueFromMemory(String path, MemoryRead route) {
+    keys.addMemoryRead(
         path,
         (exchange, key) ->
             PastBucket.namedIn(key.text()).isEmpty()
@@ -392,7 +395,7 @@ public final class Routes {
   /** Adds PUT of the keys below a path, with a non-blocking route for common requests. */
   public Routes putKey(
       String path, NonBlockingRoute nonBlocking, KeyRoute route, String... parameters) {
-    List<String> known = known(parameters);
+    List<String> known = allowedParameters(parameters);
     addNonBlocking(
         "PUT",
         path,
@@ -437,7 +440,7 @@ public final class Routes {
    * Subjects a route to the memory budget for documents. Routes for nodes are exempt, since nodes
    * must reach each other whatever clients send.
    */
-  private Route budgeted(Route route) {
+  private Route withDocumentBudget(Route route) {
     return access == Access.NODES ? route : exchange -> keys.documents().run(exchange, route);
   }
 
@@ -456,18 +459,18 @@ public final class Routes {
     List.of("GET", "HEAD", "PUT").forEach(method -> keys.addNonBlocking(method, AWS, nonBlocking));
     for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS")) {
       add(method, AWS, withDocument((exchange, key) -> route.handle(exchange)));
-      addList(method, AWS, budgeted(route));
+      addList(method, AWS, withDocumentBudget(route));
     }
     return this;
   }
 
   /** Gives the matching S3 GETs to a route that may wait without a thread. */
-  public void awsLater(Predicate<Exchange> which, AsyncRoute route) {
-    keys.addLater(AWS, which, route);
+  public void awsAsync(Predicate<Exchange> which, AsyncRoute route) {
+    keys.addAsync(AWS, which, route);
   }
 
   /** The parameters that a request for a key may have. */
-  private List<String> known(String... parameters) {
+  private List<String> allowedParameters(String... parameters) {
     List<String> known = Lists.asList("key", parameters);
     return access == Access.PER_KEY_OR_SIGNED
         ? Stream.concat(known.stream(), UrlSignature.PARAMETERS.stream()).toList()
@@ -475,14 +478,14 @@ public final class Routes {
   }
 
   private Routes addKey(String method, String path, KeyRoute route, String... parameters) {
-    List<String> known = known(parameters);
+    List<String> known = allowedParameters(parameters);
     return add(
         method,
         path,
         (exchange, key) -> {
           exchange.query().requireOnly(known);
           if (isRepair(exchange)) {
-            control.requireSecretBesideLocks(exchange);
+            control.requireSecretIfLocksExist(exchange);
           }
           route.handle(exchange, key);
         });
@@ -581,8 +584,8 @@ public final class Routes {
         method,
         path,
         (exchange, status) -> {
-          answer(exchange, access.needsAdmin() ? besideLocks(route) : route);
-          AdminLog.ended(exchange, status.getAsInt());
+          answer(exchange, access.needsAdmin() ? requiringSecretIfLocksExist(route) : route);
+          AdminLog.logIfAdminChange(exchange, status.getAsInt());
         });
     return this;
   }
@@ -591,10 +594,11 @@ public final class Routes {
    * Wraps an admin route that changes something. While any bucket has object lock, a route for
    * nodes and a request that gives up data need the cluster's secret.
    */
-  private Route besideLocks(Route route) {
+  private Route requiringSecretIfLocksExist(Route route) {
     return exchange -> {
-      if (access == Access.NODES || GIVING_UP.stream().anyMatch(exchange.query()::flag)) {
-        control.requireSecretBesideLocks(exchange);
+      if (access == Access.NODES
+          || DATA_LOSS_PARAMETERS.stream().anyMatch(exchange.query()::flag)) {
+        control.requireSecretIfLocksExist(exchange);
       }
       route.handle(exchange);
     };

@@ -4,7 +4,7 @@ import io.kittenfs.http.Failures;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.Query;
-import io.kittenfs.http.jetty.LastingFields;
+import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import io.kittenfs.model.Key;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;
@@ -27,16 +27,16 @@ final class ServerErrors extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ServerErrors.class);
 
   /** An empty query that is used instead of the request's own, which may be malformed. */
-  private static final Query UNREADABLE = new Query(null);
+  private static final Query EMPTY_QUERY = new Query(null);
 
-  private static final String ANSWERED = ServerErrors.class.getName();
+  private static final String ANSWERED_ATTRIBUTE = ServerErrors.class.getName();
 
   /**
    * Whether a request got its response here. Jetty counts such a request as failed, even though it
    * was answered.
    */
   static boolean hasAnswered(Request request) {
-    return request.getAttribute(ANSWERED) != null;
+    return request.getAttribute(ANSWERED_ATTRIBUTE) != null;
   }
 
   @Override
@@ -53,8 +53,8 @@ final class ServerErrors extends ErrorHandler {
       Throwable cause,
       Callback callback) {
     String requestId =
-        LastingFields.addRequestId(request, response)
-            .orElseGet(() -> LastingFields.requestId(request, response));
+        FieldsKeptOnReset.addRequestId(request, response)
+            .orElseGet(() -> FieldsKeptOnReset.requestId(request, response));
     // A client that hangs up is no error of this node.
     if (status == HttpStatus.INTERNAL_SERVER_ERROR_500 && !(cause instanceof EofException)) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
@@ -67,7 +67,7 @@ final class ServerErrors extends ErrorHandler {
                 : detail(status, message),
             response.getHeaders(),
             requestId);
-    request.setAttribute(ANSWERED, true);
+    request.setAttribute(ANSWERED_ATTRIBUTE, true);
     response.setStatus(status);
     if (!request.getConnectionMetaData().isPersistent()) {
       // The method of a request that could not be parsed is unknown. The sender of a HEAD expects
@@ -83,7 +83,7 @@ final class ServerErrors extends ErrorHandler {
   private static byte[] body(
       int status, String detail, HttpFields.Mutable headers, String requestId) {
     Problem problem = status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail);
-    byte[] body = Json.bytes(problem.document(requestId), UNREADABLE);
+    byte[] body = Json.bytes(problem.document(requestId), EMPTY_QUERY);
     headers.put(HttpHeader.CONTENT_TYPE, Problem.contentType());
     headers.put(HttpHeader.CONTENT_LENGTH, body.length);
     headers.put(HttpHeader.CACHE_CONTROL, "no-store");

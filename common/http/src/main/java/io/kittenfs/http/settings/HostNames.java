@@ -33,12 +33,12 @@ public final class HostNames {
   public HostNames(Collection<String> allowed, Collection<String> domains) {
     this.own =
         Stream.concat(allowed.stream(), domains.stream())
-            .map(HostNames::normal)
+            .map(HostNames::normalize)
             .collect(Collectors.toUnmodifiableSet());
     this.allowed = own.stream().map(HostNames::pattern).toList();
     this.domains =
         domains.stream()
-            .map(domain -> "." + normal(domain))
+            .map(domain -> "." + normalize(domain))
             .sorted(Comparator.comparing(String::length).reversed())
             .toList();
   }
@@ -51,14 +51,14 @@ public final class HostNames {
             .collect(Collectors.joining("[^.]*")));
   }
 
-  private static String normal(String name) {
+  private static String normalize(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
   }
 
   private static Optional<String> name(String host) {
     try {
-      return Optional.of(normal(HostAndPort.fromString(host.strip()).getHost()));
+      return Optional.of(normalize(HostAndPort.fromString(host.strip()).getHost()));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
@@ -95,11 +95,11 @@ public final class HostNames {
   }
 
   /** Whether a host is unknown, and looks like the name of a bucket followed by a domain. */
-  public boolean mayHideBucket(String host) {
+  public boolean looksLikeBucketHost(String host) {
     int dot = host.indexOf('.');
     return dot > 0
         && !isOfNode(host)
         && bucketIn(host).isEmpty()
-        && BucketName.isValid(normal(host.substring(0, dot)));
+        && BucketName.isValid(normalize(host.substring(0, dot)));
   }
 }

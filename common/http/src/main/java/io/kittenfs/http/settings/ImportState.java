@@ -13,7 +13,7 @@ public interface ImportState {
   ImportState NONE = new ImportState() {};
 
   /** The route that calls {@link #markCompared}. */
-  String COMPARED = "/import:compared";
+  String MARK_COMPARED_PATH = "/import:compared";
 
   /** Whether the server must serve no client yet. Does not wait. */
   default boolean isRunning() {

@@ -41,7 +41,7 @@ public record S3Settings(
           List.of(),
           Optional.empty(),
           false,
-          LockRule.DEFAULT_MAX,
+          LockRule.DEFAULT_MAX_RETENTION,
           false,
           Optional.empty(),
           Map.of());

@@ -78,7 +78,7 @@ class WhoMayDoWhatTest {
   }
 
   private void addTo(Routes routes) {
-    routes.get("/secret", this::answer).command("/act", this::answer, "how");
+    routes.get("/secret", this::answer).postWithoutBody("/act", this::answer, "how");
     routes.openTo(Access.READERS).get("/status", this::answer);
     routes
         .openTo(Access.PER_KEY)

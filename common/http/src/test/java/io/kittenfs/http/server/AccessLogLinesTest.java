@@ -87,7 +87,7 @@ class AccessLogLinesTest {
               return NonBlockingRoute.ANSWERED;
             },
             (exchange, key) -> write(exchange, "usual"))
-        .readValue(
+        .getValueFromMemory(
             "/kv",
             (exchange, key) -> {
               write(exchange, "fast");
@@ -106,7 +106,7 @@ class AccessLogLinesTest {
                     exchange,
                     routes.control().sign(exchange, "GET", "a", Duration.ofDays(1)).query()))
         .get("/broken", AccessLogLinesTest::breakOff)
-        .getLater("/later", exchange -> exchange.sendPiece(new byte[7]))
+        .getAsync("/later", exchange -> exchange.sendPiece(new byte[7]))
         .getMetrics("/metrics", () -> null)
         .delete("/tokens/{id}", exchange -> exchange.status(204));
   }

@@ -34,7 +34,7 @@ class ClientsThatWaitIT {
   private HttpService service;
 
   private void start(Duration idle, TlsFiles tls) {
-    service = ImpatientService.start(idle, tls, routes -> routes.getLater("/wait", this::hold));
+    service = ImpatientService.start(idle, tls, routes -> routes.getAsync("/wait", this::hold));
   }
 
   @AfterEach

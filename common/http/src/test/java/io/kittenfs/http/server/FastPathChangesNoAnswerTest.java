@@ -50,11 +50,11 @@ class FastPathChangesNoAnswerTest {
   @BeforeAll
   static void start() {
     fast = serve();
-    System.setProperty(Http1Connections.OFF, "true");
+    System.setProperty(Http1Connections.DISABLE_FAST_PATH_PROPERTY, "true");
     try {
       usual = serve();
     } finally {
-      System.clearProperty(Http1Connections.OFF);
+      System.clearProperty(Http1Connections.DISABLE_FAST_PATH_PROPERTY);
     }
   }
 
@@ -79,7 +79,7 @@ class FastPathChangesNoAnswerTest {
                     "/kv",
                     (exchange, key, none) -> answer(exchange, key),
                     FastPathChangesNoAnswerTest::echo)
-                .readValue(
+                .getValueFromMemory(
                     "/kv",
                     (exchange, key) -> {
                       FAST_READS.increment();

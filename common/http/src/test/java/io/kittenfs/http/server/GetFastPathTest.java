@@ -41,7 +41,7 @@ class GetFastPathTest {
                         "/kv",
                         (exchange, key, none) -> answer(exchange, "usual"),
                         (exchange, key) -> write(exchange, "usual"))
-                    .readValue("/kv", GetFastPathTest::read));
+                    .getValueFromMemory("/kv", GetFastPathTest::read));
   }
 
   private static boolean read(Exchange exchange, Key key) throws IOException {

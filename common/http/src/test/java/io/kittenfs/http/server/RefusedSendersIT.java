@@ -28,10 +28,10 @@ class RefusedSendersIT {
 
   @ParameterizedTest
   @CsvSource({
-    "POST /act, Content-Length: 1000, " + ThreadBudget.REQUESTS,
-    "DELETE /keys/one, Content-Length: 1000, " + ThreadBudget.CLIENT_BODIES,
+    "POST /act, Content-Length: 1000, " + ThreadBudget.ALL_REQUEST_THREADS,
+    "DELETE /keys/one, Content-Length: 1000, " + ThreadBudget.THREADS_FOR_CLIENT_BODIES,
     // Open without a token.
-    "GET /open, Transfer-Encoding: chunked, " + ThreadBudget.REQUESTS
+    "GET /open, Transfer-Encoding: chunked, " + ThreadBudget.ALL_REQUEST_THREADS
   })
   void holdNoThreadForLong(String request, String body, int threads) throws IOException {
     HttpSettings patient =
@@ -54,7 +54,7 @@ class RefusedSendersIT {
             () -> NodeIdentity.ofMaster(Optional.empty()),
             routes ->
                 routes
-                    .command("/act", exchange -> exchange.status(204))
+                    .postWithoutBody("/act", exchange -> exchange.status(204))
                     .deleteKey("/keys", (exchange, key) -> exchange.status(204))
                     .openTo(Access.EVERYBODY)
                     .get("/open", exchange -> exchange.status(204)))) {

@@ -58,7 +58,7 @@ class UploadsThatWaitForAThreadTest {
 
   @Test
   void areTakenAllTheSame() throws IOException {
-    for (int i = 0; i < ThreadBudget.CLIENT_BODIES + 2; i++) {
+    for (int i = 0; i < ThreadBudget.THREADS_FOR_CLIENT_BODIES + 2; i++) {
       Socket client = new Socket(InetAddress.getLoopbackAddress(), service.port());
       clients.add(client);
       client.setSoTimeout((int) GenerousWaits.TIMEOUT.toMillis());

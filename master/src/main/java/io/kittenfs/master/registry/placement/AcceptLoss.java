@@ -23,6 +23,6 @@ public record AcceptLoss(List<Integer> slots, SortedSet<Integer> groups)
     }
     return lost.isEmpty()
         ? now.answer(0)
-        : now.reassigned(lost, groups).changed().answer(lost.size());
+        : now.reassigned(lost, groups).withNextVersion().answer(lost.size());
   }
 }

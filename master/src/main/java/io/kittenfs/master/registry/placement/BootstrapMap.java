@@ -19,7 +19,7 @@ public record BootstrapMap(SortedSet<Integer> groups) implements RegistryCommand
       return now.answer(false);
     }
     return now.with(SlotAssignments.EMPTY.bootstrapped(Planner.spreadAll(groups)))
-        .changed()
+        .withNextVersion()
         .answer(true);
   }
 }

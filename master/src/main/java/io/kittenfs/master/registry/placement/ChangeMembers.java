@@ -27,7 +27,7 @@ public record ChangeMembers(int group, Group.Change before, Group.Change after)
         || (after != null && !isPossible(now, row.group()))) {
       return now.answer(false);
     }
-    return now.with(row.with(row.group().withChange(after))).changed().answer(true);
+    return now.with(row.with(row.group().withChange(after))).withNextVersion().answer(true);
   }
 
   private boolean isPossible(RegistrySnapshot now, Group known) {

@@ -55,7 +55,7 @@ public record CreateGroups(
         || !now.everyWorkerReported()) {
       return now.answer(false);
     }
-    RegistrySnapshot after = now.changed();
+    RegistrySnapshot after = now.withNextVersion();
     for (int position = 0; position < leaders.size(); position++) {
       int leader = leaders.get(position);
       Group group =

@@ -39,6 +39,6 @@ public record PreferLeader(int group, int worker) implements RegistryCommand<Voi
     }
     return known.preferred() == worker
         ? now.answer(null)
-        : now.with(row.with(known.withPreferred(worker))).changed().answer(null);
+        : now.with(row.with(known.withPreferred(worker))).withNextVersion().answer(null);
   }
 }

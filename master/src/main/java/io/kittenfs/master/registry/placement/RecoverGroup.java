@@ -36,7 +36,7 @@ public record RecoverGroup(Group before, PeerId member, UUID name)
     }
     return now.with(now.slots().unconfirmed(before.id()))
         .with(GroupRow.created(before.recovered(name, member)))
-        .changed()
+        .withNextVersion()
         .answer(null);
   }
 }

@@ -42,7 +42,7 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
     return (slots.isEmpty() ? now : now.reassigned(slots, successors(now)))
         .with(member.tombstone())
         .with(now.rebalance().reactivated())
-        .changed()
+        .withNextVersion()
         .answer(slots.size());
   }
 

@@ -36,7 +36,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
    * After this time without a login or a request, a person has no session. It includes a margin,
    * because only the day of a use is recorded.
    */
-  private static final Duration IDLE = Session.MAX_LENGTH_FOR_PERSON.plusDays(2);
+  private static final Duration IDLE_PERSON_AGE = Session.MAX_LENGTH_FOR_PERSON.plusDays(2);
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot now) {
@@ -103,8 +103,12 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         row.tokens().stream().filter(it -> it.id().equals(token.id())).findAny();
     if (stored.isEmpty()) {
       TokenRow before =
-          token.account().person().map(person -> readyFor(person, token, row)).orElse(row);
-      requirePlace(before, token);
+          token
+              .account()
+              .person()
+              .map(person -> prepareForNewPerson(person, token, row))
+              .orElse(row);
+      requireMayAdd(before, token);
       return before.with(token);
     }
     long revision = stored.get().account().revision();
@@ -124,7 +128,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
    * exists already, or was removed after this login was issued. If the limit on tokens is near,
    * deletes one idle person who has no valid key and no session.
    */
-  private TokenRow readyFor(Person person, Credential token, TokenRow row) {
+  private TokenRow prepareForNewPerson(Person person, Credential token, TokenRow row) {
     if (row.find(person::owns).isPresent()) {
       throw outdated(token.name());
     }
@@ -135,7 +139,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
           ErrorCode.FORBIDDEN,
           token.name() + " was removed here after the provider issued this token. Log in again.");
     }
-    return row.isCrowded(time)
+    return row.isNearLimit(time)
         ? row.find(it -> isIdlePerson(it, row))
             .map(idle -> row.without(idle.id(), time))
             .orElse(row)
@@ -143,7 +147,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   }
 
   private boolean isIdlePerson(Credential token, TokenRow row) {
-    Instant limit = time.minus(IDLE);
+    Instant limit = time.minus(IDLE_PERSON_AGE);
     return token.account().person().filter(it -> it.since() < limit.getEpochSecond()).isPresent()
         && token.createdAt().isBefore(limit)
         && !token.account().is(Account.Flag.DISABLED)
@@ -153,19 +157,19 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         && row.childrenOf(token.id()).stream().allMatch(key -> key.isExpired(time));
   }
 
-  private void requirePlace(TokenRow row, Credential token) {
+  private void requireMayAdd(TokenRow row, Credential token) {
     String parent = token.account().parent();
     if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
       throw outdated(token.name());
     }
     if (change.byUser()
-        && (row.isCrowded(time)
+        && (row.isNearLimit(time)
             || (parent != null && row.childrenOf(parent).size() >= MAX_OWN_CHILDREN))) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
     }
-    for (int parents = 1; parent != null && !parent.equals(Credential.ROOT); parents++) {
+    for (int parents = 1; parent != null && !parent.equals(Credential.ROOT_ID); parents++) {
       String id = parent;
       parent =
           row.find(it -> it.id().equals(id))

@@ -28,12 +28,12 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
   private static final int MAX_BYTES = 1_000_000;
 
   /** The limit for one bucket, because each request for it is compared with its settings. */
-  private static final int MAX_BYTES_OF_ONE = 64_000;
+  private static final int MAX_BYTES_PER_BUCKET = 64_000;
 
   /**
    * The most buckets with rules for writes, so that all these rules fit into one entry of a log.
    */
-  private static final int MAX_WITH_WRITE_RULES = 2_000;
+  private static final int MAX_BUCKETS_WITH_WRITE_RULES = 2_000;
 
   /**
    * The limit in bytes for the event filters of all buckets. They must fit into one log entry
@@ -98,13 +98,13 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
                     "a bucket",
                     WireJson.write(before.ofBucket(name)).length,
                     WireJson.write(next).length,
-                    MAX_BYTES_OF_ONE,
+                    MAX_BYTES_PER_BUCKET,
                     isByWriter);
                 requireConsistent(name, next);
               }
             });
     requireRoom("all buckets", size(before), size(rules), MAX_BYTES, isByWriter);
-    if (rules.writeRules().buckets().size() > MAX_WITH_WRITE_RULES) {
+    if (rules.writeRules().buckets().size() > MAX_BUCKETS_WITH_WRITE_RULES) {
       throw conflict("At most 2,000 buckets can have a quota or versions.");
     }
     if (eventBytes(rules) > Math.max(eventBytes(before), MAX_EVENT_BYTES)) {

@@ -192,7 +192,7 @@ public record RestoreSettings(
    * backup shares the cluster's id or one of its tokens, and is older than tombstones are kept.
    */
   private boolean mayHaveForgotten(RegistrySnapshot now, Set<String> known) {
-    return tokens.savedAt().plus(TokenRow.TOMBSTONE).isBefore(time)
+    return tokens.savedAt().plus(TokenRow.TOMBSTONE_RETENTION).isBefore(time)
         && (Objects.equals(tokens.cluster(), now.view().cluster())
             || tokens.all().stream().map(Credential::id).anyMatch(known::contains));
   }

@@ -35,7 +35,7 @@ public final class ReopenBackoff {
    *
    * @return whether to try again now; if so, an attempt is counted
    */
-  boolean isOver(int group) {
+  boolean isRetryDue(int group) {
     long now = nanoTime.getAsLong();
     Pause pause = pauses.get(group);
     if (pause == null) {
@@ -51,13 +51,13 @@ public final class ReopenBackoff {
 
   /**
    * Whether an attempt may begin now: the first one at once, and later ones after their pause
-   * ({@link #isOver}). Once twice the last pause has passed since the last attempt, the next one
-   * counts as a first attempt again.
+   * ({@link #isRetryDue}). Once twice the last pause has passed since the last attempt, the next
+   * one counts as a first attempt again.
    */
   public boolean mayTry(int group) {
     forget(group, 2);
     boolean isFirst = !pauses.containsKey(group);
-    return isOver(group) || isFirst;
+    return isRetryDue(group) || isFirst;
   }
 
   /** Lets the next attempt begin at once. */

@@ -63,7 +63,10 @@ public final class ReplicaManager implements Closeable {
   private final TaskQueue queue;
   private final Runnable resignAll;
 
-  /** Held while the copy of the solo group opens or closes, so that it follows {@link #wanted}. */
+  /**
+   * Held while the copy of the solo group opens or closes, so that it follows {@link
+   * #copiesWanted}.
+   */
   private final Mutex soloChange;
 
   /**
@@ -72,7 +75,7 @@ public final class ReplicaManager implements Closeable {
    */
   private volatile Member.Vote vote;
 
-  private volatile boolean wanted = true;
+  private volatile boolean copiesWanted = true;
 
   private volatile ConsensusNode node;
   private volatile ReplicaStorage files;
@@ -160,7 +163,7 @@ public final class ReplicaManager implements Closeable {
   }
 
   /** The committed members of a group whose copy here is open; empty while they are unknown. */
-  public Optional<Configuration> agreed(int group) {
+  public Optional<Configuration> agreedMembers(int group) {
     return openLog(group).flatMap(log -> log.state().agreed());
   }
 
@@ -180,7 +183,7 @@ public final class ReplicaManager implements Closeable {
     // The members and the receivers are read before the store. Then the count of missing files is
     // not older than the members that are reported with it, and a move that ends in between shows
     // in the store's slots.
-    Configuration agreed = agreed(group).orElse(null);
+    Configuration agreed = agreedMembers(group).orElse(null);
     Set<Integer> receivers = sendingTo.apply(group);
     GroupReport report = replica.report(view, agreed, receivers);
     return files.divergence(group).isSet() ? report.asDiverged() : report;
@@ -194,19 +197,19 @@ public final class ReplicaManager implements Closeable {
   }
 
   /** Opens the copy of the solo group, and changes its slots as the master orders. */
-  public void changeSolo(HeartbeatReply reply) {
+  public void applyOrdersToSoloGroup(HeartbeatReply reply) {
     Replica solo = solo().orElseThrow();
     // The copy is not opened while it is closing, which takes as long as its slowest request.
     if (solo.state() == ReplicaState.CLOSED || solo.state() == ReplicaState.FAILED) {
       soloChange.run(
           () -> {
-            if (wanted) {
+            if (copiesWanted) {
               solo.tryToOpen();
             }
           });
     }
     Optional<Boolean> changed =
-        solo.ask(store -> store.slots().change(reply.revoked(), reply.assignments()));
+        solo.ask(store -> store.slots().revokeAndAssign(reply.revoked(), reply.assignments()));
     if (changed.orElse(false)) {
       nodes.requestHeartbeat().run();
     }
@@ -231,14 +234,14 @@ public final class ReplicaManager implements Closeable {
                         id ->
                             new Replica(
                                 Group.solo(id),
-                                () -> stores.solo(id),
+                                () -> stores.openSolo(id),
                                 bodies,
                                 Optional::empty,
                                 stores.scheduler())));
   }
 
   /** Applies what a reply of the master says about replicated groups. */
-  public void replied(HeartbeatReply reply) {
+  public void onHeartbeatReply(HeartbeatReply reply) {
     boolean takesPart = identity.view().copies() > 1 || identity.vote().isPresent();
     if (takesPart && vote == null) {
       queue.execute(this::start);
@@ -258,7 +261,7 @@ public final class ReplicaManager implements Closeable {
     for (Group group : identity.view().groups()) {
       replicas
           .find(group.id())
-          .ifPresent(replica -> replica.answered(group, losing.contains(group.id())));
+          .ifPresent(replica -> replica.onMasterReply(group, losing.contains(group.id())));
     }
     if (!reply.groups().isEmpty() || replicas.all().stream().anyMatch(Replica::isLeaving)) {
       queue.execute(() -> follow(reply.groups()));
@@ -271,7 +274,7 @@ public final class ReplicaManager implements Closeable {
 
   private void follow(List<GroupOrder> ordered) {
     if (orders != null) {
-      orders.follow(ordered);
+      orders.carryOut(ordered);
     }
   }
 
@@ -303,7 +306,7 @@ public final class ReplicaManager implements Closeable {
     try {
       VoteKeeper keeper = new VoteKeeper(stores.data(), identity, stores.random());
       if (node == null) {
-        found = keeper.poll();
+        found = keeper.readFromDisk();
         node = nodes.start(found.peer(), keeper.logs(found.peer()), found.port());
       }
       Member.Vote begun = keeper.begin(found, node.port());
@@ -325,7 +328,7 @@ public final class ReplicaManager implements Closeable {
       }
       vote = begun;
       queue.every(UPKEEP_INTERVAL, upkeep::poll);
-      Runnable removeFormer = () -> upkeep.removeFormer(ReplicaSupervisor.FORMER_KEPT);
+      Runnable removeFormer = () -> upkeep.removeFormer(ReplicaSupervisor.FORMER_COPY_RETENTION);
       queue.execute(removeFormer);
       queue.every(Duration.ofHours(1), removeFormer);
       nodes.requestHeartbeat().run();
@@ -342,7 +345,10 @@ public final class ReplicaManager implements Closeable {
   private void prepare(Member.Vote begun) {
     files =
         new ReplicaStorage(
-            new ReplicaDirectories(stores.data(), stores::place, stores::time), node, nodes, begun);
+            new ReplicaDirectories(stores.data(), stores::directoryOf, stores::time),
+            node,
+            nodes,
+            begun);
     Runnable requestHeartbeat = nodes.requestHeartbeat();
     LongSupplier nanoTime = stores.scheduler()::nanoTime;
     orders =
@@ -353,7 +359,7 @@ public final class ReplicaManager implements Closeable {
             files,
             space,
             nanoTime,
-            () -> wanted,
+            () -> copiesWanted,
             resignAll,
             requestHeartbeat);
   }
@@ -370,7 +376,7 @@ public final class ReplicaManager implements Closeable {
   }
 
   private Optional<String> lackOfSpace() {
-    return wanted ? space.problem() : Optional.empty();
+    return copiesWanted ? space.problem() : Optional.empty();
   }
 
   /**
@@ -411,14 +417,14 @@ public final class ReplicaManager implements Closeable {
 
   /** Opens the copies: that of the solo group now, the others soon. */
   public void open() throws IOException {
-    want(true);
+    setCopiesWanted(true);
     queue.execute(() -> replicas.replicated().forEach(replica -> upkeep.open(replica)));
   }
 
-  private void want(boolean isWanted) throws IOException {
+  private void setCopiesWanted(boolean isWanted) throws IOException {
     soloChange.run(
         () -> {
-          wanted = isWanted;
+          copiesWanted = isWanted;
           Optional<Replica> solo = solo();
           if (solo.isPresent() && isWanted) {
             solo.get().open();
@@ -444,7 +450,7 @@ public final class ReplicaManager implements Closeable {
    */
   public void closeReplicas() throws IOException {
     try {
-      want(false);
+      setCopiesWanted(false);
     } finally {
       closeReplicated();
     }
@@ -462,7 +468,7 @@ public final class ReplicaManager implements Closeable {
   /** Closes the copies and the Raft node. Idempotent. */
   @Override
   public void close() throws IOException {
-    wanted = false;
+    copiesWanted = false;
     queue.close(CLOSE_TIMEOUT);
     ConsensusNode started = node;
     try (started) {

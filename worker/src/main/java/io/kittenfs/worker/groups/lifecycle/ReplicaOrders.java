@@ -62,7 +62,7 @@ public final class ReplicaOrders {
    * Carries out the orders of one reply of the master. The master repeats an order to remove a copy
    * until it is done, so the removal of a copy is cancelled if these orders no longer ask for it.
    */
-  void follow(List<GroupOrder> orders) {
+  void carryOut(List<GroupOrder> orders) {
     Set<Integer> leaving =
         orders.stream()
             .filter(GroupOrder::leave)
@@ -72,10 +72,10 @@ public final class ReplicaOrders {
         .filter(replica -> !leaving.contains(replica.group().id()) && !isReplaced(replica.group()))
         .forEach(Replica::cancelRemoval);
     // An order that fails does not stop the others.
-    orders.forEach(order -> TaskFailures.logging(() -> follow(order)));
+    orders.forEach(order -> TaskFailures.runAndLogFailure(() -> carryOut(order)));
     replicas.values().stream()
         .filter(replica -> isReplaced(replica.group()))
-        .forEach(replica -> TaskFailures.logging(() -> end(replica)));
+        .forEach(replica -> TaskFailures.runAndLogFailure(() -> removeReplacedCopy(replica)));
   }
 
   /** Whether this group was recovered under another uuid; never a solo group. */
@@ -87,7 +87,7 @@ public final class ReplicaOrders {
         .isPresent();
   }
 
-  private void end(Replica replica) {
+  private void removeReplacedCopy(Replica replica) {
     Group former = replica.group();
     Group present = identity.view().group(former.id()).orElseThrow();
     if (replica.state() != ReplicaState.LEFT || !isObsolete(present)) {
@@ -112,7 +112,7 @@ public final class ReplicaOrders {
     boolean hasCopies =
         present.isDissolved()
             || (present.peers().size() >= present.copies() && present.change() == null);
-    return !files.isMember(present) && (hasCopies || files.isToJoin(present));
+    return !files.isMember(present) && (hasCopies || files.isJoining(present));
   }
 
   private void recover(Replica replica, Group group) {
@@ -145,12 +145,12 @@ public final class ReplicaOrders {
     }
   }
 
-  private void follow(GroupOrder order) {
+  private void carryOut(GroupOrder order) {
     Group group = order.group();
     Optional<Replica> known = Optional.ofNullable(replicas.get(group.id()));
     if (known.filter(replica -> !replica.isOf(group)).isPresent()) {
       boolean isLater = group.recoveries() > known.get().group().recoveries();
-      if (order.create() && isLater && files.isWanted(group)) {
+      if (order.create() && isLater && files.isMemberOrJoining(group)) {
         recover(known.get(), group);
       }
       return;
@@ -160,9 +160,9 @@ public final class ReplicaOrders {
       return;
     }
     if (known.isEmpty() && space.isEnough()) {
-      begin(order);
+      createCopy(order);
     }
-    known.filter(Replica::leads).ifPresent(leader -> lead(leader, order));
+    known.filter(Replica::leads).ifPresent(leader -> applyOrderAsLeader(leader, order));
   }
 
   /**
@@ -171,11 +171,11 @@ public final class ReplicaOrders {
    * @throws KittenException when the group does not accept commands now, or still has slots when it
    *     should be dissolved
    */
-  private void lead(Replica leader, GroupOrder order) {
+  private void applyOrderAsLeader(Replica leader, GroupOrder order) {
     Group group = order.group();
     Consensus log = files.log(group.id()).orElseThrow();
     if (leader
-        .ask(store -> store.slots().change(order.revoked(), order.assignments()))
+        .ask(store -> store.slots().revokeAndAssign(order.revoked(), order.assignments()))
         .orElse(false)) {
       requestHeartbeat.run();
     }
@@ -187,14 +187,14 @@ public final class ReplicaOrders {
       LOGGER.info("Group {} holds an election, so that its members can change", group.id());
       log.raiseTerm(order.term());
     } else if (group.change() != null
-        && log.state().agreed().filter(now -> now.isOf(group.peers())).isPresent()) {
+        && log.state().agreed().filter(now -> now.hasVoters(group.peers())).isPresent()) {
       log.changeMembers(group.peers(), group.votersAfterChange());
     }
   }
 
-  private void begin(GroupOrder order) {
+  private void createCopy(GroupOrder order) {
     Group group = order.group();
-    if (files.isToJoin(group)) {
+    if (files.isJoining(group)) {
       LOGGER.info("This worker joins group {}", group.id());
     } else if (!order.create() || group.recoveries() > 0) {
       // A recovered group continues with an existing copy, and never with an empty one.
@@ -202,7 +202,7 @@ public final class ReplicaOrders {
         recoverWithRetired(group);
       }
       return;
-    } else if (!files.isWanted(group)) {
+    } else if (!files.isMemberOrJoining(group)) {
       LOGGER.warn("Group {} names another peer ID of this worker than its present one", group.id());
       return;
     }
@@ -230,7 +230,7 @@ public final class ReplicaOrders {
             .filter(told -> told.configuration() >= group.configuration())
             .orElse(group);
     try {
-      if (files.isWanted(known) || !files.mayBeGivenUp(group, order.term())) {
+      if (files.isMemberOrJoining(known) || !files.mayBeGivenUp(group, order.term())) {
         replica.cancelRemoval();
         return;
       }

@@ -58,11 +58,11 @@ public final class ReplicaSpace {
     // A closed copy cannot compact its database. So the copies stay open with less free space
     // while they have dead rows, which a compaction will free.
     long closesBelow = Math.max(minFree / 4, minFree / 2 - deadBytes.getAsLong());
-    isEnough = fault.get().isEmpty() && free >= (wasEnough ? closesBelow : enoughAgain());
+    isEnough = fault.get().isEmpty() && free >= (wasEnough ? closesBelow : reopenThresholdBytes());
     return isEnough != wasEnough;
   }
 
-  private long enoughAgain() {
+  private long reopenThresholdBytes() {
     return minFree - minFree / 4;
   }
 
@@ -78,16 +78,18 @@ public final class ReplicaSpace {
 
   /** A message that says why copies may not take part, and what to do; empty while they may. */
   Optional<String> problem() {
-    return isEnough ? Optional.empty() : Optional.of(fault.get().orElseGet(this::sentence));
+    return isEnough
+        ? Optional.empty()
+        : Optional.of(fault.get().orElseGet(this::lackOfSpaceMessage));
   }
 
-  private String sentence() {
+  private String lackOfSpaceMessage() {
     return "Only "
         + freeMebibytes()
         + " MiB are free on this worker's disk, and --min-free is "
         + minFree / MEBIBYTE
         + " MiB, so its copies of replicated groups are closed. They open again when "
-        + (enoughAgain() + MEBIBYTE - 1) / MEBIBYTE
+        + (reopenThresholdBytes() + MEBIBYTE - 1) / MEBIBYTE
         + " MiB are free: free some space, or restart the worker with a lower --min-free.";
   }
 }

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaSupervisor {
   /** How long former copies are kept while there is space for them. */
-  static final Duration FORMER_KEPT = Duration.ofDays(1);
+  static final Duration FORMER_COPY_RETENTION = Duration.ofDays(1);
 
   /** The longest pause before a failed copy is opened again. */
   static final Duration MAX_PAUSE = Duration.ofMinutes(5);
@@ -126,7 +126,7 @@ public final class ReplicaSupervisor {
   }
 
   private boolean isDue(int group) {
-    return wanted.getAsBoolean() && reopenings.isOver(group);
+    return wanted.getAsBoolean() && reopenings.isRetryDue(group);
   }
 
   /**

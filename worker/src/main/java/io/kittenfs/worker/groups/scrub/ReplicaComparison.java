@@ -33,7 +33,7 @@ record ReplicaComparison(
     SortedSet<Integer> largest = new TreeSet<>();
     answers.forEach(
         (worker, answer) -> {
-          SortedSet<Integer> same = same(answer, answers);
+          SortedSet<Integer> same = workersAgreeingWith(answer, answers);
           if (same.size() > largest.size()) {
             largest.clear();
             largest.addAll(same);
@@ -57,7 +57,8 @@ record ReplicaComparison(
                 worker, "it differs from another copy, and no majority shows which one is right");
           }
         });
-    return new ReplicaComparison(agreeing, wrong, differ ? Math.max(1, slots(compared)) : 0);
+    return new ReplicaComparison(
+        agreeing, wrong, differ ? Math.max(1, countDifferingSlots(compared)) : 0);
   }
 
   /**
@@ -72,12 +73,13 @@ record ReplicaComparison(
         .filter(
             worker ->
                 !answers.get(worker).rest().equals(right.rest())
-                    || slots(List.of(answers.get(worker), right)) > 1)
+                    || countDifferingSlots(List.of(answers.get(worker), right)) > 1)
         .findFirst();
   }
 
   /** The workers whose copies equal this one, including its own; none when it is damaged. */
-  private static SortedSet<Integer> same(ReplicaDigest one, Map<Integer, ReplicaDigest> answers) {
+  private static SortedSet<Integer> workersAgreeingWith(
+      ReplicaDigest one, Map<Integer, ReplicaDigest> answers) {
     SortedSet<Integer> same = new TreeSet<>();
     answers.forEach(
         (worker, answer) -> {
@@ -93,11 +95,11 @@ record ReplicaComparison(
   }
 
   private static String difference(ReplicaDigest one, ReplicaDigest other) {
-    int slots = slots(List.of(one, other));
+    int slots = countDifferingSlots(List.of(one, other));
     return slots == 0 ? "data that belongs to no slot" : slots + " of its slots";
   }
 
-  private static int slots(List<ReplicaDigest> copies) {
+  private static int countDifferingSlots(List<ReplicaDigest> copies) {
     return (int)
         copies.stream()
             .flatMap(copy -> copy.slots().keySet().stream())

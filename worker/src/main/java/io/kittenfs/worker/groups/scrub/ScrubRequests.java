@@ -24,7 +24,7 @@ record ScrubRequests(NodeHttp http) {
    * Notifies a member that its copy has diverged, so that it keeps the copy for the operator. A
    * member of an earlier release refuses this request, which also leaves its copy in place.
    */
-  void keep(NodeAddress member, int group, long checkpoint) {
+  void markDiverged(NodeAddress member, int group, long checkpoint) {
     http.call(member, Endpoints.QUARANTINE.with(group, checkpoint, true), DEADLINE);
   }
 

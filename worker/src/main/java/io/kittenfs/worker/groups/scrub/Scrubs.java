@@ -35,17 +35,17 @@ import org.slf4j.LoggerFactory;
  * by many threads.
  */
 public final class Scrubs implements Closeable {
-  private static final Duration PACE = Duration.ofHours(1);
+  private static final Duration INTERVAL = Duration.ofHours(1);
 
   /** The pause after a comparison for which not all members answered. */
-  private static final Duration PACE_WITHOUT_ALL = Duration.ofMinutes(1);
+  private static final Duration INTERVAL_AFTER_MISSING_ANSWERS = Duration.ofMinutes(1);
 
   /** The pause while a copy is wrong and not known to be repaired. */
-  private static final Duration PACE_WHILE_WRONG = Duration.ofSeconds(15);
+  private static final Duration INTERVAL_WHILE_WRONG = Duration.ofSeconds(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration ANSWERS = Duration.ofSeconds(10);
-  private static final Duration ANSWERS_PACE = Duration.ofMillis(200);
+  private static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration DIGEST_RETRY_PAUSE = Duration.ofMillis(200);
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrubs.class);
 
   private final Replicas replicas;
@@ -56,10 +56,10 @@ public final class Scrubs implements Closeable {
   private final TaskQueue queue;
 
   /** The groups to compare soon, and whether the members also verify their disks. */
-  private final Map<Integer, Boolean> asked = new ConcurrentHashMap<>();
+  private final Map<Integer, Boolean> requestedGroups = new ConcurrentHashMap<>();
 
   // Only the queue uses this field.
-  private final Map<Integer, Last> lasts = new TreeMap<>();
+  private final Map<Integer, Last> lastComparisons = new TreeMap<>();
 
   /**
    * The result of the last comparison.
@@ -99,7 +99,7 @@ public final class Scrubs implements Closeable {
       throw new KittenException(
           ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
     }
-    asked.merge(group, verify, Boolean::logicalOr);
+    requestedGroups.merge(group, verify, Boolean::logicalOr);
     queue.execute(() -> tryToPoll(replica));
   }
 
@@ -120,18 +120,20 @@ public final class Scrubs implements Closeable {
     int group = replica.group().id();
     if (replica.leads()) {
       Last last =
-          lasts.computeIfAbsent(group, begun -> new Last(scheduler.nanoTime(), Map.of(), PACE));
-      if (asked.containsKey(group) || isDue(last, replica)) {
-        Boolean verify = asked.remove(group);
+          lastComparisons.computeIfAbsent(
+              group, begun -> new Last(scheduler.nanoTime(), Map.of(), INTERVAL));
+      if (requestedGroups.containsKey(group) || isDue(last, replica)) {
+        Boolean verify = requestedGroups.remove(group);
         // The time is recorded before the comparison, so that a comparison that throws is not
         // repeated at once.
-        lasts.put(group, new Last(scheduler.nanoTime(), last.wrong(), PACE_WITHOUT_ALL));
+        lastComparisons.put(
+            group, new Last(scheduler.nanoTime(), last.wrong(), INTERVAL_AFTER_MISSING_ANSWERS));
         compare(replica, Boolean.TRUE.equals(verify), last.wrong());
       }
       return;
     }
-    lasts.remove(group);
-    asked.remove(group);
+    lastComparisons.remove(group);
+    requestedGroups.remove(group);
     replica.setDivergentSlots(0);
     if (replica.damage().isPresent()) {
       replicas.leaderElsewhere(group).ifPresent(leader -> members.scrub(leader, group));
@@ -158,8 +160,11 @@ public final class Scrubs implements Closeable {
     Map<Integer, ReplicaDigest> answers = answers(replica, checkpoint);
     ReplicaComparison found = ReplicaComparison.of(replica.group().members().size(), answers);
     boolean areAll = answers.keySet().containsAll(replica.group().members());
-    Duration pace = !found.wrong().isEmpty() ? PACE_WHILE_WRONG : areAll ? PACE : PACE_WITHOUT_ALL;
-    lasts.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
+    Duration pace =
+        !found.wrong().isEmpty()
+            ? INTERVAL_WHILE_WRONG
+            : areAll ? INTERVAL : INTERVAL_AFTER_MISSING_ANSWERS;
+    lastComparisons.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
     replica.setDivergentSlots(found.divergentSlots());
     report(group, wrongBefore, found.wrong(), answers.keySet());
     if (found.agreeing().isEmpty()) {
@@ -168,7 +173,9 @@ public final class Scrubs implements Closeable {
     String own = found.wrong().get(self);
     Optional<Integer> diverged = found.diverged(answers);
     if (diverged.isPresent()) {
-      diverged.flatMap(this::address).ifPresent(member -> members.keep(member, group, checkpoint));
+      diverged
+          .flatMap(this::address)
+          .ifPresent(member -> members.markDiverged(member, group, checkpoint));
     } else if (own != null) {
       // The leader's own copy is wrong. It records the damage and hands the leadership over; as a
       // follower, it then asks the new leader for a comparison, which gets the copy replaced.
@@ -189,7 +196,7 @@ public final class Scrubs implements Closeable {
     long begun = scheduler.nanoTime();
     while (!missing.isEmpty()
         && !queue.isStopped()
-        && scheduler.nanoTime() - begun < ANSWERS.toNanos()) {
+        && scheduler.nanoTime() - begun < DIGEST_TIMEOUT.toNanos()) {
       for (int worker : List.copyOf(missing)) {
         try {
           answer(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
@@ -199,7 +206,7 @@ public final class Scrubs implements Closeable {
         }
       }
       if (!missing.isEmpty()) {
-        scheduler.sleepUninterruptibly(ANSWERS_PACE);
+        scheduler.sleepUninterruptibly(DIGEST_RETRY_PAUSE);
       }
     }
     return answers;
@@ -232,6 +239,6 @@ public final class Scrubs implements Closeable {
   /** Waits for a running comparison. Idempotent. */
   @Override
   public void close() {
-    queue.close(ANSWERS.plus(ANSWERS));
+    queue.close(DIGEST_TIMEOUT.plus(DIGEST_TIMEOUT));
   }
 }

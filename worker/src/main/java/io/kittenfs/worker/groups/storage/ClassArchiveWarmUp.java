@@ -32,12 +32,12 @@ import java.util.stream.Stream;
  */
 public final class ClassArchiveWarmUp {
   /** The system property of a process that creates an archive of classes. */
-  private static final String REQUEST = "kittenfs.rehearsal";
+  private static final String REQUEST_PROPERTY = "kittenfs.rehearsal";
 
   private static final List<PeerId> PEERS =
       Stream.of(0, 1, 2).map(worker -> new PeerId(worker, "0000000" + worker)).toList();
   private static final Group GROUP = Group.replicated(1 << 16, new UUID(0, 1), PEERS, 0);
-  private static final Duration ELECTION = Duration.ofMillis(300);
+  private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(300);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Path directory;
@@ -50,7 +50,7 @@ public final class ClassArchiveWarmUp {
 
   /** Runs the group if this process creates an archive of classes; takes some seconds. */
   public static void ifRequested() throws IOException {
-    if (Boolean.getBoolean(REQUEST)) {
+    if (Boolean.getBoolean(REQUEST_PROPERTY)) {
       new ClassArchiveWarmUp(Files.createTempDirectory("rehearsal")).run();
     }
   }
@@ -74,8 +74,8 @@ public final class ClassArchiveWarmUp {
             "127.0.0.1",
             0,
             self,
-            ELECTION,
-            ELECTION.multipliedBy(2),
+            ELECTION_TIMEOUT,
+            ELECTION_TIMEOUT.multipliedBy(2),
             RatisSettings.Compaction.DEFAULT,
             new NodeTls(TlsFiles.NONE),
             () -> false);

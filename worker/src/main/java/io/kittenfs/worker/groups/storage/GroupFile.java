@@ -46,15 +46,15 @@ public record GroupFile(Group group, PeerId peer, long incarnation, boolean begu
     SyncedFile.replace(directory.resolve(NAME), WireJson.write(this));
   }
 
-  GroupFile whenBegun() {
+  GroupFile asBegun() {
     return new GroupFile(group, peer, incarnation, true);
   }
 
-  GroupFile of(Group changed) {
+  GroupFile withGroup(Group changed) {
     return new GroupFile(changed, peer, incarnation, begun);
   }
 
-  GroupFile startedAs(long start) {
+  GroupFile withIncarnation(long start) {
     return new GroupFile(group, peer, start, begun);
   }
 }

@@ -18,7 +18,9 @@ public final class OpenableStore extends Openable<Store> implements StoreAccess 
 
   /** Whether the store is open but refuses writes, because its disk failed. */
   public boolean hasFailed() {
-    return ask(Store::logStatus).filter(log -> log.role() == LogStatus.Role.STOPPED).isPresent();
+    return applyIfOpen(Store::logStatus)
+        .filter(log -> log.role() == LogStatus.Role.STOPPED)
+        .isPresent();
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class ReplicaDirectories {
   }
 
   /** The directory of a group's copy. */
-  Path place(int group) {
+  Path directoryOf(int group) {
     return places.apply(group);
   }
 
@@ -55,7 +55,7 @@ public final class ReplicaDirectories {
    * @throws IOException when it cannot be read
    */
   Optional<GroupFile> find(int group) throws IOException {
-    return GroupFile.load(place(group));
+    return GroupFile.load(directoryOf(group));
   }
 
   /**
@@ -84,13 +84,13 @@ public final class ReplicaDirectories {
     GroupFile file = file(group.id());
     boolean isMember = group.peers().contains(file.peer());
     if (isMember && !new HashSet<>(group.peers()).equals(new HashSet<>(file.group().peers()))) {
-      save(file.of(group));
+      save(file.withGroup(group));
     }
   }
 
   /** Replaces the {@code group.json} of a copy, durably when this returns. */
   void save(GroupFile file) throws IOException {
-    file.save(place(file.group().id()));
+    file.save(directoryOf(file.group().id()));
   }
 
   /**
@@ -101,7 +101,7 @@ public final class ReplicaDirectories {
   Optional<VoteKeeper.OnDisk> retired(int group, PeerId self) throws IOException {
     Optional<GroupFile> present = find(group);
     if (present.filter(file -> !file.peer().equals(self)).isPresent()) {
-      return Optional.of(new VoteKeeper.OnDisk(place(group), present.get()));
+      return Optional.of(new VoteKeeper.OnDisk(directoryOf(group), present.get()));
     }
     if (present.filter(file -> file.group().peers().contains(self)).isPresent()
         || !Files.isDirectory(former)) {
@@ -124,19 +124,19 @@ public final class ReplicaDirectories {
         retired(group, self).map(VoteKeeper.OnDisk::directory).filter(it -> it.startsWith(former));
     if (aside.isPresent()) {
       giveUp(group);
-      Files.move(aside.get(), place(group));
-      Directories.sync(place(group).getParent());
+      Files.move(aside.get(), directoryOf(group));
+      Directories.sync(directoryOf(group).getParent());
       Directories.sync(former);
     }
   }
 
   /** Makes the copy of a group a former copy, if there is one. */
   void giveUp(int group) throws IOException {
-    keepAside(group, place(group));
+    moveToFormerCopies(group, directoryOf(group));
   }
 
   /** Moves a directory with data of a group to the former copies, if it exists. */
-  void keepAside(int group, Path directory) throws IOException {
+  void moveToFormerCopies(int group, Path directory) throws IOException {
     if (Files.exists(directory)) {
       Directories.create(former);
       long millis = clock.get().forDating();

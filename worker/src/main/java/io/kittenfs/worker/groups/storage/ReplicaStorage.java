@@ -55,7 +55,7 @@ public final class ReplicaStorage {
    * By group, the members that its Raft log named when it was last open. They are kept in case the
    * log cannot be opened again.
    */
-  private final Map<Integer, Configuration> lastWords = new ConcurrentHashMap<>();
+  private final Map<Integer, Configuration> lastKnownMembers = new ConcurrentHashMap<>();
 
   /**
    * @param node has the logs
@@ -82,12 +82,13 @@ public final class ReplicaStorage {
   private Optional<Configuration> configuration(int group) {
     return log(group)
         .map(log -> log.state().configuration())
-        .or(() -> Optional.ofNullable(lastWords.get(group)));
+        .or(() -> Optional.ofNullable(lastKnownMembers.get(group)));
   }
 
   /** The divergence mark of a group's copy, whether or not the copy is open. */
   public DivergenceMark divergence(int group) {
-    return divergences.computeIfAbsent(group, id -> new DivergenceMark(directories.place(id)));
+    return divergences.computeIfAbsent(
+        group, id -> new DivergenceMark(directories.directoryOf(id)));
   }
 
   /** Whether this worker's peer ID is a member of a group. */
@@ -96,8 +97,8 @@ public final class ReplicaStorage {
   }
 
   /** Whether this worker's peer ID is a member of a group, or joins it. */
-  public boolean isWanted(Group group) {
-    return isMember(group) || isToJoin(group);
+  public boolean isMemberOrJoining(Group group) {
+    return isMember(group) || isJoining(group);
   }
 
   /**
@@ -114,9 +115,9 @@ public final class ReplicaStorage {
     if (own.isEmpty()) {
       own = directories.find(group.id()).map(file -> file.group().configured());
     }
-    return !isWanted(group)
+    return !isMemberOrJoining(group)
         && !divergence(group.id()).isSet()
-        && own.filter(word -> word.mayCountSince(group, agreed, self)).isEmpty();
+        && own.filter(word -> word.mayGiveVoteTo(group, agreed, self)).isEmpty();
   }
 
   /**
@@ -128,7 +129,7 @@ public final class ReplicaStorage {
   }
 
   /** Whether this worker's peer ID joins a group. */
-  public boolean isToJoin(Group group) {
+  public boolean isJoining(Group group) {
     return group.joining().equals(Optional.of(self));
   }
 
@@ -139,8 +140,8 @@ public final class ReplicaStorage {
    * @param group the group before this copy is a member
    */
   public void begin(Group group) throws IOException {
-    if (isToJoin(group)) {
-      node.forget(group.uuid());
+    if (isJoining(group)) {
+      node.removeLog(group.uuid());
       forget(group.id());
     }
     directories.begin(group, self, incarnation);
@@ -155,11 +156,12 @@ public final class ReplicaStorage {
     Store store =
         nodes
             .stores()
-            .copy(group, (database, machine) -> log(file, database, machine, source), others);
+            .openReplicated(
+                group, (database, machine) -> log(file, database, machine, source), others);
     source.begin(store);
     if (!file.begun()) {
       try {
-        directories.save(file.whenBegun());
+        directories.save(file.asBegun());
       } catch (IOException e) {
         try (store) {
           throw e;
@@ -175,7 +177,7 @@ public final class ReplicaStorage {
     if (!file.begun() && file.group().recoveries() > 0 && isMember(file.group())) {
       recordGap(file.group(), database, machine);
     }
-    configuration(group).ifPresent(known -> lastWords.put(group, known));
+    configuration(group).ifPresent(known -> lastKnownMembers.put(group, known));
     Consensus consensus = node.group(file.group(), !file.begun(), nodes.requestHeartbeat());
     logs.put(group, consensus);
     StoreOpener stores = nodes.stores();
@@ -246,7 +248,7 @@ public final class ReplicaStorage {
    */
   public void recover(Group former, Group successor) throws IOException {
     directories.bringBackRetired(former.id(), self);
-    directories.keepAside(former.id(), node.directoryOf(former.uuid()));
+    directories.moveToFormerCopies(former.id(), node.directoryOf(former.uuid()));
     // Begins with a later term than any before, so that an earlier leader is never mistaken for the
     // present one.
     node.beginVoting(successor.uuid(), successor.recoveries() * LogStatus.TERMS_PER_RECOVERY);
@@ -268,7 +270,7 @@ public final class ReplicaStorage {
    */
   public void giveUp(Group group) throws IOException {
     directories.giveUp(group.id());
-    node.forget(group.uuid());
+    node.removeLog(group.uuid());
     forget(group.id());
   }
 
@@ -279,7 +281,7 @@ public final class ReplicaStorage {
 
   private void forget(int group) {
     logs.remove(group);
-    lastWords.remove(group);
+    lastKnownMembers.remove(group);
     divergences.remove(group);
   }
 }

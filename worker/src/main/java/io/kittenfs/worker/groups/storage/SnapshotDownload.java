@@ -28,25 +28,25 @@ import org.slf4j.LoggerFactory;
 final class SnapshotDownload implements SnapshotSource {
   private static final Logger LOGGER = LoggerFactory.getLogger(SnapshotDownload.class);
 
-  private static final Duration TURN_PAUSE = Duration.ofMillis(100);
+  private static final Duration PERMIT_POLL_INTERVAL = Duration.ofMillis(100);
 
   private final int group;
   private final BlobPeers peers;
-  private final Semaphore turn;
+  private final Semaphore downloadPermit;
   private final Scheduler scheduler;
 
   /** The store whose contents are replaced; null until it is open. */
   private volatile Store store;
 
   /**
-   * @param turn semaphore with one permit, shared by the copies on one disk: each transfer needs
-   *     space for a second copy
+   * @param downloadPermit semaphore with one permit, shared by the copies on one disk: each
+   *     transfer needs space for a second copy
    */
-  SnapshotDownload(int group, BlobPeers peers, Semaphore turn, Scheduler scheduler) {
+  SnapshotDownload(int group, BlobPeers peers, Semaphore downloadPermit, Scheduler scheduler) {
     this.scheduler = scheduler;
     this.group = group;
     this.peers = peers;
-    this.turn = turn;
+    this.downloadPermit = downloadPermit;
   }
 
   /** Sets the open store whose contents are replaced. */
@@ -87,16 +87,16 @@ final class SnapshotDownload implements SnapshotSource {
       receiveFiles(install, isCancelled);
       end.of(install);
     } finally {
-      turn.release();
+      downloadPermit.release();
     }
   }
 
   private void awaitTurn(BooleanSupplier isCancelled) {
-    while (!turn.tryAcquire()) {
+    while (!downloadPermit.tryAcquire()) {
       if (isCancelled.getAsBoolean()) {
         throw new CancellationException();
       }
-      scheduler.sleepUninterruptibly(TURN_PAUSE);
+      scheduler.sleepUninterruptibly(PERMIT_POLL_INTERVAL);
     }
   }
 
@@ -104,17 +104,17 @@ final class SnapshotDownload implements SnapshotSource {
   private void receiveFiles(SnapshotInstall install, BooleanSupplier isCancelled)
       throws IOException {
     long before = Long.MAX_VALUE;
-    for (long missing = missing(install, isCancelled); missing > 0; ) {
+    for (long missing = fetchMissingOnce(install, isCancelled); missing > 0; ) {
       if (missing >= before) {
         throw new IOException(missing + " files of large values could not be fetched");
       }
       before = missing;
-      missing = missing(install, isCancelled);
+      missing = fetchMissingOnce(install, isCancelled);
     }
   }
 
   /** Requests each missing file once; returns how many did not arrive. */
-  private long missing(SnapshotInstall install, BooleanSupplier isCancelled) {
+  private long fetchMissingOnce(SnapshotInstall install, BooleanSupplier isCancelled) {
     AtomicLong missing = new AtomicLong();
     try (Fetches fetches = new Fetches(scheduler)) {
       install.forEachMissing(
@@ -123,7 +123,7 @@ final class SnapshotDownload implements SnapshotSource {
               throw new CancellationException();
             }
             fetches.start(
-                blob, () -> missing.addAndGet(settle(install, blob, isCancelled) ? 0 : 1));
+                blob, () -> missing.addAndGet(fetchOrSkip(install, blob, isCancelled) ? 0 : 1));
           });
     }
     return missing.get();
@@ -133,13 +133,14 @@ final class SnapshotDownload implements SnapshotSource {
    * Fetches one file, or skips it if the group has dropped it meanwhile, or if it is locked and the
    * other members have lost it. Returns false if the file is still missing.
    */
-  private boolean settle(SnapshotInstall install, BlobContent blob, BooleanSupplier isCancelled) {
+  private boolean fetchOrSkip(
+      SnapshotInstall install, BlobContent blob, BooleanSupplier isCancelled) {
     if (fetch(install, blob, isCancelled)) {
       return true;
     }
     if (peers.isDropped(blob.id(), install.position())
         || (install.isLocked(blob) && peers.isLost(blob.id(), /* exceptOne= */ true))) {
-      install.doWithout(blob);
+      install.skipBlob(blob);
       return true;
     }
     return false;

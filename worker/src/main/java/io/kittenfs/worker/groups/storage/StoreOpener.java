@@ -56,21 +56,21 @@ public record StoreOpener(
   }
 
   /** The directory of a group's store. */
-  public Path place(int group) {
+  public Path directoryOf(int group) {
     return data.resolve("cluster").resolve(Integer.toString(group));
   }
 
   /** Opens the store of this worker's solo group. */
-  public Store solo(int group) throws IOException {
-    return open(place(group), ofCluster(), "cluster");
+  public Store openSolo(int group) throws IOException {
+    return open(directoryOf(group), clusterStoreOptions(), "cluster");
   }
 
   /**
    * Opens a copy of a replicated group. It refuses writes while this worker's clock is far ahead of
    * those of the others.
    */
-  Store copy(int group, LogFactory logs, BlobPeers peers) throws IOException {
-    return open(place(group), ofCluster(), logs, clock::objection, peers);
+  Store openReplicated(int group, LogFactory logs, BlobPeers peers) throws IOException {
+    return open(directoryOf(group), clusterStoreOptions(), logs, clock::whyWritesAreRefused, peers);
   }
 
   /**
@@ -87,7 +87,7 @@ public record StoreOpener(
     return scheduler.after(StoreClock.MAX_WAIT, clock::stopWaiting);
   }
 
-  private StoreOptions ofCluster() {
+  private StoreOptions clusterStoreOptions() {
     return StoreOptions.clusterStore()
         .withKeepDeleted(keepDeleted)
         .withBuckets(buckets)
@@ -96,7 +96,7 @@ public record StoreOpener(
 
   /** Replaces the database of a copy that is not open. */
   StoreResync resync(int group) {
-    return new StoreResync(place(group), engine, space, clock, random, scheduler);
+    return new StoreResync(directoryOf(group), engine, space, clock, random, scheduler);
   }
 
   private Store open(Path directory, StoreOptions options, String log) throws IOException {

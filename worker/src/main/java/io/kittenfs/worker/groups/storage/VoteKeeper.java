@@ -74,18 +74,18 @@ public final class VoteKeeper {
    *
    * @throws IOException when it cannot be read
    */
-  public Found poll() throws IOException {
+  public Found readFromDisk() throws IOException {
     Directories.require(data);
     int worker = identity.index().orElseThrow();
     Optional<Member.Vote> kept = identity.vote();
-    Optional<Member.Vote> beside = besideLogs();
+    Optional<Member.Vote> beside = readVoteBesideLogs();
     List<OnDisk> copies = copies();
     int port = kept.map(Member.Vote::port).orElse(0);
     List<OnDisk> own = copies.stream().filter(copy -> belongsTo(kept, copy)).toList();
     boolean isFirst = kept.isEmpty() && beside.isEmpty() && copies.isEmpty();
     if (!isFirst
         && !identity.isSuperseded()
-        && isWhole(kept, beside, own)
+        && recordsAgree(kept, beside, own)
         && own.stream().noneMatch(this::hasDamagedVote)) {
       List<OnDisk> others = copies.stream().filter(copy -> !own.contains(copy)).toList();
       return new Found(kept.get().peer(), port, own, others);
@@ -111,7 +111,7 @@ public final class VoteKeeper {
     return kept.filter(vote -> vote.peer().equals(copy.file().peer())).isPresent();
   }
 
-  private static boolean isWhole(
+  private static boolean recordsAgree(
       Optional<Member.Vote> kept, Optional<Member.Vote> beside, List<OnDisk> own) {
     return kept.isPresent()
         && beside.isPresent()
@@ -120,7 +120,7 @@ public final class VoteKeeper {
         && own.stream().allMatch(copy -> copy.file().incarnation() >= kept.get().incarnation());
   }
 
-  private Optional<Member.Vote> besideLogs() throws IOException {
+  private Optional<Member.Vote> readVoteBesideLogs() throws IOException {
     return read(votes().resolve(NAME), Member.Vote.class);
   }
 
@@ -166,12 +166,12 @@ public final class VoteKeeper {
   public Member.Vote begin(Found found, int port) throws IOException {
     Member.Vote vote = new Member.Vote(found.peer(), port, identity.incarnation());
     for (OnDisk copy : found.copies()) {
-      copy.file().startedAs(vote.incarnation()).save(copy.directory());
+      copy.file().withIncarnation(vote.incarnation()).save(copy.directory());
     }
     Directories.require(data);
     Directories.create(votes());
     SyncedFile.replace(votes().resolve(NAME), WireJson.write(vote));
-    identity.keepVote(vote);
+    identity.saveVote(vote);
     return vote;
   }
 }

@@ -20,7 +20,7 @@ class ReopenBackoffTest {
   void eachPauseIsTwiceTheOneBeforeUpToFiveMinutes() {
     List<Integer> opened = new ArrayList<>();
     for (int second = 0; second < 1_300; second++) {
-      if (pauses.isOver(7)) {
+      if (pauses.isRetryDue(7)) {
         opened.add(second);
       }
       pass(1);
@@ -30,41 +30,41 @@ class ReopenBackoffTest {
 
   @Test
   void oneThatIsWellIsForgotten() {
-    pauses.isOver(7);
+    pauses.isRetryDue(7);
     pass(10);
-    assertThat(pauses.isOver(7)).isTrue();
+    assertThat(pauses.isRetryDue(7)).isTrue();
     pass(20);
     pauses.recordSuccess(7);
 
-    assertThat(pauses.isOver(7)).isFalse();
+    assertThat(pauses.isRetryDue(7)).isFalse();
     pass(9);
-    assertThat(pauses.isOver(7)).isFalse();
+    assertThat(pauses.isRetryDue(7)).isFalse();
     pass(1);
-    assertThat(pauses.isOver(7)).isTrue();
+    assertThat(pauses.isRetryDue(7)).isTrue();
   }
 
   @Test
   void oneThatFailsSoonAfterItWasOpenedIsNot() {
-    pauses.isOver(7);
+    pauses.isRetryDue(7);
     pass(10);
-    assertThat(pauses.isOver(7)).isTrue();
+    assertThat(pauses.isRetryDue(7)).isTrue();
     pass(19);
     pauses.recordSuccess(7);
 
-    assertThat(pauses.isOver(7)).isFalse();
+    assertThat(pauses.isRetryDue(7)).isFalse();
     pass(1);
-    assertThat(pauses.isOver(7)).isTrue();
+    assertThat(pauses.isRetryDue(7)).isTrue();
     pass(39);
-    assertThat(pauses.isOver(7)).isFalse();
+    assertThat(pauses.isRetryDue(7)).isFalse();
   }
 
   @Test
   void groupsDoNotWaitForEachOther() {
-    pauses.isOver(7);
+    pauses.isRetryDue(7);
     pass(9);
-    pauses.isOver(8);
+    pauses.isRetryDue(8);
     pass(1);
-    assertThat(pauses.isOver(7)).isTrue();
-    assertThat(pauses.isOver(8)).isFalse();
+    assertThat(pauses.isRetryDue(7)).isTrue();
+    assertThat(pauses.isRetryDue(8)).isFalse();
   }
 }

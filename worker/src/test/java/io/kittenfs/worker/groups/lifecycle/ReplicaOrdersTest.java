@@ -100,7 +100,7 @@ class ReplicaOrdersTest {
   }
 
   private void begin(Group group) {
-    orders.follow(List.of(new GroupOrder(group, true, null, null, null)));
+    orders.carryOut(List.of(new GroupOrder(group, true, null, null, null)));
   }
 
   private Group copy() throws IOException {

@@ -42,7 +42,7 @@ class VoteAfterRestartTest {
   @BeforeEach
   void vote() throws IOException {
     VoteKeeper keeper = start();
-    first = keeper.begin(keeper.poll(), PORT);
+    first = keeper.begin(keeper.readFromDisk(), PORT);
     List<PeerId> peers =
         List.of(first.peer(), new PeerId(1, "0000000b"), new PeerId(2, "0000000c"));
     Group group = Group.replicated(GROUP, new UUID(0, 1), peers, 0);
@@ -52,7 +52,7 @@ class VoteAfterRestartTest {
 
   private VoteKeeper.Found restart() throws IOException {
     VoteKeeper keeper = start();
-    VoteKeeper.Found found = keeper.poll();
+    VoteKeeper.Found found = keeper.readFromDisk();
     keeper.begin(found, PORT);
     return found;
   }
@@ -81,10 +81,10 @@ class VoteAfterRestartTest {
   void aStartThatEndedBeforeItVotedChangesNothing() throws IOException {
     restart();
     VoteKeeper keeper = start();
-    VoteKeeper.Found found = keeper.poll();
+    VoteKeeper.Found found = keeper.readFromDisk();
     // The number of the start is written to the copies first, and then the process dies.
     for (VoteKeeper.OnDisk copy : found.copies()) {
-      copy.file().startedAs(3).save(copy.directory());
+      copy.file().withIncarnation(3).save(copy.directory());
     }
 
     assertThat(restart().peer()).isEqualTo(first.peer());

@@ -14,8 +14,8 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
 /** The header fields that a response keeps when it is reset. */
-public final class LastingFields {
-  private LastingFields() {}
+public final class FieldsKeptOnReset {
+  private FieldsKeptOnReset() {}
 
   /**
    * Adds the id that the client gave the request to the response, or a new one when the client's
@@ -57,7 +57,7 @@ public final class LastingFields {
     return Stream.of(
             RequestId.HEADER,
             NodeIdentity.CLUSTER,
-            KvProtocol.WAITED,
+            KvProtocol.WAITED_HEADER,
             HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN,
             HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS,
             HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS,

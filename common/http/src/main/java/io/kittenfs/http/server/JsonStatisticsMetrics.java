@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * So the metrics always agree with the JSON. The member {@code problems} becomes {@code
  * kittenfs_problems{type="…"}}. Safe for use by many threads.
  */
-final class FigureMetrics implements MultiCollector {
+final class JsonStatisticsMetrics implements MultiCollector {
   private static final String PROBLEMS = "kittenfs_problems";
 
   private final Supplier<Object> figures;
@@ -33,7 +33,7 @@ final class FigureMetrics implements MultiCollector {
    * @param figures the statistics, as Jackson writes them; null when there are none now
    * @param mayRead whether the reader may read all keys with a prefix
    */
-  FigureMetrics(Supplier<Object> figures, Predicate<String> mayRead) {
+  JsonStatisticsMetrics(Supplier<Object> figures, Predicate<String> mayRead) {
     this.figures = figures;
     this.mayRead = mayRead;
   }
