@@ -147,7 +147,7 @@ public final class ManyWorkers {
                 worker::report,
                 worker::follow,
                 System.err::println),
-            Registration.Pace.every(Duration.ofSeconds(1), new Jitter(new Random())),
+            Registration.HeartbeatTiming.every(Duration.ofSeconds(1), new Jitter(new Random())),
             clock,
             new SystemScheduler())
         .start();

@@ -62,8 +62,8 @@ import picocli.CommandLine.Command;
     versionProvider = NodeVersion.class,
     synopsisSubcommandLabel = "COMMAND")
 public final class Main {
-  private static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
-  private static final String COMPLETION = "generate-completion";
+  private static final String LOG_LEVEL_PROPERTY = "org.slf4j.simpleLogger.defaultLogLevel";
+  private static final String COMPLETION_COMMAND = "generate-completion";
 
   private Main() {}
 
@@ -78,9 +78,9 @@ public final class Main {
       default -> {
         // Commands log only warnings and errors, nodes everything.
         boolean isNode =
-            command.equals("serve") || Arrays.asList(arguments).contains(Start.FOREGROUND);
-        if (!isNode && System.getProperty(LOG_LEVEL) == null) {
-          System.setProperty(LOG_LEVEL, "warn");
+            command.equals("serve") || Arrays.asList(arguments).contains(Start.FOREGROUND_FLAG);
+        if (!isNode && System.getProperty(LOG_LEVEL_PROPERTY) == null) {
+          System.setProperty(LOG_LEVEL_PROPERTY, "warn");
         }
         TrainingRun.runIfRequested();
         NodeProcess.run(
@@ -107,7 +107,7 @@ public final class Main {
    */
   public static CommandLine commandLine(CommandContext context, String command) {
     Map<String, Supplier<Object>> commands = commands(context);
-    if (commands.containsKey(command) && !command.equals(COMPLETION)) {
+    if (commands.containsKey(command) && !command.equals(COMPLETION_COMMAND)) {
       commands.keySet().retainAll(Set.of(command));
     }
     CommandLine all = commandLine(context, commands);
@@ -124,7 +124,7 @@ public final class Main {
 
   private static CommandLine commandLine(
       CommandContext context, Map<String, Supplier<Object>> commands) {
-    CommandLine all = ofNodes(new Main(), context.environment());
+    CommandLine all = nodeCommandLine(new Main(), context.environment());
     commands.forEach((name, command) -> all.addSubcommand(name, command.get()));
     all.getSubcommands().values().stream()
         .filter(command -> command.getCommand() instanceof ClientCommand)
@@ -165,18 +165,18 @@ public final class Main {
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));
     all.put("purge-token", () -> new PurgeToken(context));
     all.put("repair-import", () -> new RepairImport(context));
-    all.put("up", () -> ofNodes(new Up(environment), environment));
-    all.put("start", () -> ofNodes(new Start(environment), environment));
-    all.put("down", () -> ofNodes(new Down(environment), environment));
+    all.put("up", () -> nodeCommandLine(new Up(environment), environment));
+    all.put("start", () -> nodeCommandLine(new Start(environment), environment));
+    all.put("down", () -> nodeCommandLine(new Down(environment), environment));
     all.put("demo", () -> new Demo(environment));
     // A lambda, because a method reference to a class file as old as picocli's crashes Java 25 when
     // it writes its AOT cache.
-    all.put(COMPLETION, () -> new AutoComplete.GenerateCompletion());
+    all.put(COMPLETION_COMMAND, () -> new AutoComplete.GenerateCompletion());
     return all;
   }
 
   /** The command line of a command whose flags can also be set by environment variables. */
-  private static CommandLine ofNodes(Object command, Map<String, String> environment) {
+  private static CommandLine nodeCommandLine(Object command, Map<String, String> environment) {
     return NodeOptions.commandLine(command, new EnvironmentDefaults(environment, Map.of()));
   }
 }

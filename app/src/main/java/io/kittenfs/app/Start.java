@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 final class Start implements Callable<Integer> {
-  static final String FOREGROUND = "--foreground";
+  static final String FOREGROUND_FLAG = "--foreground";
 
   private enum Role {
     MASTER,
@@ -43,7 +43,7 @@ final class Start implements Callable<Integer> {
       description =
           "Master that the worker joins: by default the one in this home if the worker has joined it"
               + " before. Without one, the worker is independent. [KITTEN_MASTER]")
-  private String master;
+  private String masterPortOrUrl;
 
   @Option(
       names = "--replicas",
@@ -51,7 +51,7 @@ final class Start implements Callable<Integer> {
       description = "Copies of each value in a new cluster: 1 by default, or 3. [KITTEN_REPLICAS]")
   private Integer replicas;
 
-  @Option(names = FOREGROUND, description = "Run the node in this process until Ctrl-C.")
+  @Option(names = FOREGROUND_FLAG, description = "Run the node in this process until Ctrl-C.")
   private boolean runsInForeground;
 
   @Mixin private BackgroundOptions options = new BackgroundOptions();
@@ -72,14 +72,14 @@ final class Start implements Callable<Integer> {
     background.saveSecretFromEnvironment();
     background.requireProtection();
     BackgroundNode node = background.node(role == Role.MASTER ? "master" : "worker", port);
-    if (role == Role.WORKER && master == null) {
-      master = background.earlierMaster(node).orElse(null);
+    if (role == Role.WORKER && masterPortOrUrl == null) {
+      masterPortOrUrl = background.earlierMasterUrl(node).orElse(null);
     }
     List<String> flags = new ArrayList<>();
     boolean isAwaited = false;
     if (role == Role.MASTER && replicas != null) {
       flags.add("--replicas=" + replicas);
-    } else if (role == Role.WORKER && master == null) {
+    } else if (role == Role.WORKER && masterPortOrUrl == null) {
       background.out().println("no master given: the " + node + " is on its own");
     } else if (role == Role.WORKER) {
       String url = url(background);
@@ -102,15 +102,17 @@ final class Start implements Callable<Integer> {
   }
 
   private String url(Background background) {
-    if (master.matches("https?://.+")) {
-      return master;
+    if (masterPortOrUrl.matches("https?://.+")) {
+      return masterPortOrUrl;
     }
-    if (!master.matches("[0-9]+")) {
+    if (!masterPortOrUrl.matches("[0-9]+")) {
       throw new ParameterException(
           command.commandLine(),
-          "The master must be a port or a URL such as http://storage-1:3000, not " + master + ".");
+          "The master must be a port or a URL such as http://storage-1:3000, not "
+              + masterPortOrUrl
+              + ".");
     }
-    int other = master.length() > 5 ? 0 : Integer.parseInt(master);
+    int other = masterPortOrUrl.length() > 5 ? 0 : Integer.parseInt(masterPortOrUrl);
     checkPort(other);
     return background.url(other);
   }

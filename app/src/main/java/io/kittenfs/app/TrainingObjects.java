@@ -21,19 +21,19 @@ import okio.ByteString;
 /** The requests of S3 in a {@link TrainingRun}: small objects, large ones, and uploads in parts. */
 record TrainingObjects(
     OkHttpClient http, String host, String user, String password, InstantSource clock) {
-  private static final DateTimeFormatter TIME =
+  private static final DateTimeFormatter SIGNATURE_TIME_FORMAT =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
   private static final Pattern UPLOAD_ID = Pattern.compile("<UploadId>([^<]+)<");
-  private static final String UNSIGNED = "UNSIGNED-PAYLOAD";
+  private static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
   private static final String SIGNED_FIELDS = "host;x-amz-content-sha256;x-amz-date";
-  private static final int OBJECTS = 20;
+  private static final int OBJECT_COUNT = 20;
   private static final int LARGE_BYTES = 1 << 20;
 
   private record Answer(boolean isSuccess, String etag, ByteString body) {}
 
   /** Stores one object and reads it; returns whether both have succeeded. */
   boolean storeAndRead(Random random) throws IOException {
-    String path = "/training/objects/" + random.nextInt(OBJECTS);
+    String path = "/training/objects/" + random.nextInt(OBJECT_COUNT);
     Answer stored =
         switch (random.nextInt(20)) {
           case 0 -> uploadInParts(path);
@@ -66,7 +66,7 @@ record TrainingObjects(
    * @param body null for none
    */
   private Answer send(String method, String path, String query, byte[] body) throws IOException {
-    String time = TIME.format(clock.instant());
+    String time = SIGNATURE_TIME_FORMAT.format(clock.instant());
     String scope = time.substring(0, 8) + "/us-east-1/s3/aws4_request";
     String canonical =
         String.join(
@@ -75,16 +75,16 @@ record TrainingObjects(
             path,
             query,
             "host:" + host,
-            "x-amz-content-sha256:" + UNSIGNED,
+            "x-amz-content-sha256:" + UNSIGNED_PAYLOAD,
             "x-amz-date:" + time,
             "",
             SIGNED_FIELDS,
-            UNSIGNED);
+            UNSIGNED_PAYLOAD);
     Request request =
         new Request.Builder()
             .url("https://" + host + path + (query.isEmpty() ? "" : "?" + query))
             .method(method, body == null ? null : RequestBody.create(body))
-            .header("x-amz-content-sha256", UNSIGNED)
+            .header("x-amz-content-sha256", UNSIGNED_PAYLOAD)
             .header("x-amz-date", time)
             .header(
                 "Authorization",
@@ -97,13 +97,13 @@ record TrainingObjects(
     }
   }
 
-  private HashCode sign(String time, String scope, String canonical) {
+  private HashCode sign(String time, String credentialScope, String canonicalRequest) {
     byte[] key = ("AWS4" + password).getBytes(UTF_8);
-    for (String part : scope.split("/", -1)) {
+    for (String part : credentialScope.split("/", -1)) {
       key = Hashing.hmacSha256(key).hashString(part, UTF_8).asBytes();
     }
-    String digest = Hashing.sha256().hashString(canonical, UTF_8).toString();
+    String digest = Hashing.sha256().hashString(canonicalRequest, UTF_8).toString();
     return Hashing.hmacSha256(key)
-        .hashString(String.join("\n", "AWS4-HMAC-SHA256", time, scope, digest), UTF_8);
+        .hashString(String.join("\n", "AWS4-HMAC-SHA256", time, credentialScope, digest), UTF_8);
   }
 }

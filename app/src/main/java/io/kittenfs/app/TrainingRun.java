@@ -56,7 +56,7 @@ final class TrainingRun {
   private static final int S3_CLIENTS = 6;
 
   private static final String S3_USER = "training";
-  private static final int KEYS = 500;
+  private static final int KEY_COUNT = 500;
   private static final int LARGE_BYTES = 300_000;
 
   private final Path directory;
@@ -118,7 +118,7 @@ final class TrainingRun {
       // On loopback, only a machine that has a certificate uses TLS.
       Home home = new Home(Files.createDirectory(home(port)));
       Protection.saveSecret(home, secret);
-      NodeFlags unused = NodeFlags.open(home, "127.0.0.1", "127.0.0.1", List.of());
+      NodeFlags unused = NodeFlags.forOtherMachines(home, "127.0.0.1", "127.0.0.1", List.of());
     }
     List<CompletableFuture<Void>> starts = ports.stream().map(port -> serve(port, all)).toList();
     starts.forEach(CompletableFuture::join);
@@ -160,7 +160,7 @@ final class TrainingRun {
    * Runs {@code serve} for one machine on another thread. The future completes when that machine is
    * ready.
    */
-  private CompletableFuture<Void> serve(int port, String all) {
+  private CompletableFuture<Void> serve(int port, String joinAddresses) {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     Writer out =
         new StringWriter() {
@@ -190,7 +190,7 @@ final class TrainingRun {
                       home(port).toString(),
                       "--host=127.0.0.1",
                       "--port=" + port,
-                      "--join=" + all);
+                      "--join=" + joinAddresses);
           ready.completeExceptionally(new IOException("serve has ended with " + exitCode));
         });
     return ready;
@@ -201,11 +201,11 @@ final class TrainingRun {
   }
 
   /** Sends requests as curl does: over HTTP/1.1, with the key in the path. */
-  private void useKvApi(OkHttpClient http, int port, Random random, long end) {
-    while (System.nanoTime() - end < 0) {
+  private void useKvApi(OkHttpClient http, int port, Random random, long deadlineNanos) {
+    while (System.nanoTime() - deadlineNanos < 0) {
       Request.Builder request =
           new Request.Builder()
-              .url("https://127.0.0.1:" + port + "/kv/training/" + random.nextInt(KEYS))
+              .url("https://127.0.0.1:" + port + "/kv/training/" + random.nextInt(KEY_COUNT))
               .header("Authorization", "Bearer " + secret);
       if (random.nextInt(4) > 0) {
         request.put(
@@ -222,10 +222,10 @@ final class TrainingRun {
     }
   }
 
-  private void useS3(OkHttpClient http, int port, Random random, long end) {
+  private void useS3(OkHttpClient http, int port, Random random, long deadlineNanos) {
     TrainingObjects s3 =
         new TrainingObjects(http, "127.0.0.1:" + port, S3_USER, secret, InstantSource.system());
-    while (System.nanoTime() - end < 0) {
+    while (System.nanoTime() - deadlineNanos < 0) {
       try {
         storedS3Objects.add(s3.storeAndRead(random) ? 1 : 0);
       } catch (IOException e) {
@@ -237,9 +237,10 @@ final class TrainingRun {
 
   private static OkHttpClient client(Home home) {
     try (NodeTls tls =
-        new NodeTls(new TlsFiles(Optional.empty(), Optional.of(home.tls().resolve("ca.pem"))))) {
+        new NodeTls(
+            new TlsFiles(Optional.empty(), Optional.of(home.tlsDirectory().resolve("ca.pem"))))) {
       return new OkHttpClient.Builder()
-          .sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted())
+          .sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trustManager())
           .protocols(List.of(Protocol.HTTP_1_1))
           .connectionPool(new ConnectionPool(CLIENTS, 1, TimeUnit.MINUTES))
           .build();

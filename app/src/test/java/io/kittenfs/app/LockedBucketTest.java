@@ -130,7 +130,7 @@ class LockedBucketTest {
                       "DELETE",
                       "/local/kv?key=vault/a",
                       GuardedRoutes.bearer(admin),
-                      KvProtocol.REMOVAL + ": " + purge)
+                      KvProtocol.REMOVAL_HEADER + ": " + purge)
                   .status())
           .isEqualTo(403);
       assertThat(
@@ -197,9 +197,9 @@ class LockedBucketTest {
     ConfirmTime command = new ConfirmTime(() -> Instant.parse("2031-05-01T12:00:00Z"));
 
     assertThat(new CommandLine(command).execute("2027-01-31", data.toString())).isEqualTo(1);
-    assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED)).doesNotExist();
+    assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED_TIME_FILE)).doesNotExist();
     assertThat(new CommandLine(command).execute("2031-05-01", data.toString())).isZero();
-    assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED))
+    assertThat(data.resolve("worker").resolve(CautiousClock.CONFIRMED_TIME_FILE))
         .hasContent("2031-05-01T12:00:00Z");
   }
 
@@ -207,7 +207,7 @@ class LockedBucketTest {
   @DisabledOnOs(OS.WINDOWS)
   void aWorkerOfAnotherUserCanReadTheConfirmation() throws IOException {
     new OneMachine(data).close();
-    Path confirmation = data.resolve("worker").resolve(CautiousClock.CONFIRMED);
+    Path confirmation = data.resolve("worker").resolve(CautiousClock.CONFIRMED_TIME_FILE);
     // The mode that a strict umask would give it.
     Files.createFile(
         Path.of(confirmation + ".next"),

@@ -60,7 +60,7 @@ class BehindAProxyTest {
     RemoteKeys keys = client("me:secret@", path);
     keys.send("GET", "a").close();
     assertThat(requests).containsExactly(asked + "?key=a Basic bWU6c2VjcmV0");
-    assertThat(keys.liveUrl("/")).doesNotContain("secret");
+    assertThat(keys.urlOnLastAnsweringNode("/")).doesNotContain("secret");
   }
 
   @Test
@@ -78,7 +78,8 @@ class BehindAProxyTest {
     keys.send("GET", "a").close();
     assertThatThrownBy(() -> keys.send(method, "lost"))
         .isInstanceOfSatisfying(
-            CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(CommandFailure.UNKNOWN));
+            CommandFailure.class,
+            e -> assertThat(e.exitCode()).isEqualTo(CommandFailure.OUTCOME_UNKNOWN));
     assertThat(requests).hasSize(2);
   }
 

@@ -77,7 +77,7 @@ class SeveralAddressesTest {
     RemoteKeys keys = client();
     keys.put("key", VALUE, Map.of("If-None-Match", "*"), GivenTimes.NONE);
     assertThat(cluster.get("key")).isEqualTo("value");
-    assertThat(keys.liveUrl("/")).endsWith(":" + cluster.client().port() + "/");
+    assertThat(keys.urlOnLastAnsweringNode("/")).endsWith(":" + cluster.client().port() + "/");
   }
 
   @Test
@@ -86,7 +86,8 @@ class SeveralAddressesTest {
     client().send("GET", "key").close();
     assertThatThrownBy(() -> client().send("DELETE", "key"))
         .isInstanceOfSatisfying(
-            CommandFailure.class, e -> assertThat(e.exitCode()).isEqualTo(CommandFailure.UNKNOWN));
+            CommandFailure.class,
+            e -> assertThat(e.exitCode()).isEqualTo(CommandFailure.OUTCOME_UNKNOWN));
   }
 
   @Test

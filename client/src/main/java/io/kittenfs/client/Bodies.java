@@ -21,7 +21,8 @@ final class Bodies {
     void writeTo(OutputStream out) throws IOException;
   }
 
-  private record Repeatable(long length, Optional<byte[]> sha256, Writer writer) implements Body {
+  private record RepeatableBody(long length, Optional<byte[]> sha256, Writer writer)
+      implements Body {
     @Override
     public void writeTo(OutputStream out) throws IOException {
       writer.writeTo(out);
@@ -34,14 +35,14 @@ final class Bodies {
   }
 
   static Body ofBytes(byte[] bytes) {
-    return new Repeatable(
+    return new RepeatableBody(
         bytes.length, Optional.of(Sha256.begin().digest(bytes)), out -> out.write(bytes));
   }
 
   static Body ofFile(Path file) throws IOException {
     MessageDigest digest = Sha256.begin();
     long length = Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-    return new Repeatable(length, Optional.of(digest.digest()), out -> copy(file, length, out));
+    return new RepeatableBody(length, Optional.of(digest.digest()), out -> copy(file, length, out));
   }
 
   private static void copy(Path file, long length, OutputStream out) throws IOException {

@@ -25,7 +25,7 @@ import okhttp3.OkHttpClient;
 
 /** The settings of a {@link KittenClient}. */
 public final class ClientBuilder {
-  private static final SettingNames NAMES =
+  private static final SettingNames SETTING_NAMES =
       new SettingNames(
           "KittenClient.at()",
           "ClientBuilder.token()",
@@ -36,7 +36,7 @@ public final class ClientBuilder {
 
   private final String urls;
   private Optional<String> token = Optional.empty();
-  private Optional<Path> authorities = Optional.empty();
+  private Optional<Path> trustedCaFile = Optional.empty();
   private int attempts = 10;
   private Optional<Duration> timeout = Optional.empty();
 
@@ -52,7 +52,7 @@ public final class ClientBuilder {
 
   /** Trusts only the CAs in this PEM file, instead of those of Java. */
   public ClientBuilder trust(Path caFile) {
-    authorities = Optional.of(caFile);
+    trustedCaFile = Optional.of(caFile);
     return this;
   }
 
@@ -91,15 +91,15 @@ public final class ClientBuilder {
    */
   public KittenClient build() {
     OkHttpClient.Builder http = new OkHttpClient.Builder();
-    authorities.ifPresent(file -> trustOnly(file, http));
+    trustedCaFile.ifPresent(file -> trustOnly(file, http));
     int max = attempts;
     return new KittenClient(
         new Transport(
-            Addresses.parse(urls, token, authorities.isPresent(), NAMES),
+            Addresses.parse(urls, token, trustedCaFile.isPresent(), SETTING_NAMES),
             http.build(),
             (failed, closed) -> awaitNextAttempt(failed < max, closed),
             new TimeLimit(timeout, System::nanoTime),
-            NAMES));
+            SETTING_NAMES));
   }
 
   private static boolean awaitNextAttempt(boolean hasNext, CountDownLatch closed)

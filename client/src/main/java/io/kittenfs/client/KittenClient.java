@@ -219,8 +219,9 @@ public final class KittenClient implements AutoCloseable {
             .toList();
   }
 
-  private <T> Iterable<T> keys(Map<String, String> scope, Function<KeyPage, List<T>> itemsOf) {
-    Call first = Call.of("GET", "/kv").withAll(scope).with("limit", PAGE_KEYS);
+  private <T> Iterable<T> keys(
+      Map<String, String> queryParameters, Function<KeyPage, List<T>> itemsOf) {
+    Call first = Call.of("GET", "/kv").withAll(queryParameters).with("limit", PAGE_KEYS);
     return () ->
         new Pages<>(
             transport.askWithRetries(first, KeyPage.class),

@@ -60,21 +60,22 @@ public final class Lock implements AutoCloseable {
     }
   }
 
-  private static Lock take(Transport transport, Call claim, String key, Duration ttl) {
+  private static Lock take(Transport transport, Call acquireCall, String key, Duration ttl) {
     return new Lock(
-        transport, key, ttl, transport.put(claim, Body.of("locked"), PutResult.class).etag());
+        transport, key, ttl, transport.put(acquireCall, Body.of("locked"), PutResult.class).etag());
   }
 
   /**
    * Releases a lock that a failed call may have taken: the repeated claim returns its ETag. That
    * happens in the background, because the caller has been interrupted or is out of time.
    */
-  private static void releaseInBackground(Transport own, Call claim, String key, Duration ttl) {
+  private static void releaseInBackground(
+      Transport transportToClose, Call acquireCall, String key, Duration ttl) {
     Thread thread =
         new Thread(
             () -> {
-              try (own) {
-                take(own, claim, key, ttl).close();
+              try (transportToClose) {
+                take(transportToClose, acquireCall, key, ttl).close();
               } catch (KittenClientException e) {
                 // Another client has the lock, or else it expires.
               }
@@ -144,9 +145,9 @@ public final class Lock implements AutoCloseable {
     }
   }
 
-  private void send(Transport through, Call call) {
+  private void send(Transport callTransport, Call call) {
     try {
-      through.changeOnce(call, Void.class);
+      callTransport.changeOnce(call, Void.class);
     } catch (RequestFailure e) {
       if (e.kind() == RequestFailure.Kind.REFUSED && (e.code() == 412 || e.code() == 404)) {
         throw (KittenClientException)

@@ -24,8 +24,8 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
   private final Transport transport;
   private final String prefix;
   private final Queue<Change> unread = new ArrayDeque<>();
-  private String startOfPage;
-  private String endOfPage;
+  private String cursorBeforePage;
+  private String cursorAfterPage;
 
   /**
    * Whether {@code close} was called on this watch. It stays false if only the client was closed.
@@ -38,23 +38,23 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
   Watch(Transport transport, String prefix, String since, ChangePage first) {
     this.transport = transport;
     this.prefix = prefix;
-    this.endOfPage = since;
+    this.cursorAfterPage = since;
     add(first);
   }
 
-  static ChangePage page(Transport transport, String prefix, String since, Duration wait) {
+  static ChangePage page(Transport transport, String prefix, String sinceCursor, Duration wait) {
     return transport.askWithRetries(
         Call.of("GET", "/kv:changes")
             .with("prefix", prefix)
-            .with("since", since)
+            .with("since", sinceCursor)
             .with("wait", Durations.text(wait))
             .waiting(wait),
         ChangePage.class);
   }
 
   private void add(ChangePage page) {
-    startOfPage = endOfPage;
-    endOfPage = page.cursor();
+    cursorBeforePage = cursorAfterPage;
+    cursorAfterPage = page.cursor();
     unread.addAll(page.changes());
   }
 
@@ -89,7 +89,7 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
 
   private void fetch() {
     try {
-      add(page(transport, prefix, endOfPage, Durations.MAX_POLL));
+      add(page(transport, prefix, cursorAfterPage, Durations.MAX_POLL));
     } catch (RequestFailure e) {
       if (!transport.isClosed()) {
         throw e;
@@ -125,7 +125,8 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
     }
     Supplier<Duration> left = transport.countDown(wait);
     while (unread.isEmpty()) {
-      ChangePage page = page(transport, prefix, endOfPage, Durations.limitToOnePoll(left.get()));
+      ChangePage page =
+          page(transport, prefix, cursorAfterPage, Durations.limitToOnePoll(left.get()));
       add(page);
       if (unread.isEmpty() && !page.more() && left.get().isZero()) {
         requireComplete(page);
@@ -150,7 +151,7 @@ public final class Watch implements Iterator<Change>, AutoCloseable {
    * changes that this one has not returned yet.
    */
   public String cursor() {
-    return unread.isEmpty() ? endOfPage : startOfPage;
+    return unread.isEmpty() ? cursorAfterPage : cursorBeforePage;
   }
 
   /** Ends a wait at once. The client stays open. */

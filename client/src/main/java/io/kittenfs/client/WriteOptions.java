@@ -19,10 +19,10 @@ public final class WriteOptions {
           "Cache-Control",
           "Kitten-Metadata");
 
-  private final UnaryOperator<Call> change;
+  private final UnaryOperator<Call> callModifier;
 
-  private WriteOptions(UnaryOperator<Call> change) {
-    this.change = change;
+  private WriteOptions(UnaryOperator<Call> callModifier) {
+    this.callModifier = callModifier;
   }
 
   /** Only if the key has no value; else the write fails with 412. */
@@ -74,6 +74,6 @@ public final class WriteOptions {
   }
 
   Call applyTo(Call call) {
-    return change.apply(call);
+    return callModifier.apply(call);
   }
 }

@@ -12,23 +12,23 @@ import java.util.concurrent.Semaphore;
  */
 public final class BoundedPool implements AutoCloseable {
   private final ExecutorService threads;
-  private final Semaphore room;
+  private final Semaphore weightPermits;
 
-  public BoundedPool(int threads, int room) {
+  public BoundedPool(int threads, int weightPermits) {
     this.threads = Executors.newFixedThreadPool(threads);
-    this.room = new Semaphore(room);
+    this.weightPermits = new Semaphore(weightPermits);
   }
 
   /** An executor whose tasks each have this weight until they end. */
   public Executor withWeight(int weight) {
     return task -> {
-      room.acquireUninterruptibly(weight);
+      weightPermits.acquireUninterruptibly(weight);
       threads.execute(
           () -> {
             try {
               task.run();
             } finally {
-              room.release(weight);
+              weightPermits.release(weight);
             }
           });
     };

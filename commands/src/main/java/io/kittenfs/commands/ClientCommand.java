@@ -54,11 +54,11 @@ public abstract class ClientCommand implements Callable<Integer> {
   private static final String REMOTE_PREFIX = "kv:";
 
   private final CommandContext context;
-  private final BufferedReader answers;
+  private final BufferedReader userInput;
 
   public ClientCommand(CommandContext context) {
     this.context = context;
-    this.answers =
+    this.userInput =
         new BufferedReader(new InputStreamReader(context.in(), Charset.defaultCharset()));
   }
 
@@ -136,28 +136,28 @@ public abstract class ClientCommand implements Callable<Integer> {
   /** Runs the command and returns its exit code, {@link ExitCode#OK} on success. */
   protected abstract int run(RemoteKeys keys) throws IOException;
 
-  public static boolean isRemote(String place) {
-    return place.startsWith(REMOTE_PREFIX);
+  public static boolean isRemote(String argument) {
+    return argument.startsWith(REMOTE_PREFIX);
   }
 
   /** The key or prefix in an argument, without {@code kv:}. */
-  public static String key(String place) {
-    return isRemote(place) ? place.substring(REMOTE_PREFIX.length()) : place;
+  public static String key(String argument) {
+    return isRemote(argument) ? argument.substring(REMOTE_PREFIX.length()) : argument;
   }
 
   /**
    * Returns the key or prefix in an argument, like {@link #key}. Throws a usage error for an empty
    * argument, a URL, or a misspelled {@code kv:} such as {@code KV:}.
    */
-  public final String prefix(String place) {
-    if (place.isEmpty()) {
+  public final String prefix(String argument) {
+    if (argument.isEmpty()) {
       throw usageError("An argument is empty. Name a key, such as kv:photos/cat.jpg.");
     }
-    if (!isRemote(place) && LocalPath.looksRemote(place)) {
+    if (!isRemote(argument) && LocalPath.looksRemote(argument)) {
       throw usageError(
-          printable(place) + " is not a key. Write kv:KEY, and name the store in KITTEN_URL.");
+          printable(argument) + " is not a key. Write kv:KEY, and name the store in KITTEN_URL.");
     }
-    return key(place);
+    return key(argument);
   }
 
   /**
@@ -165,10 +165,10 @@ public abstract class ClientCommand implements Callable<Integer> {
    * {@code kv:} and {@code kv:/}, which an unset shell variable leaves of {@code kv:$NAME} and
    * {@code kv:$NAME/}.
    */
-  public final String keyOrFolder(String place) {
-    String key = prefix(place);
+  public final String keyOrFolder(String argument) {
+    String key = prefix(argument);
     if (key.isEmpty() || key.equals("/")) {
-      throw emptyNameError(place);
+      throw emptyNameError(argument);
     }
     return key;
   }
@@ -177,7 +177,7 @@ public abstract class ClientCommand implements Callable<Integer> {
    * Refuses a target with an empty folder name, such as {@code a//b}, unless the store already has
    * keys in that folder. Such a name usually comes from an unset shell variable.
    */
-  public final void requireNoEmptyName(RemoteKeys keys, String target) throws IOException {
+  public final void requireNoEmptyFolderName(RemoteKeys keys, String target) throws IOException {
     int end = ("/" + target).indexOf("//") + 1;
     try {
       if (end > 0 && keys.isEmpty(target.substring(0, end))) {
@@ -199,7 +199,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     String bucket = folder.substring(0, Math.max(0, folder.indexOf('/')));
     try {
       if (BucketName.isValid(bucket)) {
-        keys.ask(Call.of("GET", KvProtocol.BUCKETS + "/" + bucket));
+        keys.ask(Call.of("GET", KvProtocol.BUCKETS_ROUTE + "/" + bucket));
         return;
       }
       if (!keys.isEmpty(bucket + "/")) {
@@ -216,9 +216,10 @@ public abstract class ClientCommand implements Callable<Integer> {
             printable(bucket), consequence);
   }
 
-  protected final ParameterException emptyNameError(String place) {
+  protected final ParameterException emptyNameError(String argument) {
     return usageError(
-        place + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");
+        argument
+            + " has no name; is a variable empty? Name a key, or a folder that ends in a slash.");
   }
 
   public ParameterException usageError(String message) {
@@ -237,7 +238,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   /** Asks the user a yes-or-no question. Returns false if there is no answer. */
   public final boolean isConfirmed(String question) throws IOException {
-    return isConfirmed(question, messages(), answers);
+    return isConfirmed(question, messages(), userInput);
   }
 
   /** Asks a question on these streams. */

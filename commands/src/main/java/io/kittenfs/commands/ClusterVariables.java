@@ -27,7 +27,7 @@ import okhttp3.OkHttpClient;
 /** The cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA} name. */
 record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
   private static final String DEFAULT_URL = "http://localhost:3000";
-  private static final SettingNames NAMES =
+  private static final SettingNames SETTING_NAMES =
       new SettingNames(
           "KITTEN_URL",
           "KITTEN_TOKEN",
@@ -46,10 +46,10 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
     try {
       return new ClusterVariables(
           Addresses.parse(
-              EnvironmentDefaults.read(environment, NAMES.url()).orElse(DEFAULT_URL),
-              EnvironmentDefaults.read(environment, NAMES.token()),
+              EnvironmentDefaults.read(environment, SETTING_NAMES.url()).orElse(DEFAULT_URL),
+              EnvironmentDefaults.read(environment, SETTING_NAMES.token()),
               authorities.isPresent(),
-              NAMES),
+              SETTING_NAMES),
           authorities);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(e.getMessage(), CommandFailure.USAGE);
@@ -65,9 +65,10 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
     } else if (authorities.isPresent()) {
       // Nothing needs to watch the file: commands end before it changes.
       try (NodeTls tls = new NodeTls(new TlsFiles(Optional.empty(), authorities))) {
-        http.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trusted());
+        http.sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trustManager());
         http.hostnameVerifier(
-            orPinnedOnLocalhost(http.build().hostnameVerifier(), tls.authorities()));
+            acceptingTrustedCertificateOnLocalhost(
+                http.build().hostnameVerifier(), tls.authorities()));
       } catch (KittenException e) {
         throw new CommandFailure("KITTEN_TLS_CA: " + e.getMessage(), CommandFailure.USAGE);
       }
@@ -77,14 +78,14 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
         http.build(),
         retries(context),
         new TimeLimit(Optional.empty(), System::nanoTime),
-        NAMES);
+        SETTING_NAMES);
   }
 
   /**
    * At localhost, also accepts a server whose own certificate is in the trusted file, whatever
    * hosts it names. Only the holder of its key can present it.
    */
-  private static HostnameVerifier orPinnedOnLocalhost(
+  private static HostnameVerifier acceptingTrustedCertificateOnLocalhost(
       HostnameVerifier usual, List<X509Certificate> trusted) {
     return (host, session) -> {
       try {

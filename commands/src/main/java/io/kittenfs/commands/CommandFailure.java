@@ -20,7 +20,7 @@ public final class CommandFailure extends IOException {
   public static final int UNAVAILABLE = 5;
 
   /** The exit code for a write whose outcome is unknown. The value may have been stored. */
-  public static final int UNKNOWN = 6;
+  public static final int OUTCOME_UNKNOWN = 6;
 
   private static final long serialVersionUID = 1L;
 
@@ -28,7 +28,7 @@ public final class CommandFailure extends IOException {
   private static final int UNREACHABLE = -1;
 
   private final int exitCode;
-  private final int status;
+  private final int httpStatus;
 
   public CommandFailure(String message) {
     this(message, FAILED);
@@ -38,14 +38,14 @@ public final class CommandFailure extends IOException {
     this(message, exitCode, NO_STATUS);
   }
 
-  private CommandFailure(String message, int exitCode, int status) {
+  private CommandFailure(String message, int exitCode, int httpStatus) {
     super(message);
     this.exitCode = exitCode;
-    this.status = status;
+    this.httpStatus = httpStatus;
   }
 
   private static CommandFailure ofRequest(KittenClientException failure) {
-    int exitCode = failure.mayHaveWritten() ? UNKNOWN : exitCode(failure.code());
+    int exitCode = failure.mayHaveWritten() ? OUTCOME_UNKNOWN : exitCode(failure.code());
     int status = failure.code();
     if (failure instanceof RequestFailure request) {
       if (request.isTransient()) {
@@ -71,8 +71,9 @@ public final class CommandFailure extends IOException {
   }
 
   /** This failure, with a message that first says what the command had already done. */
-  public CommandFailure afterPartialWork(String done) {
-    return new CommandFailure(done + " " + getMessage(), exitCodeAfterChanges(exitCode), status);
+  public CommandFailure afterPartialWork(String completedWorkMessage) {
+    return new CommandFailure(
+        completedWorkMessage + " " + getMessage(), exitCodeAfterChanges(exitCode), httpStatus);
   }
 
   /** A failure that has changed nothing, and may end by itself. */
@@ -111,7 +112,7 @@ public final class CommandFailure extends IOException {
    */
   public boolean isTransient() {
     return exitCode == UNAVAILABLE
-        || (exitCode == UNKNOWN && !hasStatusOf(ErrorCode.INTERNAL))
+        || (exitCode == OUTCOME_UNKNOWN && !hasStatusOf(ErrorCode.INTERNAL))
         || hasStatusOf(ErrorCode.BAD_GATEWAY);
   }
 
@@ -121,17 +122,19 @@ public final class CommandFailure extends IOException {
    */
   public CommandFailure withTargetVariableNames() {
     return new CommandFailure(
-        getMessage().replaceAll("KITTEN_(?=URL|TOKEN|TLS_CA)", "KITTEN_TO_"), exitCode, status);
+        getMessage().replaceAll("KITTEN_(?=URL|TOKEN|TLS_CA)", "KITTEN_TO_"), exitCode, httpStatus);
   }
 
   /** Whether the cluster has answered with the status of this code. */
   public boolean hasStatusOf(ErrorCode code) {
-    return status == code.status();
+    return httpStatus == code.status();
   }
 
   /** Whether requests for other keys would fail, too. */
   public boolean concernsAllKeys() {
-    return status == UNREACHABLE || status / 100 == 3 || hasStatusOf(ErrorCode.UNAUTHENTICATED);
+    return httpStatus == UNREACHABLE
+        || httpStatus / 100 == 3
+        || hasStatusOf(ErrorCode.UNAUTHENTICATED);
   }
 
   public int exitCode() {

@@ -18,20 +18,20 @@ public final class FailureLog {
   }
 
   /** Reports something that is left out, and why. */
-  public void add(String name, String why) {
-    add(name, new CommandFailure(why));
+  public void add(String subject, String why) {
+    add(subject, new CommandFailure(why));
   }
 
-  public synchronized void add(String name, Throwable failure) {
+  public synchronized void add(String subject, Throwable failure) {
     CommandFailure refusal = CommandFailure.of(failure);
     count++;
-    if (exitCode == ExitCode.OK || refusal.exitCode() == CommandFailure.UNKNOWN) {
+    if (exitCode == ExitCode.OK || refusal.exitCode() == CommandFailure.OUTCOME_UNKNOWN) {
       exitCode = refusal.exitCode();
     }
     String line =
-        refusal.getMessage().startsWith(name + ": ")
+        refusal.getMessage().startsWith(subject + ": ")
             ? refusal.getMessage()
-            : name + ": " + refusal.getMessage();
+            : subject + ": " + refusal.getMessage();
     messages.println(ClientCommand.printable(line));
   }
 
@@ -39,8 +39,8 @@ public final class FailureLog {
    * Reports the failure of one task of a parallel run, and stops the run if all other keys would
    * fail, too. A task must report an {@link Error} as well, or its key would be missing unnoticed.
    */
-  public void addFromTask(String name, Throwable failure) {
-    add(name, failure);
+  public void addFromTask(String subject, Throwable failure) {
+    add(subject, failure);
     if (CommandFailure.of(failure).concernsAllKeys()) {
       isStopped = true;
     }

@@ -10,7 +10,7 @@ public final class HumanSizes {
   @Option(
       names = {"-h", "--human-readable"},
       description = "Show sizes such as 1.5 MB.")
-  private boolean isWanted;
+  private boolean isHumanReadable;
 
   @Option(names = "--help", usageHelp = true, description = "Show this help message and exit.")
   private boolean unusedHelp;
@@ -22,6 +22,6 @@ public final class HumanSizes {
   private boolean unusedVersion;
 
   public String format(long bytes) {
-    return isWanted ? Display.size(bytes) : "%,d".formatted(bytes);
+    return isHumanReadable ? Display.size(bytes) : "%,d".formatted(bytes);
   }
 }

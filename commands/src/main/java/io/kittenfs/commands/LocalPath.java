@@ -14,15 +14,15 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
    * Matches a URL, or {@code kv:} in any letter case. A drive of Windows does not match, since it
    * has only one letter.
    */
-  private static final Pattern REMOTE = Pattern.compile("(?i)[a-z][a-z0-9+.-]+://|kv:");
+  private static final Pattern URL_OR_KV_PREFIX = Pattern.compile("(?i)[a-z][a-z0-9+.-]+://|kv:");
 
   /** Matches HOST:PATH, as for scp, tar and rclone, but not the colon of a time such as 10:30. */
-  private static final Pattern ON_HOST =
+  private static final Pattern HOST_AND_PATH =
       Pattern.compile(
           "([\\w.-]+@)?(\\w[\\w.-]+|\\[[0-9a-fA-F:]+]):(?!(?<=[0-9]:)[0-5][0-9](?![0-9]))");
 
   static boolean looksRemote(String argument) {
-    return REMOTE.matcher(argument).lookingAt();
+    return URL_OR_KV_PREFIX.matcher(argument).lookingAt();
   }
 
   @Override
@@ -30,7 +30,8 @@ public record LocalPath(FileSystem files) implements ITypeConverter<Path> {
     if (argument.isEmpty()) {
       throw new TypeConversionException("An argument is empty. Write . for the current folder.");
     }
-    if (looksRemote(argument) || (ON_HOST.matcher(argument).lookingAt() && !isFile(argument))) {
+    if (looksRemote(argument)
+        || (HOST_AND_PATH.matcher(argument).lookingAt() && !isFile(argument))) {
       throw new TypeConversionException(
           ClientCommand.printable(argument)
               + " is not a local path. Write kv:KEY for the store of KITTEN_URL, or begin a"

@@ -37,7 +37,7 @@ public final class PartFile implements Closeable {
   private final FileChannel channel;
 
   /** The shutdown hook that deletes the file. Unlike deleteOnExit, a hook can be removed again. */
-  private final Thread atExit = new Thread(this::deleteQuietly);
+  private final Thread shutdownHook = new Thread(this::deleteQuietly);
 
   /**
    * Creates an empty file in a directory.
@@ -57,7 +57,7 @@ public final class PartFile implements Closeable {
             path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode);
     boolean unused = tryLock(channel);
     try {
-      Runtime.getRuntime().addShutdownHook(atExit);
+      Runtime.getRuntime().addShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
       close();
       throw new IOException("the command is ending", e);
@@ -136,7 +136,7 @@ public final class PartFile implements Closeable {
       Files.deleteIfExists(path);
     } finally {
       try {
-        Runtime.getRuntime().removeShutdownHook(atExit);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
       } catch (IllegalStateException e) {
         // The process is ending.
       }

@@ -36,10 +36,10 @@ public final class ProgressLines {
     throw failure(last);
   }
 
-  private static CommandFailure failure(byte[] last) {
+  private static CommandFailure failure(byte[] lastLine) {
     Problem problem;
     try {
-      problem = WireJson.read(last, Problem.class);
+      problem = WireJson.read(lastLine, Problem.class);
     } catch (IOException e) {
       return incompleteAnswerFailure();
     }
@@ -49,7 +49,7 @@ public final class ProgressLines {
   public static CommandFailure incompleteAnswerFailure() {
     return new CommandFailure(
         "The answer broke off. Repeat the command for the remaining objects.",
-        CommandFailure.UNKNOWN);
+        CommandFailure.OUTCOME_UNKNOWN);
   }
 
   /** The failure that the body of an answer reports, after the HTTP status was sent. */

@@ -38,7 +38,7 @@ public final class RemoteKeys {
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final ClusterVariables variables;
-  private final Transport node;
+  private final Transport nodeTransport;
   private final KittenClient client;
 
   /**
@@ -52,8 +52,8 @@ public final class RemoteKeys {
   /** Connects to the cluster that the variables of a command's context name. */
   RemoteKeys(CommandContext context) throws IOException {
     variables = ClusterVariables.read(context.environment());
-    node = variables.connect(context);
-    client = new KittenClient(node);
+    nodeTransport = variables.connect(context);
+    client = new KittenClient(nodeTransport);
   }
 
   /**
@@ -67,9 +67,9 @@ public final class RemoteKeys {
   public record Entry(
       String key, long size, String etag, String digest, GivenTimes times, String version) {
     /** Whether its value has the SHA-256 in this {@code Repr-Digest}. */
-    public boolean hasDigest(String field) {
+    public boolean hasDigest(String reprDigestHeader) {
       return !digest.contains(":")
-          && Metadata.reprDigestOf(HashCode.fromString(digest)).equals(field);
+          && Metadata.reprDigestOf(HashCode.fromString(digest)).equals(reprDigestHeader);
     }
 
     /** A request for its value. */
@@ -78,8 +78,8 @@ public final class RemoteKeys {
     }
 
     /** Converts this entry to the form that a {@link SortedSpool} can write as JSON. */
-    public Spooled spooled() {
-      return new Spooled(
+    public JsonEntry toJsonEntry() {
+      return new JsonEntry(
           key,
           size,
           etag,
@@ -91,7 +91,7 @@ public final class RemoteKeys {
   }
 
   /** An {@link Entry} as JSON, in which a missing time is null. */
-  public record Spooled(
+  public record JsonEntry(
       String key,
       long size,
       String etag,
@@ -112,29 +112,29 @@ public final class RemoteKeys {
   }
 
   /** Receives the keys of a list one by one. */
-  public interface Reader {
+  public interface EntryVisitor {
     void read(Entry entry) throws IOException;
   }
 
   /** Passes a key and all keys below it to a reader, as {@link #walk} does. */
   public interface Walker {
-    void walk(String key, Reader reader) throws IOException;
+    void walk(String key, EntryVisitor reader) throws IOException;
   }
 
   /** The URL of a percent-encoded path on the node that answered last. */
-  public String liveUrl(String target) {
-    return node.url(target);
+  public String urlOnLastAnsweringNode(String encodedPath) {
+    return nodeTransport.url(encodedPath);
   }
 
   /**
    * The file of {@code KITTEN_TLS_CA} with the certificate authorities, if the user has named one.
    */
-  public Optional<Path> authorities() {
+  public Optional<Path> trustedCaFile() {
     return variables.authorities();
   }
 
   boolean hasWritten() {
-    return node.hasWritten();
+    return nodeTransport.hasWritten();
   }
 
   public boolean hasToken() {
@@ -143,10 +143,10 @@ public final class RemoteKeys {
 
   /** Runs an operation of the public client. */
   public <T> T withClient(Function<KittenClient, T> operation) throws CommandFailure {
-    return checked(() -> operation.apply(client));
+    return runTranslatingFailure(() -> operation.apply(client));
   }
 
-  private static <T> T checked(Supplier<T> request) throws CommandFailure {
+  private static <T> T runTranslatingFailure(Supplier<T> request) throws CommandFailure {
     try {
       return request.get();
     } catch (KittenClientException e) {
@@ -158,7 +158,7 @@ public final class RemoteKeys {
    * Lists all keys with this prefix in ascending order. Requests page after page, so the reader may
    * be slow.
    */
-  public void list(String prefix, Reader reader) throws IOException {
+  public void list(String prefix, EntryVisitor reader) throws IOException {
     list(prefix, Map.of(), listed -> reader.read(entry(listed)));
   }
 
@@ -204,8 +204,9 @@ public final class RemoteKeys {
   }
 
   /** Stores a value with any request, such as one for another route. */
-  public void put(Call head, Body body, GivenTimes times) throws IOException {
-    checked(() -> node.put(head.withAll(times.parameters()), body, Void.class));
+  public void put(Call callWithoutBody, Body body, GivenTimes times) throws IOException {
+    runTranslatingFailure(
+        () -> nodeTransport.put(callWithoutBody.withAll(times.parameters()), body, Void.class));
   }
 
   /**
@@ -222,7 +223,7 @@ public final class RemoteKeys {
                     ? Map.of()
                     : Map.of("Kitten-Copy-Version", source.version()))
             .withAll(times.parameters());
-    checked(() -> node.copy(copy, Void.class));
+    runTranslatingFailure(() -> nodeTransport.copy(copy, Void.class));
   }
 
   /**
@@ -240,7 +241,7 @@ public final class RemoteKeys {
       }
       return !e.hasStatusOf(ErrorCode.FORBIDDEN);
     }
-    throw new CommandFailure(node.url("/") + " ignores If-Match. Check KITTEN_URL.");
+    throw new CommandFailure(nodeTransport.url("/") + " ignores If-Match. Check KITTEN_URL.");
   }
 
   /** Deletes a key if it still has this version. */
@@ -258,13 +259,16 @@ public final class RemoteKeys {
         send(
             Call.of("POST", "/kv:undo")
                 .with("key", key)
-                .withAll(version.map(id -> Map.of(KvProtocol.VERSION, id)).orElse(Map.of())))) {
+                .withAll(
+                    version
+                        .map(id -> Map.of(KvProtocol.VERSION_PARAMETER, id))
+                        .orElse(Map.of())))) {
       return answer.header(KvProtocol.OLDER_HELD_HEADER).filter("true"::equals).isPresent();
     }
   }
 
   /** Lists a key and all keys below it, but not those whose names only begin like it. */
-  public void walk(String key, Reader reader) throws IOException {
+  public void walk(String key, EntryVisitor reader) throws IOException {
     String folder = folder(key);
     if (!folder.equals(key)) {
       try {
@@ -348,12 +352,12 @@ public final class RemoteKeys {
 
   /** Sends a request about one key. The caller closes the answer. */
   public Value send(String method, String key) throws IOException {
-    return checked(() -> node.open(Call.ofKey(method, key)));
+    return runTranslatingFailure(() -> nodeTransport.open(Call.ofKey(method, key)));
   }
 
   /** Sends any request. The caller closes the answer. */
   public Value send(Call call) throws IOException {
-    return checked(() -> node.open(call));
+    return runTranslatingFailure(() -> nodeTransport.open(call));
   }
 
   /** Copies a value, and compares its digest at the end. */
@@ -389,7 +393,7 @@ public final class RemoteKeys {
 
   /** Sends a request to each node at most once, and returns the document in the answer. */
   public <T> T ask(Call call, Class<T> type) throws IOException {
-    return checked(() -> node.ask(call, type));
+    return runTranslatingFailure(() -> nodeTransport.ask(call, type));
   }
 
   /** Sends a request to each node at most once, and ignores the body of the answer. */
@@ -402,7 +406,7 @@ public final class RemoteKeys {
    * retries while a group elects a leader or a standby master takes over.
    */
   public <T> T askWithRetries(Call call, Class<T> type) throws IOException {
-    return checked(() -> node.askWithRetries(call, type));
+    return runTranslatingFailure(() -> nodeTransport.askWithRetries(call, type));
   }
 
   /** The node's description of itself, from {@code GET /}. */
@@ -417,13 +421,14 @@ public final class RemoteKeys {
 
   /** Sends the lines of a batch. The caller closes the answer. */
   public InputStream batch(byte[] lines) throws CommandFailure {
-    return checked(
-        () -> node.streamWithRetries(Call.of("POST", "/kv:batch").withBody(Body.of(lines))));
+    return runTranslatingFailure(
+        () ->
+            nodeTransport.streamWithRetries(Call.of("POST", "/kv:batch").withBody(Body.of(lines))));
   }
 
   /** Sends a request that changes many keys, and returns its totals. */
   public FolderTotals changeMany(Call call) throws IOException {
-    return ProgressLines.totals(checked(() -> node.stream(call)));
+    return ProgressLines.totals(runTranslatingFailure(() -> nodeTransport.stream(call)));
   }
 
   /** The buckets that the token may see, by name. Its first page is read at once. */
@@ -442,6 +447,6 @@ public final class RemoteKeys {
 
   private BucketInfo.Page bucketsAfter(String name) throws IOException {
     return askWithRetries(
-        Call.of("GET", KvProtocol.BUCKETS).with("after", name), BucketInfo.Page.class);
+        Call.of("GET", KvProtocol.BUCKETS_ROUTE).with("after", name), BucketInfo.Page.class);
   }
 }

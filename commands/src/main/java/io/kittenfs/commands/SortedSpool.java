@@ -97,19 +97,19 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
   public void forEach(Visitor<? super T> visitor) throws IOException {
     inMemory.sort(order);
     try (Closer closer = Closer.create()) {
-      Queue<Run<T>> runs =
+      Queue<SortedRun<T>> runs =
           new PriorityQueue<>(
-              Comparator.comparing((Run<T> run) -> run.rest().peek(), order)
-                  .thenComparing(Run::number));
+              Comparator.comparing((SortedRun<T> run) -> run.rest().peek(), order)
+                  .thenComparing(SortedRun::number));
       for (int number = 0; number <= runOffsets.size(); number++) {
         Iterator<T> elements =
-            number < runOffsets.size() ? open(number, closer) : inMemory.iterator();
+            number < runOffsets.size() ? openSortedRun(number, closer) : inMemory.iterator();
         if (elements.hasNext()) {
-          runs.add(new Run<>(number, Iterators.peekingIterator(elements)));
+          runs.add(new SortedRun<>(number, Iterators.peekingIterator(elements)));
         }
       }
       while (!runs.isEmpty()) {
-        Run<T> first = runs.remove();
+        SortedRun<T> first = runs.remove();
         visitor.visit(first.rest().next());
         if (first.rest().hasNext()) {
           runs.add(first);
@@ -118,14 +118,14 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
     }
   }
 
-  private record Run<T>(int number, PeekingIterator<T> rest) {}
+  private record SortedRun<T>(int number, PeekingIterator<T> rest) {}
 
-  private Iterator<T> open(int run, Closer closer) throws IOException {
-    long end = run + 1 < runOffsets.size() ? runOffsets.get(run + 1) : Files.size(file);
+  private Iterator<T> openSortedRun(int runIndex, Closer closer) throws IOException {
+    long end = runIndex + 1 < runOffsets.size() ? runOffsets.get(runIndex + 1) : Files.size(file);
     InputStream lines =
         closer.register(
             MoreFiles.asByteSource(file)
-                .slice(runOffsets.get(run), end - runOffsets.get(run))
+                .slice(runOffsets.get(runIndex), end - runOffsets.get(runIndex))
                 .openStream());
     return JSON.readerFor(type).readValues(lines);
   }

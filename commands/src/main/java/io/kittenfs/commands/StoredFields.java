@@ -19,7 +19,7 @@ public final class StoredFields {
   /** The names of the response headers that show the stored fields. */
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder()
-          .addAll(RepresentationFields.NAMES)
+          .addAll(RepresentationFields.STORED_FIELD_NAMES)
           .add(ValueHeaders.STORED_HEADER)
           .build();
 
@@ -34,11 +34,12 @@ public final class StoredFields {
 
   /**
    * Fails if the store has withheld the tags of a value from this token, because a copy would then
-   * lack them. {@code source} looks up a response header by name, and returns null for a missing
-   * one.
+   * lack them. {@code headerLookup} looks up a response header by name, and returns null for a
+   * missing one.
    */
-  public static void requireTags(UnaryOperator<String> source) throws CommandFailure {
-    if (source.apply(KvProtocol.TAGS_WITHHELD) != null) {
+  public static void requireTagsNotWithheld(UnaryOperator<String> headerLookup)
+      throws CommandFailure {
+    if (headerLookup.apply(KvProtocol.TAGS_WITHHELD_HEADER) != null) {
       throw new CommandFailure(
           "This token may not read the tags of an object, so its copy would lack them. Add"
               + " s3:GetObjectTagging to the token's policy.");
@@ -46,16 +47,16 @@ public final class StoredFields {
   }
 
   /** Reads the stored fields from a source that returns null for a missing one. */
-  public static Map<String, String> read(UnaryOperator<String> source) {
+  public static Map<String, String> read(UnaryOperator<String> headerLookup) {
     Map<String, String> fields = new HashMap<>();
     NAMES.forEach(
         name ->
-            Optional.ofNullable(source.apply(name))
-                .ifPresent(value -> fields.put(name, asSent(name, value))));
+            Optional.ofNullable(headerLookup.apply(name))
+                .ifPresent(value -> fields.put(name, toHeaderValue(name, value))));
     return fields;
   }
 
-  private static String asSent(String name, String value) {
+  private static String toHeaderValue(String name, String value) {
     boolean isUtf8 =
         name.equals(RepresentationFields.DISPOSITION)
             && value.indexOf(0xfffd) < 0

@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
  * @param understood the message that shows the user how the input was read
  */
 public record TimeOption(String text, Optional<String> understood)
-    implements ArgumentEcho.Explaining {
+    implements ArgumentEcho.ExplainsInput {
   /**
    * Creates a time that comes from the program instead of the user, so no message needs to explain
    * how it was read.
@@ -27,7 +27,9 @@ public record TimeOption(String text, Optional<String> understood)
   }
 
   public Instant time(InstantSource clock) {
-    return TimeText.ago(text).map(clock.instant()::minus).orElseGet(() -> Instant.parse(text));
+    return TimeText.parseTimeAgo(text)
+        .map(clock.instant()::minus)
+        .orElseGet(() -> Instant.parse(text));
   }
 
   @Override
@@ -47,7 +49,7 @@ public record TimeOption(String text, Optional<String> understood)
         throw new TypeConversionException(e.getMessage());
       }
       String text =
-          TimeText.ago(typed)
+          TimeText.parseTimeAgo(typed)
               .filter(span -> span.toSeconds() < 1_000_000_000 && span.toMillisPart() == 0)
               .map(span -> span.toSeconds() + "s")
               .orElseGet(time::toString);

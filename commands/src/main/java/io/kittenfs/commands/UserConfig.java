@@ -25,8 +25,8 @@ public final class UserConfig {
       Pattern.compile(
           "(?:export\\h+)?(KITTEN_[A-Z_]+)\\h*=\\h*(?:\"(.*?)\"|'(.*?)'|(.*?))(?:\\h*(?<=\\h)#.*)?",
           Pattern.DOTALL);
-  private static final Pattern FURTHER_VARIABLE = Pattern.compile("[\\h;]KITTEN_[A-Z_]+=");
-  private static final Pattern HOME = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=[/\\\\])");
+  private static final Pattern SECOND_ASSIGNMENT_IN_LINE = Pattern.compile("[\\h;]KITTEN_[A-Z_]+=");
+  private static final Pattern HOME_PREFIX = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=[/\\\\])");
 
   private UserConfig() {}
 
@@ -57,7 +57,7 @@ public final class UserConfig {
       all.computeIfPresent(
           variable,
           (name, path) ->
-              HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home.toString())));
+              HOME_PREFIX.matcher(path).replaceFirst(Matcher.quoteReplacement(home.toString())));
     }
     return all;
   }
@@ -79,7 +79,7 @@ public final class UserConfig {
       }
       String value =
           Stream.of(2, 3, 4).map(variable::group).filter(Objects::nonNull).findFirst().get();
-      if (FURTHER_VARIABLE.matcher(value).find()) {
+      if (SECOND_ASSIGNMENT_IN_LINE.matcher(value).find()) {
         throw new CommandFailure(
             file + ", line " + number + ": write each variable on a line of its own",
             CommandFailure.USAGE);

@@ -57,7 +57,8 @@ class BackupsOfThePastIT {
           continue;
         }
         for (String name :
-            Iterables.concat(RepresentationFields.NAMES, List.of("Repr-Digest", "Expires"))) {
+            Iterables.concat(
+                RepresentationFields.STORED_FIELD_NAMES, List.of("Repr-Digest", "Expires"))) {
           assertThat(value.header(name))
               .as("%s of %s", name, key.getKey())
               .isEqualTo(saved.path(name.toLowerCase(Locale.ROOT)).asText(null));

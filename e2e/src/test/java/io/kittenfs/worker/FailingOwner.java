@@ -150,9 +150,13 @@ final class FailingOwner implements AutoCloseable {
   private void addTo(Routes routes) {
     routes
         .getValue(KvProtocol.VALUES_ROUTE, this::answer)
-        .putKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.TTL, KvProtocol.JOINED_PARAMETER)
-        .patchKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.UNDO)
-        .deleteKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.FOREVER)
+        .putKey(
+            KvProtocol.VALUES_ROUTE,
+            this::answer,
+            KvProtocol.TTL_PARAMETER,
+            KvProtocol.JOIN_PARTS_PARAMETER)
+        .patchKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.UNDO_PARAMETER)
+        .deleteKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.DELETE_FOREVER_PARAMETER)
         .post(KvProtocol.MANY_VALUES_ROUTE, this::runAll, "key")
         .getList(
             KvProtocol.VALUES_ROUTE, exchange -> list(exchange, ListQuery.of(exchange).scope()))
@@ -173,7 +177,7 @@ final class FailingOwner implements AutoCloseable {
   }
 
   private void runAll(Exchange exchange) throws IOException {
-    exchange.header(NodeIdentity.CLUSTER, "any");
+    exchange.header(NodeIdentity.CLUSTER_HEADER, "any");
     List<KeyCall> calls =
         KeyCallsJson.readCalls(JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "Too many."));
     KeyOperations keys = failing(worker.keys(calls.get(0).key().slot()));
@@ -189,10 +193,10 @@ final class FailingOwner implements AutoCloseable {
   }
 
   private void answer(Exchange exchange, Key key) throws IOException {
-    exchange.header(NodeIdentity.CLUSTER, "any");
+    exchange.header(NodeIdentity.CLUSTER_HEADER, "any");
     String operation =
         switch (exchange.method()) {
-          case "PUT" -> exchange.query().flag(KvProtocol.JOINED_PARAMETER) ? "join" : "put";
+          case "PUT" -> exchange.query().flag(KvProtocol.JOIN_PARTS_PARAMETER) ? "join" : "put";
           case "PATCH" -> "undo";
           case "DELETE" -> "delete";
           default -> "get";

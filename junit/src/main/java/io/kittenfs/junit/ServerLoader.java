@@ -20,16 +20,16 @@ import java.util.Objects;
  * versions of Jetty, Jackson and SLF4J in the tested program do not matter.
  */
 final class ServerLoader {
-  private static final String SERVER = "io.kittenfs.app.serve.EmbeddedServer";
-  private static final String LOG_SETTINGS = "simplelogger.properties";
-  private static final String ONLY_ERRORS =
+  private static final String SERVER_CLASS_NAME = "io.kittenfs.app.serve.EmbeddedServer";
+  private static final String LOG_SETTINGS_FILE = "simplelogger.properties";
+  private static final String ERRORS_ONLY_LOG_SETTINGS =
       """
       org.slf4j.simpleLogger.defaultLogLevel=error
       org.slf4j.simpleLogger.log.org.eclipse.jetty=error
       """;
 
   /** Jetty sets this system property when it is loaded. */
-  private static final String JETTY_COMMIT = "jetty.git.hash";
+  private static final String JETTY_COMMIT_PROPERTY = "jetty.git.hash";
 
   private final ClassLoader classes;
 
@@ -67,21 +67,22 @@ final class ServerLoader {
           @Override
           public InputStream getResourceAsStream(String name) {
             InputStream found = super.getResourceAsStream(name);
-            return name.equals(LOG_SETTINGS)
+            return name.equals(LOG_SETTINGS_FILE)
                 ? new SequenceInputStream(
                     found,
-                    new ByteArrayInputStream(ONLY_ERRORS.getBytes(StandardCharsets.US_ASCII)))
+                    new ByteArrayInputStream(
+                        ERRORS_ONLY_LOG_SETTINGS.getBytes(StandardCharsets.US_ASCII)))
                 : found;
           }
         };
   }
 
   private synchronized void loadJetty() throws ClassNotFoundException {
-    String before = System.getProperty(JETTY_COMMIT);
+    String before = System.getProperty(JETTY_COMMIT_PROPERTY);
     try {
       Class.forName("org.eclipse.jetty.util.Jetty", true, classes);
     } finally {
-      System.getProperties().compute(JETTY_COMMIT, (name, set) -> before);
+      System.getProperties().compute(JETTY_COMMIT_PROPERTY, (name, set) -> before);
     }
   }
 
@@ -89,7 +90,10 @@ final class ServerLoader {
    * Starts a server, which is also a supplier of its URI. Its threads inherit this class loader.
    */
   Closeable start(
-      Path directory, Map<String, String> variables, List<String> flags, List<String> buckets)
+      Path directory,
+      Map<String, String> environmentVariables,
+      List<String> flags,
+      List<String> buckets)
       throws IOException {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
@@ -97,10 +101,10 @@ final class ServerLoader {
     try {
       loadJetty();
       return classes
-          .loadClass(SERVER)
+          .loadClass(SERVER_CLASS_NAME)
           .asSubclass(Closeable.class)
           .getConstructor(Path.class, Map.class, List.class, List.class)
-          .newInstance(directory, variables, flags, buckets);
+          .newInstance(directory, environmentVariables, flags, buckets);
     } catch (ReflectiveOperationException e) {
       throw new IOException(
           "KittenFS did not start: " + Objects.requireNonNullElse(e.getCause(), e), e);

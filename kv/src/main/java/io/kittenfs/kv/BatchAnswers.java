@@ -24,7 +24,7 @@ final class BatchAnswers {
    */
   static byte[] of(BatchLine line, KeyOutcome outcome) {
     if (outcome.orThrow() instanceof KeyOutcome.Missing) {
-      throw line.isUndo() ? KvResponses.nothingKept() : KvResponses.missing();
+      throw line.isUndo() ? KvResponses.noKeptValueError() : KvResponses.noSuchKeyError();
     }
     if (outcome instanceof KeyOutcome.Found found) {
       return WireJson.write(of(line.key(), found));
@@ -76,7 +76,7 @@ final class BatchAnswers {
   }
 
   private static void addValue(Map<String, Object> answer, byte[] value) {
-    if (hasControls(value)) {
+    if (hasControlCharacters(value)) {
       // Each control character would take six bytes as JSON text.
       answer.put("base64", value);
       return;
@@ -89,7 +89,7 @@ final class BatchAnswers {
     }
   }
 
-  private static boolean hasControls(byte[] value) {
+  private static boolean hasControlCharacters(byte[] value) {
     for (byte each : value) {
       if (each >= 0 && each < ' ' && each != '\t' && each != '\n' && each != '\r') {
         return true;

@@ -69,13 +69,13 @@ record BatchLine(
    * The most JSON tokens in a line, which is more than any valid line needs. It bounds memory,
    * because even tiny tokens each take some.
    */
-  private static final int MAX_TOKENS = 64;
+  private static final int MAX_JSON_TOKENS = 64;
 
   private static final String NOT_ONE_OBJECT_MESSAGE =
       "Each line must be one JSON object, such as {\"get\": \"KEY\"}. With curl, use --data-binary"
           + " @FILE, which keeps the lines of a file.";
 
-  private static final List<String> REQUESTS = List.of("get", "put", "delete", "undo");
+  private static final List<String> REQUEST_KINDS = List.of("get", "put", "delete", "undo");
 
   /** Members of a line that become header fields of the request. */
   private static final Map<String, String> HEADERS_BY_MEMBER =
@@ -99,7 +99,7 @@ record BatchLine(
               JsonFactory.builder()
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .streamReadConstraints(
-                      StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+                      StreamReadConstraints.builder().maxTokenCount(MAX_JSON_TOKENS).build())
                   .build())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build()
@@ -111,13 +111,13 @@ record BatchLine(
    * @throws KittenException INVALID_REQUEST when the line is invalid, VALUE_TOO_LARGE
    */
   static BatchLine parse(byte[] json) {
-    JsonNode line = object(json);
-    List<String> requests = REQUESTS.stream().filter(line::has).toList();
+    JsonNode line = parseObject(json);
+    List<String> requests = REQUEST_KINDS.stream().filter(line::has).toList();
     if (requests.size() != 1) {
       throw invalid("Name the key with exactly one of \"get\", \"put\", \"delete\" and \"undo\".");
     }
     String request = requests.get(0);
-    Key key = Key.of(text(line, request));
+    Key key = Key.of(textMember(line, request));
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     Optional<String> ttl = Optional.empty();
     for (String name : (Iterable<String>) line::fieldNames) {
@@ -132,38 +132,46 @@ record BatchLine(
                 + ".");
       }
       if (HEADERS_BY_MEMBER.containsKey(name)) {
-        headers.put(HEADERS_BY_MEMBER.get(name), field(line, name));
+        headers.put(HEADERS_BY_MEMBER.get(name), headerValueMember(line, name));
       } else if (name.equals("ttl")) {
         boolean isSeconds = line.get(name).isIntegralNumber();
-        ttl = Optional.of(isSeconds ? line.get(name).asText() : text(line, name));
+        ttl = Optional.of(isSeconds ? line.get(name).asText() : textMember(line, name));
       }
     }
     byte[] body = request.equals("put") ? value(line, headers) : new byte[0];
     String method = request.equals("undo") ? "POST" : request.toUpperCase(Locale.ROOT);
-    Optional<VersionId> version = optional(line, KvProtocol.VERSION).map(VersionId::of);
+    Optional<VersionId> version =
+        optionalTextMember(line, KvProtocol.VERSION_PARAMETER).map(VersionId::of);
     Removal removal = removal(line, version.filter(any -> request.equals("delete")));
     return new BatchLine(
-        method, key, ttl, headers, body, removal, flag(line, KvProtocol.HOLD_PARAMETER), version);
+        method,
+        key,
+        ttl,
+        headers,
+        body,
+        removal,
+        booleanMember(line, KvProtocol.HOLD_PARAMETER),
+        version);
   }
 
   private static Removal removal(JsonNode line, Optional<VersionId> oldVersion) {
     Removal removal =
         TimeParameters.removal(
-            flag(line, KvProtocol.FOREVER),
-            flag(line, KvProtocol.HELD_PARAMETER),
-            optional(line, PrefixOperations.SINCE));
+            booleanMember(line, KvProtocol.DELETE_FOREVER_PARAMETER),
+            booleanMember(line, KvProtocol.HELD_PARAMETER),
+            optionalTextMember(line, PrefixOperations.SINCE_PARAMETER));
     if (oldVersion.isPresent()) {
-      TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.VERSION);
+      TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.VERSION_PARAMETER);
       removal = Removal.ofOldVersion(oldVersion.get());
     }
-    if (flag(line, KvProtocol.HOLD_PARAMETER)) {
+    if (booleanMember(line, KvProtocol.HOLD_PARAMETER)) {
       TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.HOLD_PARAMETER);
     }
     return removal;
   }
 
   KeyActions actions() {
-    return ttl.isEmpty() && !holds && removal.equals(Removal.PRESENT)
+    return ttl.isEmpty() && !holds && removal.equals(Removal.OF_PRESENT_VALUE)
         ? KeyActions.of(method)
         : KeyActions.WRITE;
   }
@@ -183,8 +191,8 @@ record BatchLine(
    * @param maxBytes the size of the largest value that a get returns
    * @throws KittenException the refusal that the line would get as a request of its own
    */
-  KeyCall call(ChangeOptions change, int maxBytes, ClusterSettings rules) {
-    if (change.holds() && (!removal.equals(Removal.PRESENT) || isUndo() || holds)) {
+  KeyCall toKeyCall(ChangeOptions change, int maxBytes, ClusterSettings rules) {
+    if (change.holds() && (!removal.equals(Removal.OF_PRESENT_VALUE) || isUndo() || holds)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The right safe_write allows neither \"undo\" nor \"forever\". Nothing was changed.");
@@ -209,14 +217,14 @@ record BatchLine(
     };
   }
 
-  private static boolean flag(JsonNode line, String name) {
+  private static boolean booleanMember(JsonNode line, String name) {
     if (line.has(name) && !line.get(name).isBoolean()) {
       throw invalid("\"" + name + "\" must be true or false.");
     }
     return line.path(name).asBoolean();
   }
 
-  private static JsonNode object(byte[] json) {
+  private static JsonNode parseObject(byte[] json) {
     if (!Utf8.isWellFormed(json)) {
       throw invalid("The line is not UTF-8. Save the file as UTF-8.");
     }
@@ -231,11 +239,11 @@ record BatchLine(
     throw invalid(NOT_ONE_OBJECT_MESSAGE);
   }
 
-  private static Optional<String> optional(JsonNode line, String name) {
-    return line.has(name) ? Optional.of(text(line, name)) : Optional.empty();
+  private static Optional<String> optionalTextMember(JsonNode line, String name) {
+    return line.has(name) ? Optional.of(textMember(line, name)) : Optional.empty();
   }
 
-  private static String text(JsonNode line, String name) {
+  private static String textMember(JsonNode line, String name) {
     if (!line.get(name).isTextual()) {
       throw invalid("\"" + name + "\" must be a string.");
     }
@@ -246,8 +254,8 @@ record BatchLine(
    * Reads a member that becomes a header field. The field may be sent to another node, so it must
    * not contain a line end.
    */
-  private static String field(JsonNode line, String name) {
-    String value = text(line, name).strip();
+  private static String headerValueMember(JsonNode line, String name) {
+    String value = textMember(line, name).strip();
     if (value.isEmpty()
         || !value.chars().allMatch(character -> character >= ' ' && character <= '~')) {
       throw invalid("\"" + name + "\" may contain only visible ASCII characters and spaces.");
@@ -262,7 +270,10 @@ record BatchLine(
     if (MediaTypes.isForm(headers.getOrDefault("Content-Type", ""))) {
       throw invalid("\"content_type\" must not be that of a form.");
     }
-    byte[] value = line.has("value") ? utf8(text(line, "value")) : bytes(text(line, "base64"));
+    byte[] value =
+        line.has("value")
+            ? utf8(textMember(line, "value"))
+            : decodeBase64(textMember(line, "base64"));
     if (value.length > MAX_VALUE_BYTES) {
       throw new KittenException(
           ErrorCode.VALUE_TOO_LARGE,
@@ -288,7 +299,7 @@ record BatchLine(
     }
   }
 
-  private static byte[] bytes(String base64) {
+  private static byte[] decodeBase64(String base64) {
     try {
       return Base64.getDecoder().decode(base64);
     } catch (IllegalArgumentException e) {

@@ -36,34 +36,34 @@ final class BatchRun {
    * The memory budget of a batch, in bytes. It applies once to all small values together, and once
    * to the large values.
    */
-  private static final int MEMORY_BYTES = 2 << 20;
+  private static final int MEMORY_BUDGET_BYTES = 2 << 20;
 
-  private static final int MAX_SMALL_BYTES = 32 << 10;
+  private static final int MAX_SMALL_VALUE_BYTES = 32 << 10;
 
   private final Exchange exchange;
   private final ClusterKeys keys;
   private final AccessControl control;
-  private final int smallBytes;
+  private final int maxSmallValueBytes;
 
   /** The lines whose answers are not written yet. */
-  private final Deque<Pending> pending = new ArrayDeque<>();
+  private final Deque<PendingLine> pending = new ArrayDeque<>();
 
-  private static final class Pending {
+  private static final class PendingLine {
 
     private final BatchLine line;
     private final ChangeOptions change;
 
     /** Receives the status of the line for the access log. */
-    private final IntConsumer logged;
+    private final IntConsumer statusLogger;
 
     /** The bytes reserved for the line's value once it has turned out to be large; 0 until then. */
-    private int largeBytes;
+    private int reservedValueBytes;
 
     /** The response line; null until the line has run. */
-    private byte[] answer;
+    private byte[] responseLine;
 
-    Pending(BatchLine line, ChangeOptions change, IntConsumer logged) {
-      this.logged = logged;
+    PendingLine(BatchLine line, ChangeOptions change, IntConsumer statusLogger) {
+      this.statusLogger = statusLogger;
       this.line = line;
       this.change = change;
     }
@@ -73,17 +73,17 @@ final class BatchRun {
     this.exchange = exchange;
     this.keys = keys;
     this.control = control;
-    this.smallBytes = Math.min(MAX_SMALL_BYTES, MEMORY_BYTES / lines.size());
-    Optional<IdempotencyKey> once = WriteHeaders.key(exchange);
+    this.maxSmallValueBytes = Math.min(MAX_SMALL_VALUE_BYTES, MEMORY_BUDGET_BYTES / lines.size());
+    Optional<IdempotencyKey> once = WriteHeaders.idempotencyKey(exchange);
     for (BatchLine line : lines) {
       ChangeOptions change =
           new ChangeOptions(
               new Precondition.None(),
-              once.map(key -> key.forLine(pending.size())),
+              once.map(key -> key.forBatchLine(pending.size())),
               !exchange.mayDestroy(),
               WriteHeaders.author(exchange));
       pending.add(
-          new Pending(
+          new PendingLine(
               line,
               change,
               exchange
@@ -99,8 +99,8 @@ final class BatchRun {
   void answer() throws IOException {
     while (!pending.isEmpty()) {
       run(nextRound());
-      while (!pending.isEmpty() && pending.element().answer != null) {
-        exchange.output().write(pending.remove().answer);
+      while (!pending.isEmpty() && pending.element().responseLine != null) {
+        exchange.output().write(pending.remove().responseLine);
         exchange.output().write('\n');
       }
     }
@@ -110,15 +110,18 @@ final class BatchRun {
    * Chooses the lines to run next. The first pending line is always included, because the answers
    * after it keep their memory until it is written.
    */
-  private List<Pending> nextRound() {
+  private List<PendingLine> nextRound() {
     long used =
-        pending.stream().filter(it -> it.answer != null).mapToLong(it -> it.largeBytes).sum();
-    List<Pending> round = new ArrayList<>();
+        pending.stream()
+            .filter(it -> it.responseLine != null)
+            .mapToLong(it -> it.reservedValueBytes)
+            .sum();
+    List<PendingLine> round = new ArrayList<>();
     Set<Key> seen = new HashSet<>();
-    for (Pending next : pending) {
-      if (next.answer == null && seen.add(next.line.key())) {
-        used += next.largeBytes;
-        if (round.isEmpty() || next.largeBytes == 0 || used <= MEMORY_BYTES) {
+    for (PendingLine next : pending) {
+      if (next.responseLine == null && seen.add(next.line.key())) {
+        used += next.reservedValueBytes;
+        if (round.isEmpty() || next.reservedValueBytes == 0 || used <= MEMORY_BUDGET_BYTES) {
           round.add(next);
         }
       }
@@ -126,17 +129,20 @@ final class BatchRun {
     return round;
   }
 
-  private void run(List<Pending> round) {
-    List<Pending> allowed = new ArrayList<>();
+  private void run(List<PendingLine> round) {
+    List<PendingLine> allowed = new ArrayList<>();
     List<KeyCall> calls = new ArrayList<>();
-    for (Pending next : round) {
+    for (PendingLine next : round) {
       try {
         control.requireForKey(exchange, next.line.actions(), next.line.key().text());
         if (next.line.usesHistory()) {
           control.requireOwnHistory(exchange, next.line.key().text());
         }
         calls.add(
-            next.line.call(next.change, Math.max(smallBytes, next.largeBytes), control.rules()));
+            next.line.toKeyCall(
+                next.change,
+                Math.max(maxSmallValueBytes, next.reservedValueBytes),
+                control.rules()));
         allowed.add(next);
       } catch (KittenException e) {
         fail(next, e);
@@ -145,27 +151,27 @@ final class BatchRun {
     Streams.forEachPair(allowed.stream(), keys.runAll(calls).stream(), this::recordOutcome);
   }
 
-  private void recordOutcome(Pending done, KeyOutcome outcome) {
+  private void recordOutcome(PendingLine done, KeyOutcome outcome) {
     if (outcome instanceof KeyOutcome.Found found
         && found.bytes().isEmpty()
         && found.info().size() <= BatchLine.MAX_VALUE_BYTES) {
       // The first retry reserves the value's size. If the value has outgrown that reservation, it
       // may grow again, so the maximum is reserved.
-      done.largeBytes =
-          done.largeBytes == 0 ? (int) found.info().size() : BatchLine.MAX_VALUE_BYTES;
+      done.reservedValueBytes =
+          done.reservedValueBytes == 0 ? (int) found.info().size() : BatchLine.MAX_VALUE_BYTES;
       return;
     }
     try {
-      done.answer = BatchAnswers.of(done.line, outcome);
-      done.logged.accept(BatchAnswers.status(outcome));
+      done.responseLine = BatchAnswers.of(done.line, outcome);
+      done.statusLogger.accept(BatchAnswers.status(outcome));
     } catch (KittenException e) {
       fail(done, e);
     }
   }
 
-  private void fail(Pending failed, KittenException why) {
+  private void fail(PendingLine failed, KittenException why) {
     Problem problem = Failures.problem(exchange, why);
-    failed.answer = BatchAnswers.failed(failed.line.key(), problem);
-    failed.logged.accept(problem.status());
+    failed.responseLine = BatchAnswers.failed(failed.line.key(), problem);
+    failed.statusLogger.accept(problem.status());
   }
 }

@@ -46,10 +46,10 @@ import java.util.stream.Stream;
  */
 record BucketRoutes(
     BucketDirectory buckets, AccessControl control, Bulkhead lists, InstantSource clock) {
-  private static final String BUCKET_PATH = KvProtocol.BUCKETS + "/{name}";
+  private static final String BUCKET_PATH = KvProtocol.BUCKETS_ROUTE + "/{name}";
   private static final String QUOTA_BYTES_PARAMETER = "quota_bytes";
   private static final String QUOTA_OBJECTS_PARAMETER = "quota_objects";
-  private static final String VERSIONING = "versioning";
+  private static final String VERSIONING_PARAMETER = "versioning";
   private static final String KEEP_VERSIONS_PARAMETER = "keep_versions";
   private static final String LOCK_DAYS_PARAMETER = "lock_days";
   private static final String LIKE_PARAMETER = "like";
@@ -58,14 +58,14 @@ record BucketRoutes(
   void addTo(Routes routes) {
     routes
         .openTo(Access.KNOWN)
-        .get(KvProtocol.BUCKETS, withListLimit(this::list))
+        .get(KvProtocol.BUCKETS_ROUTE, withListLimit(this::list))
         .get(BUCKET_PATH, withListLimit(this::describe))
         .postWithoutBody(
             BUCKET_PATH,
             withListLimit(this::create),
             QUOTA_BYTES_PARAMETER,
             QUOTA_OBJECTS_PARAMETER,
-            VERSIONING,
+            VERSIONING_PARAMETER,
             KEEP_VERSIONS_PARAMETER,
             LOCK_DAYS_PARAMETER,
             LIKE_PARAMETER)
@@ -77,7 +77,7 @@ record BucketRoutes(
             BUCKET_PATH + "/quota",
             withListLimit(
                 exchange ->
-                    set(
+                    changeSettings(
                         exchange,
                         "?"
                             + QUOTA_BYTES_PARAMETER
@@ -90,16 +90,16 @@ record BucketRoutes(
             BUCKET_PATH + "/versions",
             withListLimit(
                 exchange ->
-                    set(
+                    changeSettings(
                         exchange,
                         "?"
-                            + VERSIONING
+                            + VERSIONING_PARAMETER
                             + "=, ?"
                             + KEEP_VERSIONS_PARAMETER
                             + "= or ?"
                             + LOCK_DAYS_PARAMETER
                             + "=")),
-            VERSIONING,
+            VERSIONING_PARAMETER,
             KEEP_VERSIONS_PARAMETER,
             LOCK_DAYS_PARAMETER);
   }
@@ -144,29 +144,29 @@ record BucketRoutes(
   }
 
   private void describe(Exchange exchange) throws IOException {
-    String name = name(exchange);
+    String name = bucketName(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.LIST_BUCKET), name + "/");
     NavigableMap<String, Instant> found = buckets.list(List.of(name + "/"), "", "", 1);
     if (found.isEmpty()) {
-      throw missing(name);
+      throw noSuchBucketError(name);
     }
     Json.write(
         exchange,
         200,
         describe(found, Optional.empty())
             .get(0)
-            .withPast(
+            .withHistoryTimes(
                 new HistoryGaps(buckets.keys(), control::rules)
                     .completeFrom(name + "/")
                     .orElse(null),
-                control.rules().changes().of(name)));
+                control.rules().changes().changeTimesOf(name)));
   }
 
   private List<BucketInfo> describe(
-      NavigableMap<String, Instant> dates, Optional<Credential> token) {
+      NavigableMap<String, Instant> creationTimeByBucket, Optional<Credential> token) {
     List<BucketInfo> all = new ArrayList<>();
     UsagePage usage = null;
-    for (Map.Entry<String, Instant> bucket : dates.entrySet()) {
+    for (Map.Entry<String, Instant> bucket : creationTimeByBucket.entrySet()) {
       String name = bucket.getKey();
       Instant created =
           bucket.getValue().equals(BucketDirectory.UNKNOWN_CREATION_TIME)
@@ -176,8 +176,9 @@ record BucketRoutes(
         all.add(new BucketInfo(name, created, null, false, null));
         continue;
       }
-      if (usage == null || !usage.reaches(name)) {
-        usage = buckets.keys().usage(name, dates.size() - all.size()).requireAllSlots();
+      if (usage == null || !usage.extendsTo(name)) {
+        usage =
+            buckets.keys().usage(name, creationTimeByBucket.size() - all.size()).requireAllSlots();
       }
       all.add(
           new BucketInfo(
@@ -191,9 +192,9 @@ record BucketRoutes(
   }
 
   private void create(Exchange exchange) {
-    String name = name(exchange);
+    String name = bucketName(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.CREATE_BUCKET), name + "/");
-    SettingsChange settings = settingsOfNew(exchange, name);
+    SettingsChange settings = settingsOfNewBucket(exchange, name);
     Optional<Credential> token = control.tokenOf(exchange);
     if (settings.needsBucket()) {
       token.ifPresent(it -> control.require(it, Right.ADMIN));
@@ -227,8 +228,8 @@ record BucketRoutes(
     exchange.status(201);
   }
 
-  private SettingsChange settingsOfNew(Exchange exchange, String name) {
-    SettingsChange settings = settings(exchange, name);
+  private SettingsChange settingsOfNewBucket(Exchange exchange, String name) {
+    SettingsChange settings = parseSettingsChange(exchange, name);
     Optional<String> model = exchange.query().get(LIKE_PARAMETER).map(BucketName::require);
     if (model.isEmpty()) {
       // By default, old versions are kept as long as the lock lasts. This is safe because a new
@@ -244,8 +245,8 @@ record BucketRoutes(
           "Give ?" + LIKE_PARAMETER + "= without other settings. Nothing was changed.");
     }
     control.requireForKey(exchange, KeyActions.forAll(Action.LIST_BUCKET), model.get() + "/");
-    if (!buckets.existsLiterally(model.get())) {
-      throw missing(model.get());
+    if (!buckets.existsAsOrdinaryBucket(model.get())) {
+      throw noSuchBucketError(model.get());
     }
     return SettingsChange.copying(model.get(), buckets.settings(model.get()), name);
   }
@@ -255,7 +256,7 @@ record BucketRoutes(
    * when their hold ends.
    */
   private void countDueRemovals(Exchange exchange) throws IOException {
-    String name = name(exchange);
+    String name = bucketName(exchange);
     Query query = exchange.query();
     LifecycleRule rule =
         new LifecycleRule(
@@ -268,11 +269,11 @@ record BucketRoutes(
             0,
             0,
             false);
-    if (!Key.fits(rule.prefix())) {
+    if (!Key.isWithinMaxLength(rule.prefix())) {
       throw KittenException.invalid("The ?folder= is longer than any key.");
     }
     if (!buckets.exists(name)) {
-      throw missing(name);
+      throw noSuchBucketError(name);
     }
     Json.write(
         exchange,
@@ -280,27 +281,29 @@ record BucketRoutes(
         new DueRemovals(buckets.keys(), rule, clock.instant(), Duration.ZERO).count());
   }
 
-  private void set(Exchange exchange, String parameters) {
-    String name = name(exchange);
-    SettingsChange settings = settings(exchange, name);
+  private void changeSettings(Exchange exchange, String expectedParameters) {
+    String name = bucketName(exchange);
+    SettingsChange settings = parseSettingsChange(exchange, name);
     if (!settings.needsBucket()) {
-      throw KittenException.invalid("Give " + parameters + ". Nothing was changed.");
+      throw KittenException.invalid("Give " + expectedParameters + ". Nothing was changed.");
     }
     if (!buckets.exists(name)) {
-      throw missing(name);
+      throw noSuchBucketError(name);
     }
     buckets.changes().apply(settings);
     exchange.status(204);
   }
 
-  private SettingsChange settings(Exchange exchange, String name) {
+  private SettingsChange parseSettingsChange(Exchange exchange, String name) {
     Query query = exchange.query();
     SettingsChange change =
         SettingsChange.of(name)
-            .quota(limit(exchange, QUOTA_BYTES_PARAMETER), limit(exchange, QUOTA_OBJECTS_PARAMETER))
+            .quota(
+                parseQuota(exchange, QUOTA_BYTES_PARAMETER),
+                parseQuota(exchange, QUOTA_OBJECTS_PARAMETER))
             .set(
                 Setting.VERSIONING,
-                query.get(VERSIONING).map(BucketRoutes::versioning).orElse(null))
+                query.get(VERSIONING_PARAMETER).map(BucketRoutes::versioning).orElse(null))
             .versionDays(
                 query
                     .get(KEEP_VERSIONS_PARAMETER)
@@ -319,7 +322,8 @@ record BucketRoutes(
     }
     return query.get(LOCK_DAYS_PARAMETER).isEmpty()
         ? change
-        : change.lock(LockRule.renewing(query.number(LOCK_DAYS_PARAMETER, 0, 1, MAX_DAYS)));
+        : change.lock(
+            LockRule.withRenewingRetention(query.number(LOCK_DAYS_PARAMETER, 0, 1, MAX_DAYS)));
   }
 
   private static Versioning versioning(String text) {
@@ -329,11 +333,13 @@ record BucketRoutes(
         .orElseThrow(
             () ->
                 KittenException.invalid(
-                    "The ?" + VERSIONING + "= is enabled or suspended. Nothing was changed."));
+                    "The ?"
+                        + VERSIONING_PARAMETER
+                        + "= is enabled or suspended. Nothing was changed."));
   }
 
   /** The quota in a parameter; null if the request leaves that quota unchanged. */
-  private static Long limit(Exchange exchange, String parameter) {
+  private static Long parseQuota(Exchange exchange, String parameter) {
     return exchange
         .query()
         .get(parameter)
@@ -346,14 +352,14 @@ record BucketRoutes(
   }
 
   private void delete(Exchange exchange) {
-    String name = name(exchange);
+    String name = bucketName(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.DELETE_BUCKET), name + "/");
-    if (!buckets.exists(name) && !buckets.hasOpenHistory(name)) {
-      throw missing(name);
+    if (!buckets.exists(name) && !buckets.hasUndoDataWithoutBucketDeletion(name)) {
+      throw noSuchBucketError(name);
     }
     Optional<Credential> token = control.tokenOf(exchange);
     exchange.notes().markAsAdministrative();
-    Optional<BucketDirectory.Obstacle> obstacle =
+    Optional<BucketDirectory.DeletionObstacle> obstacle =
         buckets.forRequest(exchange.requestId()).delete(name, token);
     if (obstacle.isPresent()) {
       throw new KittenException(
@@ -363,13 +369,13 @@ record BucketRoutes(
     exchange.status(204);
   }
 
-  private String name(Exchange exchange) {
+  private String bucketName(Exchange exchange) {
     String name = BucketName.require(exchange.pathParameter("name"));
-    control.history().refusePast(name + "/");
+    control.history().refusePastBucket(name + "/");
     return name;
   }
 
-  private static KittenException missing(String name) {
+  private static KittenException noSuchBucketError(String name) {
     return new KittenException(
         ErrorCode.NOT_FOUND, "There is no bucket " + name + ". kittenfs bucket ls lists all.");
   }

@@ -42,8 +42,8 @@ record ClusterLists(ClusterKeys keys, ListScope scope) implements FolderLists {
   }
 
   /** Fetches the first page at once, so that a worker that is down is noticed before any change. */
-  private Iterator<VersionEntry> entries(ListScope which) {
-    Iterator<VersionEntry> entries = new VersionListing(keys, which).entries().iterator();
+  private Iterator<VersionEntry> entries(ListScope listedScope) {
+    Iterator<VersionEntry> entries = new VersionListing(keys, listedScope).entries().iterator();
     boolean unused = entries.hasNext();
     return entries;
   }

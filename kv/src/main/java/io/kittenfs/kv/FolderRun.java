@@ -70,7 +70,7 @@ final class FolderRun {
     while (step.size() < ClusterKeys.KEYS_PER_BATCH && plan.hasNext()) {
       FolderStep next = plan.next();
       addToTotals(next);
-      if (next.changes()) {
+      if (next.changesKey()) {
         step.add(next);
       }
     }
@@ -78,7 +78,7 @@ final class FolderRun {
   }
 
   private void addToTotals(FolderStep step) {
-    keysToChange += step.changes() ? 1 : 0;
+    keysToChange += step.changesKey() ? 1 : 0;
     // For an undo, only the restored bytes are counted, not those of the newer values that it
     // deletes.
     bytes += step.action() == FolderStep.Action.DELETE_AND_HOLD ? 0 : step.bytes();
@@ -114,19 +114,19 @@ final class FolderRun {
                       step.version(),
                       step.bytes(),
                       why == Note.NONE ? null : WireName.of(why),
-                      step.changes() ? step.toBatchLine(true) : null)));
+                      step.changesKey() ? step.toBatchLine(true) : null)));
       exchange.output().write('\n');
     }
     writeLine(exchange, totals(any -> null));
   }
 
   /** The totals of a dry run. */
-  FolderTotals count() {
+  FolderTotals dryRunTotals() {
     plan.forEachRemaining(this::addToTotals);
     return totals(any -> null);
   }
 
-  private FolderTotals totals(Function<Kind, Long> done) {
+  private FolderTotals totals(Function<Kind, Long> changedCountByKind) {
     return new FolderTotals(
         keysToChange,
         bytes,
@@ -137,20 +137,20 @@ final class FolderRun {
         notes.count(Note.NOT_KEPT),
         notes.count(Note.OLDER_HELD),
         gaps.get(),
-        done.apply(Kind.DELETED),
-        done.apply(Kind.RESTORED),
-        done.apply(Kind.LOCKED));
+        changedCountByKind.apply(Kind.DELETED),
+        changedCountByKind.apply(Kind.RESTORED),
+        changedCountByKind.apply(Kind.LOCKED));
   }
 
   /** Changes the keys, and writes a line with the totals after each batch. */
-  void change(ClusterKeys keys, Function<FolderStep, KeyCall> callOf, Exchange exchange)
+  void changeKeys(ClusterKeys keys, Function<FolderStep, KeyCall> callForStep, Exchange exchange)
       throws IOException {
     try {
       do {
         if (keysToChange > 0) {
           exchange.notes().flush(exchange.requestId());
         }
-        change(keys, callOf, nextBatch(), exchange.notes());
+        changeKeys(keys, callForStep, nextBatch(), exchange.notes());
         writeProgress(exchange);
       } while (plan.hasNext());
     } catch (KittenException e) {
@@ -171,12 +171,12 @@ final class FolderRun {
     }
   }
 
-  private void change(
+  private void changeKeys(
       ClusterKeys keys,
-      Function<FolderStep, KeyCall> callOf,
-      List<FolderStep> step,
+      Function<FolderStep, KeyCall> callForStep,
+      List<FolderStep> batch,
       RequestNotes log) {
-    List<KeyCall> calls = step.stream().map(callOf).toList();
+    List<KeyCall> calls = batch.stream().map(callForStep).toList();
     List<IntConsumer> statuses = calls.stream().map(call -> addToAccessLog(call, log)).toList();
     List<KeyOutcome> outcomes = keys.runAll(calls);
     List<KittenException> failures = new ArrayList<>();
@@ -188,7 +188,7 @@ final class FolderRun {
           changes.add(calls.get(i) instanceof KeyCall.Delete ? Kind.DELETED : kind);
           statuses.get(i).accept(calls.get(i) instanceof KeyCall.Delete ? 204 : 200);
         } else {
-          notes.add(step.get(i).ifUnchanged());
+          notes.add(batch.get(i).ifUnchanged());
           statuses.get(i).accept(304);
         }
       } catch (KittenException e) {

@@ -27,7 +27,7 @@ public record ForwardedPuts(KeyOperations keys) {
    * The largest list of parts, in bytes. It has room for 10,000 parts with the longest keys that S3
    * uploads use.
    */
-  private static final int MAX_LIST_BYTES = 4 << 20;
+  private static final int MAX_PART_LIST_BYTES = 4 << 20;
 
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -36,44 +36,48 @@ public record ForwardedPuts(KeyOperations keys) {
    * other values of the same slot, which are concatenated.
    */
   public void put(Exchange exchange, Key key) throws IOException {
-    if (exchange.query().flag(KvProtocol.JOINED_PARAMETER)) {
+    if (exchange.query().flag(KvProtocol.JOIN_PARTS_PARAMETER)) {
       PutOptions options = PutHead.ofRaw(exchange);
       ValuePart[] parts =
           JsonBodies.read(
-              exchange, ValuePart[].class, MAX_LIST_BYTES, "Send a list of parts with ETags.");
-      KvResponses.written(exchange, key, keys.join(key, options, List.of(parts)));
+              exchange, ValuePart[].class, MAX_PART_LIST_BYTES, "Send a list of parts with ETags.");
+      KvResponses.sendWriteResult(exchange, key, keys.join(key, options, List.of(parts)));
     } else {
       ClientBody body =
           new ClientBody(
-              exchange, exchange.header(KvProtocol.RELAYED_HEADER).map(ForwardedPuts::relayed));
-      KvResponses.written(exchange, key, keys.put(key, PutHead.of(exchange), body));
+              exchange,
+              exchange.header(KvProtocol.RELAYED_HEADER).map(ForwardedPuts::parseRelayedSource));
+      KvResponses.sendWriteResult(exchange, key, keys.put(key, PutHead.of(exchange), body));
     }
   }
 
-  private static ValueSource relayed(String field) {
-    if (!field.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[0-9a-f]{32}")) {
+  private static ValueSource parseRelayedSource(String headerValue) {
+    if (!headerValue.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[0-9a-f]{32}")) {
       throw KittenException.invalid("Only nodes send " + KvProtocol.RELAYED_HEADER + ".");
     }
-    List<String> halves = Splitter.on('/').splitToList(field);
+    List<String> halves = Splitter.on('/').splitToList(headerValue);
     return new ValueSource.Relayed(UUID.fromString(halves.get(0)), halves.get(1));
   }
 
   /** Copies the value that the body names from the disks of this process; 404 if they lack it. */
   public void copy(
-      Exchange exchange, Key key, Function<ValueSource.Copied, Optional<InputStream>> local)
+      Exchange exchange,
+      Key key,
+      Function<ValueSource.Copied, Optional<InputStream>> openLocalSource)
       throws IOException {
     PutOptions options = PutHead.ofRaw(exchange);
     ValueSource.Copied source =
         JsonBodies.read(
-            exchange, ValueSource.Copied.class, MAX_LIST_BYTES, "Send the source of a copy.");
+            exchange, ValueSource.Copied.class, MAX_PART_LIST_BYTES, "Send the source of a copy.");
     try (InputStream bytes =
-        local
+        openLocalSource
             .apply(source)
             .orElseThrow(
                 () ->
                     new KittenException(
                         ErrorCode.NOT_FOUND, "The source is not here. Send its bytes."))) {
-      KvResponses.written(exchange, key, keys.put(key, options, new LocalCopy(source, bytes)));
+      KvResponses.sendWriteResult(
+          exchange, key, keys.put(key, options, new LocalCopy(source, bytes)));
     }
   }
 

@@ -43,10 +43,10 @@ final class KeyCopy {
   static final String COPY_FROM_HEADER = KeyPath.COPY_FROM;
 
   /** Header field with the ETag that the source must have. */
-  private static final String IF_MATCH = "Kitten-Copy-If-Match";
+  private static final String COPY_IF_MATCH_HEADER = "Kitten-Copy-If-Match";
 
   /** Header field with the id of the version of the source, unless that is the present one. */
-  private static final String VERSION = "Kitten-Copy-Version";
+  private static final String COPY_VERSION_HEADER = "Kitten-Copy-Version";
 
   private static final Set<String> BROWSER_CACHE_CONTROLS = Set.of("no-cache", "max-age=0");
 
@@ -69,16 +69,17 @@ final class KeyCopy {
 
   /** Answers the request as if the client had sent the value. */
   void copy(Exchange exchange, Key to, AccessControl control) throws IOException {
-    requireOnlyCopy(exchange);
-    Key from = KeyPath.ofCopy(exchange.header(COPY_FROM_HEADER).orElseThrow());
-    exchange.notes().noteCopySource(from.text(), exchange.header(VERSION).orElse(""));
+    requireOneSourceAndNoBody(exchange);
+    Key from = KeyPath.ofCopyFromHeader(exchange.header(COPY_FROM_HEADER).orElseThrow());
+    exchange.notes().noteCopySource(from.text(), exchange.header(COPY_VERSION_HEADER).orElse(""));
     exchange
-        .header(VERSION)
+        .header(COPY_VERSION_HEADER)
         .ifPresent(any -> control.requireForKey(exchange, KeyActions.READ, from.text()));
     ChangeOptions change =
         new ChangeOptions(
             Conditions.ofPut(exchange),
-            WriteHeaders.key(exchange).map(key -> key.forCopy(fingerprint(exchange, from))),
+            WriteHeaders.idempotencyKey(exchange)
+                .map(key -> key.forCopy(idempotencyFingerprint(exchange, from))),
             !exchange.mayDestroy(),
             WriteHeaders.author(exchange),
             EventType.COPY);
@@ -86,11 +87,11 @@ final class KeyCopy {
     GivenTimes times = TimeParameters.of(exchange);
     ReadSource which =
         exchange
-            .header(VERSION)
+            .header(COPY_VERSION_HEADER)
             .map(id -> VersionRoutes.source(exchange, VersionId.of(id), control))
             .orElse(ReadSource.CURRENT);
     ReadOptions onSource =
-        EntityTags.of(exchange, IF_MATCH)
+        EntityTags.of(exchange, COPY_IF_MATCH_HEADER)
             .map(ReadOptions.NONE::matching)
             .orElse(ReadOptions.NONE)
             .withSource(which);
@@ -107,35 +108,36 @@ final class KeyCopy {
                     .withTimes(times)
                     .withDigest(source.digest());
             result =
-                cluster.put(to, options, new CopiedValues(cluster).from(which).add(from, source));
+                cluster.put(
+                    to, options, new CopiedValues(cluster).readingFrom(which).add(from, source));
           } catch (KittenException e) {
             result = CopySteps.earlierResult(cluster, to, change, e);
           }
-          KvResponses.written(exchange, to, result);
+          KvResponses.sendWriteResult(exchange, to, result);
         });
   }
 
-  private static List<?> fingerprint(Exchange exchange, Key from) {
+  private static List<?> idempotencyFingerprint(Exchange exchange, Key sourceKey) {
     List<String> conditions =
         Stream.of("If-Match", "If-None-Match")
             .flatMap(name -> exchange.headers(name).stream().map(value -> name + "=" + value))
             .toList();
     return List.of(
-        from + exchange.header(VERSION).orElse(""),
-        exchange.headers(IF_MATCH),
+        sourceKey + exchange.header(COPY_VERSION_HEADER).orElse(""),
+        exchange.headers(COPY_IF_MATCH_HEADER),
         conditions,
         TimeParameters.rawValues(exchange));
   }
 
-  private static void requireOnlyCopy(Exchange exchange) {
+  private static void requireOneSourceAndNoBody(Exchange exchange) {
     Iterable<String> ofBodies =
-        Iterables.concat(RepresentationFields.NAMES, DigestClaims.HEADER_NAMES);
+        Iterables.concat(RepresentationFields.STORED_FIELD_NAMES, DigestClaims.HEADER_NAMES);
     if (exchange.headers(COPY_FROM_HEADER).size() > 1
         || exchange.contentLength() > 0
         || exchange.header("Transfer-Encoding").isPresent()
         || Iterables.any(
             ofBodies,
-            name -> exchange.header(name).isPresent() && !isFromBrowser(exchange, name))) {
+            name -> exchange.header(name).isPresent() && !isBrowserCacheControl(exchange, name))) {
       throw invalid(
           "A request with "
               + COPY_FROM_HEADER
@@ -148,8 +150,8 @@ final class KeyCopy {
    * Whether a header is the Cache-Control that browsers add to conditional requests, which does not
    * describe the value.
    */
-  private static boolean isFromBrowser(Exchange exchange, String name) {
-    return name.equals("Cache-Control")
-        && exchange.header(name).filter(BROWSER_CACHE_CONTROLS::contains).isPresent();
+  private static boolean isBrowserCacheControl(Exchange exchange, String headerName) {
+    return headerName.equals("Cache-Control")
+        && exchange.header(headerName).filter(BROWSER_CACHE_CONTROLS::contains).isPresent();
   }
 }

@@ -10,12 +10,12 @@ import io.kittenfs.http.request.KeyPath;
  * behind a proxy that serves the pages at another path. Immutable.
  */
 final class KeyLinks {
-  private static final Escaper SEGMENT = UrlEscapers.urlPathSegmentEscaper();
-  private static final Escaper QUERY = UrlEscapers.urlFormParameterEscaper();
+  private static final Escaper SEGMENT_ESCAPER = UrlEscapers.urlPathSegmentEscaper();
+  private static final Escaper QUERY_ESCAPER = UrlEscapers.urlFormParameterEscaper();
   private static final CharMatcher SLASH = CharMatcher.is('/');
 
   private final String prefix;
-  private final String route;
+  private final String relativeKvUrl;
   private final boolean pathMatchesPrefix;
 
   /**
@@ -25,7 +25,7 @@ final class KeyLinks {
   KeyLinks(String path, String prefix) {
     this.prefix = prefix;
     int levels = SLASH.countIn(path) - 1;
-    this.route = "../".repeat(levels) + "kv";
+    this.relativeKvUrl = "../".repeat(levels) + "kv";
     // The page's path does not match its prefix if the key was in the query, or if one of its
     // slashes was percent-encoded.
     this.pathMatchesPrefix = path.endsWith("/") && levels == SLASH.countIn(prefix) + 1;
@@ -36,25 +36,25 @@ final class KeyLinks {
    *
    * @param key a key on the page, or a level above it; empty for all keys
    */
-  String to(String key) {
-    if (!KeyPath.isSafeFor(key)) {
-      return route + "?key=" + QUERY.escape(key);
+  String urlOf(String key) {
+    if (!KeyPath.isSafeInUrlPath(key)) {
+      return relativeKvUrl + "?key=" + QUERY_ESCAPER.escape(key);
     }
     if (!pathMatchesPrefix) {
-      return route + "/" + path(key);
+      return relativeKvUrl + "/" + escapePath(key);
     }
     // The leading dot keeps a name such as a:b from being read as a URL with a scheme or host.
     return key.length() > prefix.length()
-        ? "./" + path(key.substring(prefix.length()))
+        ? "./" + escapePath(key.substring(prefix.length()))
         : "../".repeat(SLASH.countIn(prefix.substring(key.length())));
   }
 
   /** The URL of all keys below the page as one ZIP file. */
-  String toZip() {
-    return "./" + route + ":zip?prefix=" + QUERY.escape(prefix);
+  String zipUrl() {
+    return "./" + relativeKvUrl + ":zip?prefix=" + QUERY_ESCAPER.escape(prefix);
   }
 
-  private static String path(String key) {
-    return SEGMENT.escape(key).replace("%2F", "/");
+  private static String escapePath(String key) {
+    return SEGMENT_ESCAPER.escape(key).replace("%2F", "/");
   }
 }

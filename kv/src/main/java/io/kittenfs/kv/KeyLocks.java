@@ -31,9 +31,9 @@ import java.util.Optional;
  */
 final class KeyLocks {
   /** Parameter of a PUT: the id of the lock that the sender holds. */
-  static final String ID = "ID";
+  static final String LOCK_ID_PARAMETER = "ID";
 
-  private static final String SUFFIX = ".lock";
+  private static final String LOCK_KEY_SUFFIX = ".lock";
   private static final int MAX_BYTES = 64 << 10;
   private static final int MAX_ATTEMPTS = 5;
   private static final String INVALID_BODY_MESSAGE =
@@ -52,7 +52,7 @@ final class KeyLocks {
   }
 
   /** An existing lock. */
-  private record Held(byte[] document, String id, String etag) {}
+  private record ExistingLock(byte[] document, String id, String etag) {}
 
   /**
    * Locks a key. Answers 200, also when the sender already holds the lock, or 423 with the lock of
@@ -67,15 +67,15 @@ final class KeyLocks {
             if (create(exchange, key, document)) {
               return;
             }
-            Optional<Held> held = find(exchange, key);
+            Optional<ExistingLock> held = find(exchange, key);
             if (held.isPresent()) {
               if (!held.get().id.equals(id)) {
-                refuse(exchange, key, held.get(), control);
+                answerLocked(exchange, key, held.get(), control);
               }
               return;
             }
           }
-          throw busy();
+          throw contentionError();
         });
   }
 
@@ -87,16 +87,16 @@ final class KeyLocks {
     bulkhead.run(
         () -> {
           for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Optional<Held> held = find(exchange, key);
+            Optional<ExistingLock> held = find(exchange, key);
             if (held.isPresent() && id.filter(other -> !other.equals(held.get().id)).isPresent()) {
-              refuse(exchange, key, held.get(), control);
+              answerLocked(exchange, key, held.get(), control);
               return;
             }
             if (held.isEmpty() || remove(exchange, key, held.get())) {
               return;
             }
           }
-          throw busy();
+          throw contentionError();
         });
   }
 
@@ -106,7 +106,7 @@ final class KeyLocks {
    * @throws KittenException LOCKED when the key has another lock, or none
    */
   void requireNamedLock(Exchange exchange, Key key) throws IOException {
-    Optional<String> id = exchange.query().get(ID);
+    Optional<String> id = exchange.query().get(LOCK_ID_PARAMETER);
     if (id.isEmpty()) {
       return;
     }
@@ -121,7 +121,7 @@ final class KeyLocks {
         });
   }
 
-  private static KittenException busy() {
+  private static KittenException contentionError() {
     return new KittenException(
         ErrorCode.UNAVAILABLE, "Other clients keep locking and unlocking this key. Try again.");
   }
@@ -130,9 +130,9 @@ final class KeyLocks {
    * Answers 423. The lock is a stored value like any other, so the response includes it only if the
    * sender may read it.
    */
-  private static void refuse(Exchange exchange, Key key, Held held, AccessControl control)
-      throws IOException {
-    if (!control.mayRead(exchange, lockOf(key).text())) {
+  private static void answerLocked(
+      Exchange exchange, Key key, ExistingLock held, AccessControl control) throws IOException {
+    if (!control.mayRead(exchange, lockKeyOf(key).text())) {
       throw new KittenException(
           ErrorCode.LOCKED,
           "The key has another lock. A token with the read right sees its holder.");
@@ -149,7 +149,7 @@ final class KeyLocks {
   }
 
   private static String id(JsonNode document) {
-    return document.path(ID).asText("");
+    return document.path(LOCK_ID_PARAMETER).asText("");
   }
 
   /** Creates the lock of a key. Returns false if the key is locked already. */
@@ -158,7 +158,8 @@ final class KeyLocks {
         PutOptions.ofType("application/json")
             .withChange(ChangeOptions.IF_ABSENT.by(WriteHeaders.author(exchange)));
     try {
-      keys.forRequest(exchange.requestId()).put(lockOf(key), options, ReplayableBody.of(document));
+      keys.forRequest(exchange.requestId())
+          .put(lockKeyOf(key), options, ReplayableBody.of(document));
       return true;
     } catch (PreconditionFailedException e) {
       return false;
@@ -166,26 +167,26 @@ final class KeyLocks {
   }
 
   /** Deletes the lock of a key. Returns false if the lock has changed since it was read. */
-  private boolean remove(Exchange exchange, Key key, Held held) {
+  private boolean remove(Exchange exchange, Key key, ExistingLock held) {
     ChangeOptions same =
         ChangeOptions.NONE.when(Precondition.matching(held.etag)).by(WriteHeaders.author(exchange));
     try {
-      return keys.forRequest(exchange.requestId()).delete(lockOf(key), same, false);
+      return keys.forRequest(exchange.requestId()).delete(lockKeyOf(key), same, false);
     } catch (PreconditionFailedException e) {
       return false;
     }
   }
 
-  private Optional<Held> find(Exchange exchange, Key key) {
+  private Optional<ExistingLock> find(Exchange exchange, Key key) {
     return keys.forRequest(exchange.requestId())
-        .get(lockOf(key), ReadOptions.NONE)
+        .get(lockKeyOf(key), ReadOptions.NONE)
         .map(this::readLock);
   }
 
-  private Held readLock(Value lock) {
+  private ExistingLock readLock(Value lock) {
     try (lock) {
       byte[] document = lock.read(MAX_BYTES);
-      return new Held(document, idOrEmpty(document), lock.info().etag());
+      return new ExistingLock(document, idOrEmpty(document), lock.info().etag());
     }
   }
 
@@ -201,7 +202,7 @@ final class KeyLocks {
     }
   }
 
-  private static Key lockOf(Key key) {
-    return Key.of(key.text() + SUFFIX);
+  private static Key lockKeyOf(Key key) {
+    return Key.of(key.text() + LOCK_KEY_SUFFIX);
   }
 }

@@ -27,11 +27,11 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** HTML pages for browsing the cluster's keys like directories. Safe for use by many threads. */
 final class KeyPages {
-  private static final String HTML = "text/html";
-  static final String INDEX = "index.html";
+  private static final String HTML_TYPE = "text/html";
+  static final String INDEX_FILE_NAME = "index.html";
   private static final String ROOT_TITLE = "All keys";
   private static final Escaper HTML_ESCAPER = HtmlEscapers.htmlEscaper();
-  private static final DateTimeFormatter TIME =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private static final String STYLE =
@@ -70,7 +70,7 @@ final class KeyPages {
 
   /** Whether the client asks for an HTML page where there is no value. */
   static boolean areAskedFor(Exchange exchange) {
-    return Accept.of(exchange).asksFor(HTML);
+    return Accept.of(exchange).asksFor(HTML_TYPE);
   }
 
   /**
@@ -91,16 +91,16 @@ final class KeyPages {
    * @return the key whose value is the answer; empty when a page was written
    * @throws KittenException NOT_FOUND when no key starts with the prefix
    */
-  Optional<Key> open(Exchange exchange, String prefix) throws IOException {
+  Optional<Key> findValueOrWriteListing(Exchange exchange, String prefix) throws IOException {
     AtomicReference<Key> found = new AtomicReference<>();
-    forwarding.run(() -> found.set(firstExisting(prefix, prefix + INDEX)));
+    forwarding.run(() -> found.set(firstExisting(prefix, prefix + INDEX_FILE_NAME)));
     if (found.get() == null) {
       if (!exchange.mayList()) {
         throw new KittenException(
             ErrorCode.UNAUTHENTICATED,
             "The files of this folder are public, but their list needs a token.");
       }
-      lists.run(() -> write(exchange, prefix));
+      lists.run(() -> writeListingPage(exchange, prefix));
     }
     return Optional.ofNullable(found.get());
   }
@@ -129,7 +129,8 @@ final class KeyPages {
   /** Whether a browser gets a value or a page for this key. */
   boolean exists(Exchange exchange, String key) throws IOException {
     return exists(key)
-        || (key.endsWith("/") && (exists(key + INDEX) || (exchange.mayList() && hasKeys(key))));
+        || (key.endsWith("/")
+            && (exists(key + INDEX_FILE_NAME) || (exchange.mayList() && hasKeys(key))));
   }
 
   private boolean hasKeys(String prefix) {
@@ -139,11 +140,11 @@ final class KeyPages {
     }
   }
 
-  private void write(Exchange exchange, String prefix) throws IOException {
+  private void writeListingPage(Exchange exchange, String prefix) throws IOException {
     KeyListing listing = keys.list(new ListScope(prefix, "/"), Optional.empty(), Integer.MAX_VALUE);
     Optional<ListedKey> entry = listing.next();
     if (entry.isEmpty() && !prefix.isEmpty()) {
-      throw KvResponses.missing();
+      throw KvResponses.noSuchKeyError();
     }
     exchange.begin(200, "text/html; charset=utf-8");
     exchange.header("Vary", "Accept");
@@ -166,7 +167,7 @@ final class KeyPages {
       for (; entry.isPresent(); entry = listing.next()) {
         out.write(row(links, entry.get(), prefix));
       }
-      out.write("</table>\n<p>" + link(links.toZip(), "Download as ZIP") + "</p>\n");
+      out.write("</table>\n<p>" + link(links.zipUrl(), "Download as ZIP") + "</p>\n");
     }
     out.write("</html>\n");
     out.flush();
@@ -177,10 +178,10 @@ final class KeyPages {
     if (prefix.isEmpty()) {
       return ROOT_TITLE;
     }
-    StringBuilder way = new StringBuilder(link(links.to(""), ROOT_TITLE)).append(" / ");
+    StringBuilder way = new StringBuilder(link(links.urlOf(""), ROOT_TITLE)).append(" / ");
     int begin = 0;
     for (int end = prefix.indexOf('/') + 1; end < prefix.length(); ) {
-      way.append(link(links.to(prefix.substring(0, end)), prefix.substring(begin, end)));
+      way.append(link(links.urlOf(prefix.substring(0, end)), prefix.substring(begin, end)));
       begin = end;
       end = prefix.indexOf('/', begin) + 1;
     }
@@ -189,7 +190,7 @@ final class KeyPages {
 
   private static String row(KeyLinks links, ListedKey listed, String prefix) throws IOException {
     String key = listed.key().text();
-    String name = link(links.to(key), key.substring(prefix.length()));
+    String name = link(links.urlOf(key), key.substring(prefix.length()));
     if (listed.isPrefix()) {
       return "<tr><td>" + name + "</td><td></td><td></td></tr>\n";
     }
@@ -199,7 +200,7 @@ final class KeyPages {
         + "</td><td>"
         + String.format(Locale.ROOT, "%,d", value.size())
         + "</td><td>"
-        + TIME.format(value.modifiedAt())
+        + TIME_FORMAT.format(value.modifiedAt())
         + "</td></tr>\n";
   }
 

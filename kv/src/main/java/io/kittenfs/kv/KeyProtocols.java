@@ -56,9 +56,9 @@ public record KeyProtocols(
     PastNames names =
         new PastNames(
             new BucketDirectory(real, s3.buckets(), routes.control()::rules, rules), scheduler);
-    routes.control().history().setPastBucketFinder(names::of);
+    routes.control().history().setPastBucketFinder(names::pastBucketOf);
     ClusterKeys keys = new KeysWithPast(real, names, routes.control()::rules, clock);
-    RuleChanges changes = names.guarding(rules);
+    RuleChanges changes = names.withWritableCheck(rules);
     Subscriptions subscriptions = new Subscriptions(client.feeds(), limits.waiters(), scheduler);
     new KvRoutes(keys, subscriptions, new Explanation(client)::document, limits, clock, scheduler)
         .addTo(routes);

@@ -104,12 +104,12 @@ final class KvBatch {
     return true;
   }
 
-  private static BatchLine parse(byte[] line, int number) {
+  private static BatchLine parse(byte[] line, int lineNumber) {
     try {
       return BatchLine.parse(line);
     } catch (KittenException e) {
       throw new KittenException(
-          e.code(), "Line " + number + ": " + e.getMessage() + " Nothing was done.", e);
+          e.code(), "Line " + lineNumber + ": " + e.getMessage() + " Nothing was done.", e);
     }
   }
 }

@@ -65,8 +65,8 @@ final class KvList {
     }
   }
 
-  private KeyListing listing(ListQuery query, int atMost) {
-    return keys.list(query.scope(), query.after(), atMost);
+  private KeyListing listing(ListQuery query, int maxEntries) {
+    return keys.list(query.scope(), query.after(), maxEntries);
   }
 
   /** Writes entries as they arrive, so that no list is in memory as a whole. */

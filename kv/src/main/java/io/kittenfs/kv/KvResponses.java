@@ -16,9 +16,10 @@ public final class KvResponses {
   private KvResponses() {}
 
   /** Answers a write with the visible properties of the value. */
-  public static void written(Exchange exchange, Key key, WriteResult result) throws IOException {
+  public static void sendWriteResult(Exchange exchange, Key key, WriteResult result)
+      throws IOException {
     exchange.header("ETag", result.etag());
-    result.md5().ifPresent(md5 -> exchange.header(RepresentationFields.nameOfMd5(md5), md5));
+    result.md5().ifPresent(md5 -> exchange.header(RepresentationFields.fieldNameForMd5(md5), md5));
     result.version().ifPresent(version -> ValueHeaders.write(version, exchange::header));
     PutResult document =
         new PutResult(
@@ -38,7 +39,7 @@ public final class KvResponses {
   }
 
   /** The refusal for a key that does not exist. */
-  public static KittenException missing() {
+  public static KittenException noSuchKeyError() {
     return new KittenException(ErrorCode.NOT_FOUND, "There is no value under this key.");
   }
 
@@ -50,7 +51,7 @@ public final class KvResponses {
   }
 
   /** The refusal of an undo without a value to bring back. */
-  public static KittenException nothingKept() {
+  public static KittenException noKeptValueError() {
     return new KittenException(
         ErrorCode.NOT_FOUND, "No deleted or replaced value is kept for this key.");
   }

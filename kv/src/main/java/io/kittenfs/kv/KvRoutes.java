@@ -41,18 +41,18 @@ public final class KvRoutes {
   private final KvList list;
   private final KeyPages pages;
 
-  private final Function<Key, ?> explanation;
+  private final Function<Key, ?> explainKey;
   private final Bulkheads limits;
   private final InstantSource clock;
   private final Scheduler scheduler;
 
   /**
-   * @param explanation returns the answer of {@code /explain}
+   * @param explainKey returns the answer of {@code /explain}
    */
   public KvRoutes(
       ClusterKeys keys,
       Subscriptions subscriptions,
-      Function<Key, ?> explanation,
+      Function<Key, ?> explainKey,
       Bulkheads limits,
       InstantSource clock,
       Scheduler scheduler) {
@@ -71,7 +71,7 @@ public final class KvRoutes {
     this.list = new KvList(keys, lists);
     this.pages = new KeyPages(keys, forwarding, lists);
 
-    this.explanation = explanation;
+    this.explainKey = explainKey;
   }
 
   /** Adds the routes. */
@@ -84,13 +84,19 @@ public final class KvRoutes {
     PrefixOperations prefixes = new PrefixOperations(keys, limits.lists(), clock, routes.control());
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .postWithoutBody(KvProtocol.PROTECT_ROUTE, prefixes::protect, "prefix", "exact", "dry_run");
+        .postWithoutBody(
+            KvProtocol.APPLY_DEFAULT_LOCK_ROUTE,
+            prefixes::applyDefaultLock,
+            "prefix",
+            "exact",
+            "dry_run");
 
     routes
         .openTo(Access.PER_KEY_OR_SIGNED)
         .getValue(
             "/kv",
-            watch.waiting((exchange, key, none) -> tryGet(exchange, key, sites, routes.control())),
+            watch.withWaitForChange(
+                (exchange, key, none) -> tryGet(exchange, key, sites, routes.control())),
             (exchange, key) -> get(exchange, key, sites, routes.control()))
         .getValueFromMemory(
             "/kv", (exchange, key) -> tryGet(exchange, key, sites, routes.control()).getNow(false))
@@ -99,16 +105,16 @@ public final class KvRoutes {
             this::tryPut,
             (exchange, key) -> put(exchange, key, routes.control()),
             "ttl",
-            KvProtocol.MODIFIED_AT,
-            KvProtocol.EXPIRES_AT,
-            KeyLocks.ID)
+            KvProtocol.MODIFIED_AT_PARAMETER,
+            KvProtocol.EXPIRES_AT_PARAMETER,
+            KeyLocks.LOCK_ID_PARAMETER)
         .deleteKey(
             "/kv",
             (exchange, key) -> delete(exchange, key, routes.control()),
-            KvProtocol.FOREVER,
+            KvProtocol.DELETE_FOREVER_PARAMETER,
             KvProtocol.HELD_PARAMETER,
             KvProtocol.HOLD_PARAMETER,
-            PrefixOperations.SINCE);
+            PrefixOperations.SINCE_PARAMETER);
     routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
     routes
         .openTo(Access.PER_PRESENT_KEY)
@@ -125,10 +131,10 @@ public final class KvRoutes {
             "prefix",
             "exact",
             "dry_run",
-            PrefixOperations.STEPS,
-            KvProtocol.FOREVER,
+            PrefixOperations.STEPS_PARAMETER,
+            KvProtocol.DELETE_FOREVER_PARAMETER,
             KvProtocol.HELD_PARAMETER,
-            PrefixOperations.SINCE);
+            PrefixOperations.SINCE_PARAMETER);
     addHistoryRoutes(routes, prefixes);
     routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
     routes
@@ -141,37 +147,40 @@ public final class KvRoutes {
     routes
         .openTo(Access.PER_HISTORY)
         .deleteKey(
-            KvProtocol.VERSIONS, prefixes::removeOldVersionsOf, "dry_run", KvProtocol.VERSION)
+            KvProtocol.VERSIONS_ROUTE,
+            prefixes::removeOldVersionsOf,
+            "dry_run",
+            KvProtocol.VERSION_PARAMETER)
         .deleteList(
-            KvProtocol.VERSIONS,
+            KvProtocol.VERSIONS_ROUTE,
             prefixes::removeOldVersions,
             "prefix",
             "exact",
             "dry_run",
-            PrefixOperations.STEPS)
-        .postKey("/kv:undo", this::undo, KvProtocol.VERSION)
+            PrefixOperations.STEPS_PARAMETER)
+        .postKey("/kv:undo", this::undo, KvProtocol.VERSION_PARAMETER)
         .postList(
             "/kv:undo",
             prefixes::undo,
             "prefix",
             "exact",
             "dry_run",
-            PrefixOperations.STEPS,
-            PrefixOperations.SINCE,
-            PrefixOperations.REPLACED,
-            VersionRoutes.AT);
+            PrefixOperations.STEPS_PARAMETER,
+            PrefixOperations.SINCE_PARAMETER,
+            PrefixOperations.REPLACED_PARAMETER,
+            VersionRoutes.AT_TIME_PARAMETER);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .getKey("/kv:held", this::getHeld)
         .putKey(
             "/kv:held",
             new HeldValueUpload(keys, limits.forwarding())::put,
-            KvProtocol.MODIFIED_AT,
-            KvProtocol.EXPIRES_AT);
+            KvProtocol.MODIFIED_AT_PARAMETER,
+            KvProtocol.EXPIRES_AT_PARAMETER);
   }
 
   private void explain(Exchange exchange, Key key) throws IOException {
-    limits.forwarding().run(() -> Json.write(exchange, 200, explanation.apply(key)));
+    limits.forwarding().run(() -> Json.write(exchange, 200, explainKey.apply(key)));
   }
 
   private CompletableFuture<Boolean> tryGet(
@@ -183,7 +192,8 @@ public final class KvRoutes {
   }
 
   private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
-    return KeyCopy.isAskedFor(exchange) || exchange.query().get(KeyLocks.ID).isPresent()
+    return KeyCopy.isAskedFor(exchange)
+            || exchange.query().get(KeyLocks.LOCK_ID_PARAMETER).isPresent()
         ? NonBlockingRoute.NEEDS_THREAD
         : new ValueHandler(keysFor(exchange)).tryPut(exchange, key, body);
   }
@@ -192,7 +202,7 @@ public final class KvRoutes {
     if (!exchange.query().raw().isEmpty() || !KeyPages.areAskedFor(exchange)) {
       list.list(exchange, control);
     } else if (exchange.rawPath().endsWith("/")) {
-      open(exchange, "", control);
+      answerFolderRequest(exchange, "", control);
     } else {
       // The links of a page are relative, so its path must end in a slash.
       exchange.status(302);
@@ -203,10 +213,11 @@ public final class KvRoutes {
 
   /**
    * Answers a browser's request for a folder with the value or the HTML listing that {@link
-   * KeyPages#open} chooses.
+   * KeyPages#findValueOrWriteListing} chooses.
    */
-  private void open(Exchange exchange, String prefix, AccessControl control) throws IOException {
-    Optional<Key> value = pages.open(exchange, prefix);
+  private void answerFolderRequest(Exchange exchange, String prefix, AccessControl control)
+      throws IOException {
+    Optional<Key> value = pages.findValueOrWriteListing(exchange, prefix);
     if (value.isPresent()) {
       exchange.header("Vary", "Accept");
       getValue(exchange, value.get(), control);
@@ -222,7 +233,7 @@ public final class KvRoutes {
       return;
     }
     if (KeyPages.areAskedFor(exchange, key)) {
-      open(exchange, key.text(), control);
+      answerFolderRequest(exchange, key.text(), control);
     } else {
       getValue(exchange, key, control);
     }
@@ -253,9 +264,9 @@ public final class KvRoutes {
     Query query = exchange.query();
     Removal removal =
         TimeParameters.removal(
-            query.flag(KvProtocol.FOREVER),
+            query.flag(KvProtocol.DELETE_FOREVER_PARAMETER),
             query.flag(KvProtocol.HELD_PARAMETER),
-            query.get(PrefixOperations.SINCE));
+            query.get(PrefixOperations.SINCE_PARAMETER));
     boolean holds = query.flag(KvProtocol.HOLD_PARAMETER) && exchange.mayDestroy();
     if (holds) {
       TimeParameters.requireOrdinaryDeletion(removal, KvProtocol.HOLD_PARAMETER);
@@ -281,7 +292,7 @@ public final class KvRoutes {
   }
 
   @FunctionalInterface
-  private interface Answer {
+  private interface ValueRequestAction {
     void with(ValueHandler values) throws IOException;
   }
 
@@ -289,7 +300,7 @@ public final class KvRoutes {
    * Answers on this thread. The request counts against the limit for forwarding only once it waits
    * for another node.
    */
-  private void answer(Exchange exchange, Answer answer) throws IOException {
+  private void answer(Exchange exchange, ValueRequestAction answer) throws IOException {
     try (Bulkhead.Place place = limits.forwarding().place()) {
       answer.with(new ValueHandler(keysFor(exchange).beforeWaiting(place::take)));
     }

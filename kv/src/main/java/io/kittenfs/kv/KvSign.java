@@ -26,7 +26,8 @@ final class KvSign {
   private static final int BODY_LIMIT = 8 << 10;
 
   private static final Set<String> FIELDS = Set.of("key", "method", "ttl");
-  private static final Set<String> METHODS = Set.of("GET", "PUT", "DELETE", UrlSignature.ZIP);
+  private static final Set<String> METHODS =
+      Set.of("GET", "PUT", "DELETE", UrlSignature.ZIP_PSEUDO_METHOD);
   private static final String INVALID_BODY_MESSAGE =
       "Send a JSON object such as {\"key\": \"photos/cat.jpg\", \"method\": \"GET\", \"ttl\":"
           + " \"1h\"}. The method is GET, PUT, DELETE or, for a folder, ZIP.";
@@ -44,12 +45,14 @@ final class KvSign {
     byte[] body = JsonBodies.body(exchange, BODY_LIMIT, INVALID_BODY_MESSAGE);
     Wanted wanted = JsonBodies.parseStrictly(body, Wanted.class, FIELDS, INVALID_BODY_MESSAGE);
     if (wanted.key() == null || wanted.method() == null || !METHODS.contains(wanted.method())) {
-      throw invalid();
+      throw invalidBodyError();
     }
-    boolean isZip = wanted.method().equals(UrlSignature.ZIP);
+    boolean isZip = wanted.method().equals(UrlSignature.ZIP_PSEUDO_METHOD);
     String key = isZip ? ZipRoute.requireFolder(wanted.key()) : Key.of(wanted.key()).text();
     Duration ttl =
-        Optional.ofNullable(wanted.ttl()).flatMap(DurationText::parse).orElseThrow(KvSign::invalid);
+        Optional.ofNullable(wanted.ttl())
+            .flatMap(DurationText::parse)
+            .orElseThrow(KvSign::invalidBodyError);
     UrlSignature signature = control.sign(exchange, wanted.method(), key, ttl);
     String target =
         isZip ? ZipRoute.PATH + "?prefix=" + PercentEncoding.encode(key) : KeyPath.target(key);
@@ -57,10 +60,11 @@ final class KvSign {
         exchange,
         200,
         new SignedUrl(
-            target + (target.contains("?") ? "&" : "?") + signature.query(), signature.end()));
+            target + (target.contains("?") ? "&" : "?") + signature.query(),
+            signature.expiresAt()));
   }
 
-  private static KittenException invalid() {
+  private static KittenException invalidBodyError() {
     return KittenException.invalid(INVALID_BODY_MESSAGE);
   }
 }

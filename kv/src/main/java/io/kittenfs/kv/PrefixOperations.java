@@ -43,10 +43,10 @@ import java.util.function.Supplier;
  * yet. A request can be repeated after a failure. Safe for use by many threads.
  */
 final class PrefixOperations {
-  static final String SINCE = "since";
-  static final String REPLACED = "replaced";
-  static final String DRY_RUN = "dry_run";
-  static final String STEPS = "steps";
+  static final String SINCE_PARAMETER = "since";
+  static final String REPLACED_PARAMETER = "replaced";
+  static final String DRY_RUN_PARAMETER = "dry_run";
+  static final String STEPS_PARAMETER = "steps";
 
   private final ClusterKeys keys;
   private final Bulkhead bulkhead;
@@ -71,12 +71,14 @@ final class PrefixOperations {
             scope(
                 exchange,
                 "Use DELETE /kv/KEY, or ?prefix=photos/ to delete all keys below photos/."));
-    Instant since = TimeParameters.parseTimeOrAge(exchange, SINCE, clock).orElse(Instant.EPOCH);
+    Instant since =
+        TimeParameters.parseTimeOrAge(exchange, SINCE_PARAMETER, clock).orElse(Instant.EPOCH);
     boolean isOnlyHeld = exchange.query().flag(KvProtocol.HELD_PARAMETER);
-    boolean isForever = isOnlyHeld || exchange.query().flag(KvProtocol.FOREVER);
+    boolean isForever = isOnlyHeld || exchange.query().flag(KvProtocol.DELETE_FOREVER_PARAMETER);
     boolean countsHeld =
         !isOnlyHeld
-            && (since.isAfter(Instant.EPOCH) || (!isForever && exchange.query().flag(DRY_RUN)));
+            && (since.isAfter(Instant.EPOCH)
+                || (!isForever && exchange.query().flag(DRY_RUN_PARAMETER)));
     if (isForever) {
       requireHistoryForSteps(exchange);
     }
@@ -104,7 +106,8 @@ final class PrefixOperations {
   /** Answers a request that removes the old versions of one key, or one of them. */
   void removeOldVersionsOf(Exchange exchange, Key key) throws IOException {
     FolderPlans plans =
-        plans(ListScope.of("").withKind(ListScope.Kind.VERSIONS).below(key, Long.MAX_VALUE));
+        plans(
+            ListScope.of("").withKind(ListScope.Kind.VERSIONS).ofKeyBeforeId(key, Long.MAX_VALUE));
     Optional<VersionId> only = ValueHandler.version(exchange);
     answer(
         exchange,
@@ -117,7 +120,7 @@ final class PrefixOperations {
   }
 
   /** Answers a request that locks the objects which lack the lock of their bucket. */
-  void protect(Exchange exchange) throws IOException {
+  void applyDefaultLock(Exchange exchange) throws IOException {
     ListScope scope =
         scope(exchange, "Use ?prefix=backups/ to lock all objects of the bucket backups.");
     LockRule rule = control.rules().of(scope.prefix()).lock();
@@ -132,7 +135,9 @@ final class PrefixOperations {
     answer(
         exchange,
         () -> new FolderRun(FolderRun.Kind.LOCKED, plans(scope).applyDefaultLock(rule, now)),
-        step -> new KeyCall.Lock(Key.of(step.key()), rule.lockUntil(now.plus(rule.length()))));
+        step ->
+            new KeyCall.Lock(
+                Key.of(step.key()), rule.lockUntil(now.plus(rule.defaultRetention()))));
   }
 
   /**
@@ -144,8 +149,10 @@ final class PrefixOperations {
         scope(exchange, "Use ?key=KEY, or ?prefix=photos/ to restore all keys below photos/.");
     FolderUndo undo =
         new FolderUndo(
-            TimeParameters.parseTimeOrAge(exchange, SINCE, clock), exchange.query().flag(REPLACED));
-    Optional<Instant> at = TimeParameters.parseTimeOrAge(exchange, VersionRoutes.AT, clock);
+            TimeParameters.parseTimeOrAge(exchange, SINCE_PARAMETER, clock),
+            exchange.query().flag(REPLACED_PARAMETER));
+    Optional<Instant> at =
+        TimeParameters.parseTimeOrAge(exchange, VersionRoutes.AT_TIME_PARAMETER, clock);
     if (at.isPresent() && (undo.since().isPresent() || undo.withReplaced())) {
       throw invalid("Give ?at= without ?since= and ?replaced=.");
     }
@@ -153,7 +160,7 @@ final class PrefixOperations {
     Supplier<List<Gap>> gaps =
         () ->
             at.or(undo::time)
-                .map(time -> new HistoryGaps(keys, control::rules).at(scope.prefix(), time))
+                .map(time -> new HistoryGaps(keys, control::rules).gapsAtTime(scope.prefix(), time))
                 .orElse(List.of());
     answer(
         exchange,
@@ -179,7 +186,7 @@ final class PrefixOperations {
    * listed steps reveal former values, as a list of versions does.
    */
   private void requireHistoryForSteps(Exchange exchange) {
-    if (exchange.query().flag(STEPS)) {
+    if (exchange.query().flag(STEPS_PARAMETER)) {
       String prefix = exchange.query().get("prefix").orElse("");
       control.requireForKey(exchange, KeyActions.READ, prefix);
       control.requireOwnHistoryForListing(exchange, prefix);
@@ -192,11 +199,11 @@ final class PrefixOperations {
   }
 
   private void answer(
-      Exchange exchange, Supplier<FolderRun> run, Function<FolderStep, KeyCall> callOf)
+      Exchange exchange, Supplier<FolderRun> run, Function<FolderStep, KeyCall> callForStep)
       throws IOException {
     Conditions.requireNoConditions(exchange);
-    boolean isDryRun = exchange.query().flag(DRY_RUN);
-    boolean showsSteps = exchange.query().flag(STEPS);
+    boolean isDryRun = exchange.query().flag(DRY_RUN_PARAMETER);
+    boolean showsSteps = exchange.query().flag(STEPS_PARAMETER);
     if (showsSteps && !isDryRun) {
       throw invalid("Give ?steps= only with ?dry_run=true.");
     }
@@ -205,16 +212,16 @@ final class PrefixOperations {
           if (showsSteps) {
             run.get().writeDryRun(exchange);
           } else if (isDryRun) {
-            Json.write(exchange, 200, run.get().count());
+            Json.write(exchange, 200, run.get().dryRunTotals());
           } else {
-            run.get().change(keys.forRequest(exchange.requestId()), callOf, exchange);
+            run.get().changeKeys(keys.forRequest(exchange.requestId()), callForStep, exchange);
           }
         });
   }
 
-  private static ListScope scope(Exchange exchange, String usage) {
+  private static ListScope scope(Exchange exchange, String usageHint) {
     Query query = exchange.query();
-    String prefix = query.get("prefix").orElseThrow(() -> invalid("No key given. " + usage));
+    String prefix = query.get("prefix").orElseThrow(() -> invalid("No key given. " + usageHint));
     if (!prefix.endsWith("/") && !query.flag("exact")) {
       throw invalid(
           "The ?prefix= does not end with a slash; ?prefix=photos, for example, would also match"

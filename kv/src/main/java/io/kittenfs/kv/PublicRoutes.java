@@ -36,25 +36,25 @@ public final class PublicRoutes {
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .get(PATH, exchange -> Json.write(exchange, 200, routes.control().rules().publicPrefixes()))
-        .putWithoutBody(PATH, own::open, "prefix", "list")
-        .delete(PATH, own::close, "prefix");
+        .putWithoutBody(PATH, own::makePublic, "prefix", "list")
+        .delete(PATH, own::makePrivate, "prefix");
   }
 
-  private void open(Exchange exchange) throws IOException {
+  private void makePublic(Exchange exchange) throws IOException {
     String prefix = prefix(exchange);
     if (!prefix.endsWith("/")) {
       throw KittenException.invalid(
           "A public folder ends in a slash: photos would also open photos2. Nothing was changed.");
     }
-    change(
+    setPublicAccess(
         exchange,
         prefix,
         new PublicPrefixes(
             List.of(prefix), exchange.query().flag("list") ? List.of(prefix) : List.of()));
   }
 
-  private void close(Exchange exchange) throws IOException {
-    change(exchange, prefix(exchange), PublicPrefixes.NONE);
+  private void makePrivate(Exchange exchange) throws IOException {
+    setPublicAccess(exchange, prefix(exchange), PublicPrefixes.NONE);
   }
 
   private static String prefix(Exchange exchange) {
@@ -68,18 +68,22 @@ public final class PublicRoutes {
                     "Name a folder, such as ?prefix=photos/. Nothing was changed."));
   }
 
-  private void change(Exchange exchange, String prefix, PublicPrefixes wanted) throws IOException {
+  private void setPublicAccess(Exchange exchange, String prefix, PublicPrefixes newPublicPrefixes)
+      throws IOException {
     PublicPrefixes now = control.rules().publicPrefixes();
     String parent = prefix.substring(0, prefix.length() - 1);
-    if (((now.mayReadAll(parent) || now.hasPatternAround(prefix)) && wanted.read().isEmpty())
+    if (((now.mayReadAll(parent) || now.hasPatternStartingAbove(prefix))
+            && newPublicPrefixes.read().isEmpty())
         || Stream.concat(now.put().stream(), now.delete().stream()).anyMatch(parent::startsWith)
-        || (now.mayList(parent) && wanted.list().isEmpty())) {
+        || (now.mayList(parent) && newPublicPrefixes.list().isEmpty())) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "A folder above this one opens more than that. Change that folder; kittenfs public lists it."
               + " Nothing was changed.");
     }
-    bulkhead.run(() -> rules.apply(new SettingsChange(prefix).set(Setting.PUBLIC_FOLDERS, wanted)));
+    bulkhead.run(
+        () ->
+            rules.apply(new SettingsChange(prefix).set(Setting.PUBLIC_FOLDERS, newPublicPrefixes)));
     exchange.status(204);
   }
 }

@@ -37,10 +37,11 @@ final class PutHead {
    *     contains
    */
   static PutOptions of(Exchange exchange) {
-    Optional<String> body = exchange.header(KvProtocol.RAW_BODY);
+    Optional<String> body = exchange.header(KvProtocol.RAW_BODY_HEADER);
     if (body.isPresent()) {
       if (!body.get().equalsIgnoreCase("raw")) {
-        throw invalid("The only value of " + KvProtocol.RAW_BODY + " is raw. Nothing was stored.");
+        throw invalid(
+            "The only value of " + KvProtocol.RAW_BODY_HEADER + " is raw. Nothing was stored.");
       }
       return ofRaw(exchange);
     }
@@ -89,7 +90,7 @@ final class PutHead {
 
   private static RepresentationFields fields(Exchange exchange) {
     Map<String, String> fields = new LinkedHashMap<>();
-    for (String name : RepresentationFields.NAMES) {
+    for (String name : RepresentationFields.STORED_FIELD_NAMES) {
       List<String> lines = new ArrayList<>(exchange.headers(name));
       lines.removeIf(String::isBlank);
       if (lines.size() > 1 && !LIST_VALUED_HEADERS.contains(name)) {

@@ -27,7 +27,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
    * The header fields that are sent with {@code 404.html}. Its other fields, such as its ETag, do
    * not describe the requested address.
    */
-  private static final Set<String> FIELDS_OF_NOT_FOUND =
+  private static final Set<String> NOT_FOUND_PAGE_HEADERS =
       Set.of(
           "Content-Type",
           "Content-Length",
@@ -42,10 +42,10 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
         || !KeyPages.areAskedFor(exchange)
         || UrlSignature.hasSignature(exchange.query())
         || exchange.query().get("key").isPresent()
-        || exchange.query().get(KvProtocol.CONSISTENCY).isPresent()) {
+        || exchange.query().get(KvProtocol.CONSISTENCY_PARAMETER).isPresent()) {
       return Optional.empty();
     }
-    return control.rules().of(key.text()).publicPrefixes().folderOf(key.text());
+    return control.rules().of(key.text()).publicPrefixes().publicFolderOf(key.text());
   }
 
   /**
@@ -64,7 +64,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
   }
 
   private boolean redirectToFolder(Exchange exchange, String key) {
-    if (key.endsWith("/") || !pages.exists(key + "/" + KeyPages.INDEX)) {
+    if (key.endsWith("/") || !pages.exists(key + "/" + KeyPages.INDEX_FILE_NAME)) {
       return false;
     }
     String path = exchange.rawPath();
@@ -98,7 +98,7 @@ record Sites(ClusterKeys keys, KeyPages pages, AccessControl control, Bulkhead f
         page.info(),
         Optional.empty(),
         (name, text) -> {
-          if (FIELDS_OF_NOT_FOUND.contains(name)) {
+          if (NOT_FOUND_PAGE_HEADERS.contains(name)) {
             exchange.header(name, text);
           }
         });

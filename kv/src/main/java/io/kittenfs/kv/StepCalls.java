@@ -33,12 +33,15 @@ record StepCalls(ChangeOptions options, ClusterSettings rules) {
   KeyCall of(FolderStep step) {
     Key key = Key.of(step.key());
     return switch (step.action()) {
-      case DELETE -> new KeyCall.Delete(key, options, Removal.PRESENT);
+      case DELETE -> new KeyCall.Delete(key, options, Removal.OF_PRESENT_VALUE);
       case DELETE_AND_HOLD ->
           new KeyCall.Delete(
-              key, optionsKeepingValue(onlyIfUnchanged(step), key, rules), Removal.PRESENT);
+              key,
+              optionsKeepingValue(onlyIfUnchanged(step), key, rules),
+              Removal.OF_PRESENT_VALUE);
       case DESTROY -> new KeyCall.Delete(key, options, Removal.FOREVER.onlySince(step.since()));
-      case DESTROY_HELD -> new KeyCall.Delete(key, options, Removal.HELD.onlySince(step.since()));
+      case DESTROY_HELD ->
+          new KeyCall.Delete(key, options, Removal.OF_HELD_VALUES.onlySince(step.since()));
       case DESTROY_VERSION ->
           new KeyCall.Delete(key, options, Removal.ofOldVersion(VersionId.of(step.version())));
       case RESTORE ->

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 public final class TimeParameters {
 
   private static final List<String> PARAMETER_NAMES =
-      List.of(KvProtocol.TTL, KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT);
+      List.of(
+          KvProtocol.TTL_PARAMETER,
+          KvProtocol.MODIFIED_AT_PARAMETER,
+          KvProtocol.EXPIRES_AT_PARAMETER);
 
   /** HTTP dates have four digits for the year. */
   private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
@@ -37,12 +40,17 @@ public final class TimeParameters {
    */
   static GivenTimes of(Exchange exchange) {
     Query query = exchange.query();
-    if (query.get(KvProtocol.EXPIRES_AT).isPresent() && query.get(KvProtocol.TTL).isPresent()) {
+    if (query.get(KvProtocol.EXPIRES_AT_PARAMETER).isPresent()
+        && query.get(KvProtocol.TTL_PARAMETER).isPresent()) {
       throw KittenException.invalid("Give either ?ttl= or ?expires_at=. Nothing was stored.");
     }
     return new GivenTimes(
-        query.get(KvProtocol.MODIFIED_AT).map(text -> parse(KvProtocol.MODIFIED_AT, text)),
-        query.get(KvProtocol.EXPIRES_AT).map(text -> parse(KvProtocol.EXPIRES_AT, text)),
+        query
+            .get(KvProtocol.MODIFIED_AT_PARAMETER)
+            .map(text -> parse(KvProtocol.MODIFIED_AT_PARAMETER, text)),
+        query
+            .get(KvProtocol.EXPIRES_AT_PARAMETER)
+            .map(text -> parse(KvProtocol.EXPIRES_AT_PARAMETER, text)),
         ValueHandler.version(exchange).map(id -> givenVersion(query, id)));
   }
 
@@ -80,19 +88,22 @@ public final class TimeParameters {
       throw KittenException.invalid("For one key, since needs forever. Nothing was changed.");
     }
     return isForever || isOnlyHeld
-        ? (isOnlyHeld ? Removal.HELD : Removal.FOREVER)
-            .onlySince(since.map(text -> parse(PrefixOperations.SINCE, text)).orElse(Instant.EPOCH))
-        : Removal.PRESENT;
+        ? (isOnlyHeld ? Removal.OF_HELD_VALUES : Removal.FOREVER)
+            .onlySince(
+                since
+                    .map(text -> parse(PrefixOperations.SINCE_PARAMETER, text))
+                    .orElse(Instant.EPOCH))
+        : Removal.OF_PRESENT_VALUE;
   }
 
   /**
    * Refuses the named parameter if the removal is anything but an ordinary deletion of the present
    * value.
    */
-  static void requireOrdinaryDeletion(Removal removal, String name) {
-    if (!removal.equals(Removal.PRESENT)) {
+  static void requireOrdinaryDeletion(Removal removal, String parameterName) {
+    if (!removal.equals(Removal.OF_PRESENT_VALUE)) {
       throw KittenException.invalid(
-          "Give " + name + " without another kind of deletion. Nothing was changed.");
+          "Give " + parameterName + " without another kind of deletion. Nothing was changed.");
     }
   }
 
@@ -100,13 +111,14 @@ public final class TimeParameters {
    * Reads a point in time from a parameter, which has either a time such as 2026-03-01T12:00:00Z,
    * or a duration that is subtracted from now. Empty if the parameter is missing.
    */
-  static Optional<Instant> parseTimeOrAge(Exchange exchange, String name, InstantSource clock) {
+  static Optional<Instant> parseTimeOrAge(
+      Exchange exchange, String parameterName, InstantSource clock) {
     return exchange
         .query()
-        .get(name)
+        .get(parameterName)
         .filter(text -> text.contains("-"))
-        .map(text -> parse(name, text))
-        .or(() -> TimeToLive.parse(exchange, name).map(clock.instant()::minus));
+        .map(text -> parse(parameterName, text))
+        .or(() -> TimeToLive.parse(exchange, parameterName).map(clock.instant()::minus));
   }
 
   /** The parameters for the times of a value, including its time to live, as they were sent. */
@@ -117,7 +129,7 @@ public final class TimeParameters {
     return sent;
   }
 
-  static Instant parse(String name, String text) {
+  static Instant parse(String parameterName, String text) {
     try {
       Instant time = Instant.parse(text);
       if (!time.isBefore(Instant.EPOCH) && !time.isAfter(MAX_TIME)) {
@@ -128,7 +140,7 @@ public final class TimeParameters {
     }
     throw KittenException.invalid(
         "The parameter ?"
-            + name
+            + parameterName
             + "= must be a time since 1970, such as 2026-03-01T12:00:00Z. Nothing was stored.");
   }
 }

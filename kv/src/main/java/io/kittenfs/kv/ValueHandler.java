@@ -105,7 +105,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
 
   /** Stores the body of the request: 201 when the key is new, 200 when it replaces a value. */
   public void put(Exchange exchange, Key key) throws IOException {
-    KvResponses.written(
+    KvResponses.sendWriteResult(
         exchange, key, keys.put(key, PutHead.of(exchange), new ClientBody(exchange)));
   }
 
@@ -126,7 +126,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
                   throw new CompletionException(cause(failure));
                 }
                 if (receipt.isPresent()) {
-                  KvResponses.written(exchange, key, receipt.get().written());
+                  KvResponses.sendWriteResult(exchange, key, receipt.get().written());
                 }
                 return receipt.isPresent();
               } catch (IOException e) {
@@ -141,11 +141,12 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
 
   /** Deletes a key: 204, or 404 when there is no value. */
   public void delete(Exchange exchange, Key key) {
-    boolean isForever = exchange.query().flag(KvProtocol.FOREVER);
+    boolean isForever = exchange.query().flag(KvProtocol.DELETE_FOREVER_PARAMETER);
     remove(
         exchange,
         key,
-        TimeParameters.removal(isForever, false, exchange.query().get(PrefixOperations.SINCE)));
+        TimeParameters.removal(
+            isForever, false, exchange.query().get(PrefixOperations.SINCE_PARAMETER)));
   }
 
   /** Runs any kind of deletion: 204, or 404 when there is nothing to remove. */
@@ -155,7 +156,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
 
   void remove(Exchange exchange, Key key, ChangeOptions options, Removal removal) {
     keys.remove(key, options, removal)
-        .orElseThrow(KvResponses::missing)
+        .orElseThrow(KvResponses::noSuchKeyError)
         .version()
         .filter(version -> removal.kind() != Removal.Kind.FOREVER)
         .ifPresent(version -> ValueHeaders.write(version, exchange::header));
@@ -164,7 +165,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
 
   /** The version that a request names. */
   public static Optional<VersionId> version(Exchange exchange) {
-    return exchange.query().get(KvProtocol.VERSION).map(VersionId::of);
+    return exchange.query().get(KvProtocol.VERSION_PARAMETER).map(VersionId::of);
   }
 
   /**
@@ -172,7 +173,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
    * none.
    */
   public void touch(Exchange exchange, Key key) throws IOException {
-    Optional<Duration> ttl = TimeToLive.ofExisting(exchange);
+    Optional<Duration> ttl = TimeToLive.newTtlOfExistingKey(exchange);
     change(exchange, new KeyCall.Touch(key, WriteHeaders.ofChange(exchange), ttl));
   }
 
@@ -186,8 +187,8 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
       ValueHeaders.write(amended.version(), exchange::header);
       exchange.status(204);
     } else {
-      KvResponses.written(
-          exchange, call.key(), outcome.written().orElseThrow(KvResponses::missing));
+      KvResponses.sendWriteResult(
+          exchange, call.key(), outcome.written().orElseThrow(KvResponses::noSuchKeyError));
     }
   }
 
@@ -196,7 +197,7 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
    * id: 200 with its metadata, or 404 when none is kept.
    */
   public void undo(Exchange exchange, Key key) throws IOException {
-    KvResponses.written(exchange, key, restore(exchange, key));
+    KvResponses.sendWriteResult(exchange, key, restore(exchange, key));
   }
 
   /**
@@ -215,11 +216,11 @@ public record ValueHandler(KeyOperations keys, BiPredicate<Exchange, String> sho
       // the undo, and a second undo would revert the first.
       exchange.header(KvProtocol.OLDER_HELD_HEADER, "unknown");
     }
-    KvResponses.written(exchange, key, restored);
+    KvResponses.sendWriteResult(exchange, key, restored);
   }
 
   private WriteResult restore(Exchange exchange, Key key) {
     return keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange))
-        .orElseThrow(KvResponses::nothingKept);
+        .orElseThrow(KvResponses::noKeptValueError);
   }
 }

@@ -60,7 +60,7 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
           if (!name.equals(RepresentationFields.TAGS) || showsTags.getAsBoolean()) {
             exchange.header(name, value);
           } else {
-            exchange.header(KvProtocol.TAGS_WITHHELD, "true");
+            exchange.header(KvProtocol.TAGS_WITHHELD_HEADER, "true");
           }
         });
   }
@@ -116,8 +116,8 @@ record ValueResponse(Exchange exchange, ReadSource source, BooleanSupplier shows
             source instanceof ReadSource.Version
                 ? KvResponses.noSuchVersion()
                 : source instanceof ReadSource.Held
-                    ? KvResponses.nothingKept()
-                    : KvResponses.missing())
+                    ? KvResponses.noKeptValueError()
+                    : KvResponses.noSuchKeyError())
         .write(exchange);
   }
 

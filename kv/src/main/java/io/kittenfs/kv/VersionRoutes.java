@@ -40,8 +40,8 @@ import java.util.stream.Stream;
  */
 record VersionRoutes(
     ClusterKeys keys, AccessControl control, Bulkheads limits, InstantSource clock) {
-  static final String AT = "at";
-  private static final String DETAILS = "details";
+  static final String AT_TIME_PARAMETER = "at";
+  private static final String DETAILS_PARAMETER = "details";
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1_000;
 
@@ -52,16 +52,16 @@ record VersionRoutes(
   void addTo(Routes routes) {
     routes
         .openTo(Access.PER_HISTORY)
-        .getList(KvProtocol.VERSIONS, this::listFolder)
-        .getKey(KvProtocol.VERSIONS, this::get);
+        .getList(KvProtocol.VERSIONS_ROUTE, this::listFolder)
+        .getKey(KvProtocol.VERSIONS_ROUTE, this::get);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .putKey(
-            KvProtocol.VERSIONS,
+            KvProtocol.VERSIONS_ROUTE,
             this::put,
             Stream.concat(
                     GivenVersion.PARAMETERS.stream(),
-                    Stream.of(KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT))
+                    Stream.of(KvProtocol.MODIFIED_AT_PARAMETER, KvProtocol.EXPIRES_AT_PARAMETER))
                 .toArray(String[]::new));
   }
 
@@ -80,15 +80,19 @@ record VersionRoutes(
             .scope()
             .withKind(
                 exchange.query().flag("former") ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY);
-    Optional<Instant> at = TimeParameters.parseTimeOrAge(exchange, AT, clock);
+    Optional<Instant> at = TimeParameters.parseTimeOrAge(exchange, AT_TIME_PARAMETER, clock);
     ListScope scope = at.map(all::at).orElse(all);
     HistoryGaps gaps = new HistoryGaps(keys, control::rules);
     list(
         exchange,
         most -> new VersionListing(keys, scope, query.after(), afterVersion(exchange), most),
         () ->
-            at.map(time -> gaps.at(all.prefix(), time))
-                .orElseGet(() -> exchange.query().flag(DETAILS) ? gaps.below(all.prefix()) : null));
+            at.map(time -> gaps.gapsAtTime(all.prefix(), time))
+                .orElseGet(
+                    () ->
+                        exchange.query().flag(DETAILS_PARAMETER)
+                            ? gaps.gapsUnderPrefix(all.prefix())
+                            : null));
   }
 
   private static Optional<VersionId> afterVersion(Exchange exchange) {
@@ -101,7 +105,8 @@ record VersionRoutes(
       ListScope scope =
           ListScope.of("")
               .withKind(ListScope.Kind.HISTORY)
-              .below(key, afterVersion(exchange).map(VersionId::value).orElse(Long.MAX_VALUE));
+              .ofKeyBeforeId(
+                  key, afterVersion(exchange).map(VersionId::value).orElse(Long.MAX_VALUE));
       list(
           exchange,
           most -> new VersionListing(keys, scope, Optional.empty(), Optional.empty(), most),
@@ -163,7 +168,7 @@ record VersionRoutes(
             .map(VersionEntry::version)
             .orElse(null),
         gaps.get(),
-        exchange.query().flag(DETAILS) && details.stream().allMatch(Optional::isPresent)
+        exchange.query().flag(DETAILS_PARAMETER) && details.stream().allMatch(Optional::isPresent)
             ? details.stream()
                 .map(Optional::orElseThrow)
                 .map(it -> withTokens ? it : it.withoutTokens())
@@ -182,7 +187,7 @@ record VersionRoutes(
         .forwarding()
         .run(
             () ->
-                KvResponses.written(
+                KvResponses.sendWriteResult(
                     exchange, key, cluster.put(key, options, new ClientBody(exchange))));
   }
 }

@@ -41,8 +41,8 @@ class BodiesThatNobodyReadsTest {
         .get("/list", BodiesThatNobodyReadsTest::answer)
         .postWithoutBody("/list", BodiesThatNobodyReadsTest::answer)
         .delete("/list", BodiesThatNobodyReadsTest::answer)
-        .changingGet("/change", BodiesThatNobodyReadsTest::answer)
-        .changingGetOrBody("/add", BodiesThatNobodyReadsTest::answer)
+        .mutatingGetAndPost("/change", BodiesThatNobodyReadsTest::answer)
+        .mutatingGetAndPostWithBody("/add", BodiesThatNobodyReadsTest::answer)
         .getKey("/about", (exchange, key) -> answer(exchange))
         .getList("/about", BodiesThatNobodyReadsTest::answer);
   }

@@ -31,7 +31,7 @@ class GuardsTest {
         TestNode.start(
             directory,
             BodyRules.withImports(1000, Optional.empty()).withoutImports(),
-            routes -> routes.changingGet("/close", this::change));
+            routes -> routes.mutatingGetAndPost("/close", this::change));
     client = node.client();
   }
 

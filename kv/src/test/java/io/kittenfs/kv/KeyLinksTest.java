@@ -31,6 +31,6 @@ class KeyLinksTest {
         "/kv/a%2Fb/| a/b/  | a/         | ../../kv/a/"
       })
   void leadThere(String page, String prefix, String key, String url) {
-    assertThat(new KeyLinks(page, prefix).to(key)).isEqualTo(url);
+    assertThat(new KeyLinks(page, prefix).urlOf(key)).isEqualTo(url);
   }
 }

@@ -33,7 +33,7 @@ class KeyPagesTest {
         forwarding,
         ThreadBudget.THREADS_FOR_FORWARDING,
         () ->
-            assertThatThrownBy(() -> pages.open(null, "photos/"))
+            assertThatThrownBy(() -> pages.findValueOrWriteListing(null, "photos/"))
                 .isInstanceOfSatisfying(
                     KittenException.class,
                     e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE)));

@@ -131,7 +131,7 @@ class KeysOfReplicatedGroupsTest {
     }
     ValueHandler values = new ValueHandler(keys);
     return exchange -> {
-      exchange.header(NodeIdentity.CLUSTER, "any");
+      exchange.header(NodeIdentity.CLUSTER_HEADER, "any");
       Key key = Key.of(exchange.query().get("key").orElseThrow());
       if (exchange.method().equals("PUT")) {
         values.put(exchange, key);
@@ -154,7 +154,7 @@ class KeysOfReplicatedGroupsTest {
       members.add(Samples.member(i, uuid, workers[i].url().toString(), Instant.EPOCH, false));
       peers.add(new PeerId(i, "0000000a"));
     }
-    SlotTable.Builder slots = SlotTable.EMPTY.change();
+    SlotTable.Builder slots = SlotTable.EMPTY.toBuilder();
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
       slots.set(slot, GROUP, 3);
     }
@@ -246,7 +246,7 @@ class KeysOfReplicatedGroupsTest {
     }
 
     @Override
-    public UsagePage usage(int group, String from, int limit) {
+    public UsagePage usage(int group, String firstBucket, int limit) {
       throw new UnsupportedOperationException();
     }
 
@@ -261,7 +261,7 @@ class KeysOfReplicatedGroupsTest {
     }
 
     @Override
-    public CompletableFuture<ChangeHints> hints(int group, long after) {
+    public CompletableFuture<ChangeHints> hints(int group, long afterLogIndex) {
       throw new UnsupportedOperationException();
     }
 
@@ -272,7 +272,7 @@ class KeysOfReplicatedGroupsTest {
 
     @Override
     public ListingPage page(
-        int group, ListScope scope, Optional<Key> after, int limit, long bytes) {
+        int group, ListScope scope, Optional<Key> after, int limit, long maxBytes) {
       throw new NotLeaderException(group, 8, OptionalInt.of(1));
     }
 

@@ -37,7 +37,8 @@ class ProblemsTest {
             routes -> {
               routes.get("/stats", exchange -> Json.write(exchange, 200, "fine"));
               routes.get("/numbers/{number}", ProblemsTest::number);
-              routes.changingGet("/change", exchange -> Json.write(exchange, 200, "changed"));
+              routes.mutatingGetAndPost(
+                  "/change", exchange -> Json.write(exchange, 200, "changed"));
               routes.get("/fail/{code}", ProblemsTest::fail);
               routes.get("/defect", exchange -> defect());
               routes.get("/half", ProblemsTest::half);

@@ -32,7 +32,8 @@ class QueryParametersTest {
             routes ->
                 routes
                     .get("/list", QueryParametersTest::list)
-                    .changingGet("/change", exchange -> Json.write(exchange, 200, "changed")));
+                    .mutatingGetAndPost(
+                        "/change", exchange -> Json.write(exchange, 200, "changed")));
     client = node.client();
   }
 

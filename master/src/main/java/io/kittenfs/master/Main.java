@@ -156,24 +156,25 @@ public final class Main implements Callable<Integer> {
   MasterSettings settings() {
     options.check();
     return new MasterSettings(
-        options.http(options.advertise().map(NodeUrl::host)),
-        options.data(),
+        options.http(options.advertisedUrl().map(NodeUrl::host)),
+        options.dataDirectory(),
         options.engine(),
         options.fsync(),
-        options.minFree(),
+        options.minFreeBytes(),
         MasterTimes.DEFAULT,
         newCluster,
         autoRebalance,
-        options.parse("--replace-after", replaceAfter.toSeconds() + "s", text -> longEnough()),
-        replicas == null ? OptionalInt.empty() : OptionalInt.of(copies(replicas)),
-        options.parse("--max-groups", String.valueOf(maxGroups), text -> atLeastOneGroup()),
+        options.parse(
+            "--replace-after", replaceAfter.toSeconds() + "s", text -> checkedReplaceAfter()),
+        replicas == null ? OptionalInt.empty() : OptionalInt.of(checkedCopies(replicas)),
+        options.parse("--max-groups", String.valueOf(maxGroups), text -> checkedMaxGroups()),
         keepDeleted,
         new JoinSettings(
-            options.advertise(),
+            options.advertisedUrl(),
             join.stream().map(url -> options.url("--join", url.strip())).toList()));
   }
 
-  private int atLeastOneGroup() {
+  private int checkedMaxGroups() {
     if (maxGroups == null) {
       return RebalanceRules.DEFAULT_GROUPS;
     }
@@ -183,15 +184,17 @@ public final class Main implements Callable<Integer> {
     return maxGroups;
   }
 
-  private int copies(int asked) {
+  private int checkedCopies(int requestedCopies) {
     return options.parse(
-        "--replicas", String.valueOf(asked), text -> RebalanceRoutes.checkedCopies(asked));
+        "--replicas",
+        String.valueOf(requestedCopies),
+        text -> RebalanceRoutes.checkedCopies(requestedCopies));
   }
 
   /**
    * Refuses a {@code --replace-after} that is shorter than the time after which a worker is down.
    */
-  private Duration longEnough() {
+  private Duration checkedReplaceAfter() {
     if (replaceAfter.compareTo(Liveness.DOWN_AFTER) < 0) {
       throw invalid(
           "A worker is down after "

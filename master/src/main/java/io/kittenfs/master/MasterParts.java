@@ -39,13 +39,13 @@ final class MasterParts {
    * The interval at which the master tests its connection to each worker, as a multiple of the
    * pause of its background jobs. With the default pause, the interval is ten seconds.
    */
-  private static final int PAUSES_BETWEEN_CHECKS = 50;
+  private static final int PAUSES_BETWEEN_CONNECTION_CHECKS = 50;
 
   final MasterSettings settings;
   final InstantSource clock;
   final Machine machine;
   final Scheduler scheduler;
-  final Optional<FailoverDatabase.Places> disks;
+  final Optional<FailoverDatabase.DiskLocations> disks;
   final Port port;
   final NodeTls tls;
   final Engine engine;
@@ -72,7 +72,7 @@ final class MasterParts {
       MasterSettings settings,
       InstantSource clock,
       Machine machine,
-      Optional<FailoverDatabase.Places> disks,
+      Optional<FailoverDatabase.DiskLocations> disks,
       Closer opened)
       throws IOException {
     this.settings = settings;
@@ -99,9 +99,9 @@ final class MasterParts {
     connectionFaults =
         new ConnectionFaults(
             worker -> client.askHealth(worker, HEALTH_DEADLINE),
-            () -> tls.endingSoon(clock.instant()),
+            () -> tls.expiringSoon(clock.instant()),
             scheduler::nanoTime,
-            settings.times().pause().multipliedBy(PAUSES_BETWEEN_CHECKS));
+            settings.times().pause().multipliedBy(PAUSES_BETWEEN_CONNECTION_CHECKS));
     node = opened.register(new MasterNode(dependenciesOfStore()));
     proxy = new MasterProxy(node, client.http());
   }
@@ -116,12 +116,12 @@ final class MasterParts {
         disks.map(places -> FailoverDatabase.engine(engine, places, scheduler)).orElse(engine),
         disks.isPresent()
             ? new SpaceGuard(() -> Long.MAX_VALUE, 0)
-            : SpaceGuard.of(settings.data(), Math.min(settings.minFree(), Registry.MIN_FREE)),
+            : SpaceGuard.of(settings.data(), Math.min(settings.minFree(), Registry.MIN_FREE_BYTES)),
         clock,
         machine::newUuid,
         history,
         statsHistory,
-        settings.join().at(port.url()),
+        settings.join().seedsFor(port.url()),
         client,
         () -> proxy.abortAll(),
         connectionFaults,

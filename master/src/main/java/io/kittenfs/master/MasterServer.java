@@ -26,22 +26,23 @@ import org.slf4j.LoggerFactory;
 
 /** A running master: its parts wired together. Safe for use by many threads. */
 public final class MasterServer implements Closeable {
-  private final Closer opened;
+  private final Closer openResources;
   private final MasterNode node;
   private final Port.Service http;
   private final MasterProxy proxy;
   private final String url;
 
-  private MasterServer(Closer opened, MasterParts parts, LocalWorkers local) throws IOException {
-    this.opened = opened;
+  private MasterServer(Closer openResources, MasterParts parts, LocalWorkers local)
+      throws IOException {
+    this.openResources = openResources;
     node = parts.node;
     proxy = parts.proxy;
     url = parts.port.url().toString();
     node.open();
     if (parts.disks.isEmpty()) {
-      opened.register(new StoreReopener(node, parts.settings.data(), parts.machine)).start();
+      openResources.register(new StoreReopener(node, parts.settings.data(), parts.machine)).start();
     }
-    http = new MasterServices(parts, local, opened).serve(opened);
+    http = new MasterServices(parts, local, openResources).serve(openResources);
     LoggerFactory.getLogger(MasterServer.class)
         .info(
             "KittenFS master {} listens on {}, data in {}, {} LevelDB, fsync {}",
@@ -86,7 +87,7 @@ public final class MasterServer implements Closeable {
       InstantSource clock,
       Machine machine,
       LocalWorkers local,
-      Optional<FailoverDatabase.Places> disks)
+      Optional<FailoverDatabase.DiskLocations> disks)
       throws IOException {
     Closer opened = Closer.create();
     try {
@@ -115,7 +116,7 @@ public final class MasterServer implements Closeable {
     }
     try {
       node.requireRegistry();
-      Object unused = proxy.fetch("/ready");
+      Object unused = proxy.fetchJson("/ready");
       return Optional.empty();
     } catch (KittenException e) {
       return Optional.of(e.getMessage());
@@ -143,6 +144,6 @@ public final class MasterServer implements Closeable {
    */
   @Override
   public void close() throws IOException {
-    opened.close();
+    openResources.close();
   }
 }

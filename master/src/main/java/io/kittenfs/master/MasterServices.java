@@ -90,9 +90,12 @@ final class MasterServices {
     node = parts.node;
     Machine machine = parts.machine;
     Scheduler scheduler = parts.scheduler;
-    eventFeeds = new LiveFeeds(ThreadBudget.THREADS_FOR_FEEDS / 2, node::answersItself, scheduler);
+    eventFeeds =
+        new LiveFeeds(
+            ThreadBudget.THREADS_FOR_FEEDS / 2, node::answersWithoutForwarding, scheduler);
     rebalanceFeeds =
-        new LiveFeeds(ThreadBudget.THREADS_FOR_FEEDS / 2, node::answersItself, scheduler);
+        new LiveFeeds(
+            ThreadBudget.THREADS_FOR_FEEDS / 2, node::answersWithoutForwarding, scheduler);
     // This client uses the last known map while the store is closed.
     keys =
         new ClusterClient(
@@ -137,21 +140,21 @@ final class MasterServices {
   }
 
   /** Begins to answer requests, and to watch for problems. */
-  Port.Service serve(Closer opened) throws IOException {
+  Port.Service serve(Closer openResources) throws IOException {
     HttpSettings http = settings.http();
     AccessControl control =
         new AccessControl(
             http.secret(), http.s3().root(), tokens, node::rules, tokenUses::add, parts.clock);
     Port.Service service =
-        opened.register(parts.port.serve(parts.tls, node::self, control, this::addTo));
+        openResources.register(parts.port.serve(parts.tls, node::self, control, this::addTo));
     if (!settings.newCluster()) {
       node.beginGraceIfEmpty();
     }
     // These three are closed before the HTTP service, which would wait for open feeds.
-    opened.register(parts.proxy);
-    opened.register(eventFeeds);
-    opened.register(rebalanceFeeds);
-    opened.register(problems).start();
+    openResources.register(parts.proxy);
+    openResources.register(eventFeeds);
+    openResources.register(rebalanceFeeds);
+    openResources.register(problems).start();
     return service;
   }
 
@@ -167,9 +170,9 @@ final class MasterServices {
     addStoreRoutes(routes, forwarded);
   }
 
-  private void addClusterRoutes(Routes routes, Routes forwarded) {
+  private void addClusterRoutes(Routes routes, Routes forwardedRoutes) {
     NodeClient client = parts.client;
-    new StandbyRoutes(node, parts.statsHistory, problems).addTo(routes, forwarded);
+    new StandbyRoutes(node, parts.statsHistory, problems).addTo(routes, forwardedRoutes);
     new AdminRoutes(
             node,
             parts.proxy,
@@ -184,7 +187,7 @@ final class MasterServices {
         .addTo(routes);
     routes
         .openTo(Access.EVERYBODY)
-        .getReadyHere(
+        .getLocalReadiness(
             () -> {
               node.requireRegistry();
               keys.servingCheck().requireServing();
@@ -193,23 +196,23 @@ final class MasterServices {
     WorkerListRoutes workerList =
         new WorkerListRoutes(node, heartbeats, parts.statsHistory, client);
     local.setMaster(workerList::answerLocally);
-    workerList.addTo(forwarded, routes.wrappedBy(parts.proxy::forwardingWithoutWait));
-    new MembershipRoutes(node, client).addTo(forwarded);
-    new GroupRoutes(node, client).addTo(forwarded);
-    new RebalanceRoutes(node, client, rebalanceFeeds).addTo(forwarded);
+    workerList.addTo(forwardedRoutes, routes.wrappedBy(parts.proxy::forwardingWithoutWait));
+    new MembershipRoutes(node, client).addTo(forwardedRoutes);
+    new GroupRoutes(node, client).addTo(forwardedRoutes);
+    new RebalanceRoutes(node, client, rebalanceFeeds).addTo(forwardedRoutes);
   }
 
-  private void addStoreRoutes(Routes routes, Routes forwarded) {
+  private void addStoreRoutes(Routes routes, Routes forwardedRoutes) {
     Machine machine = parts.machine;
     NewTokens newTokens = new NewTokens(machine.random(), Bulkhead.forLogins(parts.scheduler));
-    new TokenRoutes(node, tokens, newTokens, propagation, settings).addTo(forwarded);
-    tokenUseRoutes.addTo(forwarded.openTo(Access.NODES));
-    new EventRoutes(parts.history, eventFeeds).addTo(forwarded);
-    new BacklogRoutes(notifier).addTo(forwarded);
+    new TokenRoutes(node, tokens, newTokens, propagation, settings).addTo(forwardedRoutes);
+    tokenUseRoutes.addTo(forwardedRoutes.openTo(Access.NODES));
+    new EventRoutes(parts.history, eventFeeds).addTo(forwardedRoutes);
+    new BacklogRoutes(notifier).addTo(forwardedRoutes);
     RuleRoutes rules =
         new RuleRoutes(
             node, parts.proxy, propagation, confirmation, settings, notifier, expiry::wake);
-    rules.addTo(forwarded.openTo(Access.NODES));
+    rules.addTo(forwardedRoutes.openTo(Access.NODES));
     new SettingsRoutes(
             node,
             settings,
@@ -219,11 +222,11 @@ final class MasterServices {
             notifier,
             expiry::wake,
             machine.random())
-        .addTo(forwarded);
+        .addTo(forwardedRoutes);
     new KeyProtocols(
             keys, rules, settings.http().s3(), parts::directory, parts.clock, machine.random())
         .addTo(routes, S3Routes::addTo);
     new NodeLocalKeyRoutes(node, new WorkerFanOut(parts.client, parts.callExecutor))
-        .addTo(forwarded);
+        .addTo(forwardedRoutes);
   }
 }

@@ -194,10 +194,11 @@ class ClusterEventsTest {
     drained.apply(new ChangeRebalance(drained.snapshot().rebalance(), ended));
     List.of(0, 1, 2).forEach(drained::down);
     ClusterOverview facts = ClusterOverview.of(drained.facts(), 6);
-    ClusterEvents events = new ClusterEvents(facts.cleared(), new EventHistory(clock));
-    events.observe(facts);
-    events.observe(facts);
-    events.observe(facts);
+    ClusterEvents events =
+        new ClusterEvents(facts.withoutWorkersAndOwners(), new EventHistory(clock));
+    events.reportChanges(facts);
+    events.reportChanges(facts);
+    events.reportChanges(facts);
     assertThat(log.count("Worker 2 joined")).isEqualTo(1);
     assertThat(log.count("Worker 2 is being drained")).isEqualTo(1);
     assertThat(log.count("Worker 2 is")).isEqualTo(1);

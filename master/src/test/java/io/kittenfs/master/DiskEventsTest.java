@@ -31,7 +31,7 @@ class DiskEventsTest {
         new DiskReport(
             500, 900, false, 0, false, false, null, 0, false, null, false, 0, null, List.of(),
             work));
-    events.observe(ClusterOverview.of(cluster.facts(), 0));
+    events.reportChanges(ClusterOverview.of(cluster.facts(), 0));
   }
 
   private void reportGivenUp(int objects) {

@@ -147,7 +147,7 @@ class HeartbeatsTest {
     ProcessProbe closing =
         (url, worker, process) -> {
           closeMeanwhile();
-          return ProcessProbe.Sign.GONE;
+          return ProcessProbe.ProcessState.GONE;
         };
     assertThat(register(closing, "first", 1).index()).isZero();
     assertThatThrownBy(() -> register(closing, "second", 2))
@@ -158,7 +158,7 @@ class HeartbeatsTest {
 
   @Test
   void whoeverAnswersNoProbeIsWaitedForUntilItIsSuspect() {
-    ProcessProbe busy = (url, worker, process) -> ProcessProbe.Sign.NONE;
+    ProcessProbe busy = (url, worker, process) -> ProcessProbe.ProcessState.NONE;
     assertThat(register(busy, "first", 1).index()).isZero();
     clock.move(Liveness.SUSPECT_AFTER.minusMillis(1));
     assertThat(register(busy, "second", 2).index()).isNull();
@@ -177,7 +177,7 @@ class HeartbeatsTest {
                     return true;
                   });
           assertThat(cleared).isTrue();
-          return ProcessProbe.Sign.GONE;
+          return ProcessProbe.ProcessState.GONE;
         };
     assertThat(register(clearing, "first", 1).index()).isZero();
     HeartbeatReply reply = register(clearing, "second", 2);
@@ -191,7 +191,9 @@ class HeartbeatsTest {
     node.close();
     data = data.resolve("empty");
     open(Duration.ofSeconds(3));
-    assertThat(node.<Optional<Integer>>withStore(store -> store.registrar().reserve("http://b:1")))
+    assertThat(
+            node.<Optional<Integer>>withStore(
+                store -> store.registrar().reserveIndex("http://b:1")))
         .isEmpty();
   }
 }

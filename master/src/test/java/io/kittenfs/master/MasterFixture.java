@@ -85,7 +85,7 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
 
   /** The same, for a new cluster that starts with this many workers. */
   MasterFixture foundedBy(int workers) {
-    times = times.withFounders(workers);
+    times = times.withInitialWorkerCount(workers);
     return this;
   }
 

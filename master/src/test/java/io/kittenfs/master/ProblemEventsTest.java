@@ -89,9 +89,9 @@ class ProblemEventsTest {
   void aProblemThatCannotBeCheckedDoesNotEnd() {
     observe(failed("one", "Failed."), failed("two", "Failed."));
     ProblemList.Builder list = new ProblemList.Builder();
-    list.addUnknown(ProblemType.DISK_FAILED, "one");
+    list.markUnchecked(ProblemType.DISK_FAILED, "one");
     events.observe(list.build());
-    events.observe(ProblemList.CLOSED);
+    events.observe(ProblemList.PROBLEMS_OF_CLOSED_STORE);
     observe(failed("one", "Failed."));
 
     assertThat(types())

@@ -32,7 +32,7 @@ class ViewChangesTest {
     private ClusterView view = ClusterView.EMPTY;
     private Optional<Heartbeat.AcknowledgedView> heard = Optional.empty();
 
-    void hear(ViewChanges.News news) {
+    void hear(ViewChanges.ViewUpdate news) {
       view =
           new HeartbeatReply(
                   0,
@@ -89,7 +89,7 @@ class ViewChangesTest {
     view.members().forEach(member -> members.put(member.index(), member));
     Map<Integer, Group> groups = new HashMap<>();
     view.groups().forEach(group -> groups.put(group.id(), group));
-    SlotTable.Builder slots = view.slots().change();
+    SlotTable.Builder slots = view.slots().toBuilder();
     List<Credential> tokens = view.tokens();
     switch (choice % 5) {
       case 0 -> members.put(number, member(number, choice));
@@ -150,10 +150,10 @@ class ViewChangesTest {
   @Test
   void leaveOutWhatIsTheSame() {
     Map<Integer, Member> members = Map.of(0, member(0, 0), 1, member(1, 0));
-    SlotTable slots = SlotTable.EMPTY.change().set(5, 0, 1).set(6, 1, 1).build();
+    SlotTable slots = SlotTable.EMPTY.toBuilder().set(5, 0, 1).set(6, 1, 1).build();
     ViewChanges changes = new ViewChanges();
     changes.changesFor(Optional.empty(), view(1, members, slots, Map.of(), List.of()));
-    SlotTable moved = slots.change().set(6, 0, 2).build();
+    SlotTable moved = slots.toBuilder().set(6, 0, 2).build();
 
     ClusterView news =
         changes
@@ -163,6 +163,6 @@ class ViewChangesTest {
             .view();
 
     assertThat(news.members()).isEmpty();
-    assertThat(news.slots()).isEqualTo(SlotTable.EMPTY.change().set(6, 0, 2).build());
+    assertThat(news.slots()).isEqualTo(SlotTable.EMPTY.toBuilder().set(6, 0, 2).build());
   }
 }

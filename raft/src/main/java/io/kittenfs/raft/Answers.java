@@ -18,14 +18,14 @@ final class Answers {
   }
 
   /**
-   * @param why creates the exception, outside the lock
+   * @param error creates the exception, outside the lock
    */
-  void fail(List<? extends WaitingCaller<?>> callers, Supplier<? extends KittenException> why) {
+  void fail(List<? extends WaitingCaller<?>> callers, Supplier<? extends KittenException> error) {
     if (!callers.isEmpty()) {
       List<? extends WaitingCaller<?>> those = List.copyOf(callers);
       answers.add(
           () -> {
-            KittenException failure = why.get();
+            KittenException failure = error.get();
             those.forEach(caller -> caller.fail(failure));
           });
     }

@@ -18,26 +18,27 @@ final class BatchDelay {
   /**
    * Starts a new wait for more commands, because an entry with commands was committed.
    *
-   * @param unanswered the number of its commands, and of all others without a result
-   * @param proposed when the entry was proposed, on the same clock as {@code now}
+   * @param unansweredCommands the number of its commands, and of all others without a result
+   * @param proposedNanos when the entry was proposed, on the same clock as {@code nowNanos}
    */
-  void committed(int unanswered, long proposed, long now) {
-    expectedCommands = unanswered;
-    waitEndNanos = now + Math.min(now - proposed, RaftLimits.MAX_BATCH_DELAY_NANOS);
+  void onCommitted(int unansweredCommands, long proposedNanos, long nowNanos) {
+    expectedCommands = unansweredCommands;
+    waitEndNanos = nowNanos + Math.min(nowNanos - proposedNanos, RaftLimits.MAX_BATCH_DELAY_NANOS);
     isWakeUpScheduled = false;
   }
 
   /**
    * Whether the waiting commands are held back.
    *
-   * @param unanswered the number of commands without a result
-   * @param scheduler runs {@code then} at the end of the wait; used once after each commit
+   * @param unansweredCommands the number of commands without a result
+   * @param scheduler runs {@code onWaitEnd} at the end of the wait; used once after each commit
    */
-  boolean shouldHoldBack(int unanswered, long now, Scheduler scheduler, Runnable then) {
-    boolean holds = unanswered < expectedCommands && now < waitEndNanos;
+  boolean shouldHoldBack(
+      int unansweredCommands, long nowNanos, Scheduler scheduler, Runnable onWaitEnd) {
+    boolean holds = unansweredCommands < expectedCommands && nowNanos < waitEndNanos;
     if (holds && !isWakeUpScheduled) {
       isWakeUpScheduled = true;
-      scheduler.after(Duration.ofNanos(waitEndNanos - now), then);
+      scheduler.after(Duration.ofNanos(waitEndNanos - nowNanos), onWaitEnd);
     }
     return holds;
   }

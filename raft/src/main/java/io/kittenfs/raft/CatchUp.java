@@ -21,10 +21,10 @@ final class CatchUp implements Closeable {
   private final SnapshotSource source;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final Scheduler scheduler;
-  private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> runningTransfer = CompletableFuture.completedFuture(null);
 
   /** The pause after a failure; used only by the running thread. */
-  private Duration pause = BACKOFF.first();
+  private Duration retryPause = BACKOFF.first();
 
   CatchUp(int group, SnapshotSource source, Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -34,8 +34,8 @@ final class CatchUp implements Closeable {
 
   /** Begins a transfer, unless one is running, or has recently failed. */
   synchronized void start(SnapshotSource.Switchover switchover) {
-    if (!isClosed() && running.isDone()) {
-      running =
+    if (!isClosed() && runningTransfer.isDone()) {
+      runningTransfer =
           CompletableFuture.runAsync(
               () -> copy(switchover), scheduler.threads("catch-up-" + group));
     }
@@ -49,16 +49,16 @@ final class CatchUp implements Closeable {
     try {
       source.copy(this::isClosed, switchover);
       LOGGER.info("The copy of group {} is complete", group);
-      pause = BACKOFF.first();
+      retryPause = BACKOFF.first();
     } catch (IOException | RuntimeException | Error e) {
       if (!isClosed()) {
         LOGGER.warn(
             "The copy of group {} could not be transferred; next attempt in {} s",
             group,
-            pause.toSeconds(),
+            retryPause.toSeconds(),
             e);
-        boolean unused = scheduler.awaitUninterruptibly(closed, pause);
-        pause = BACKOFF.after(pause);
+        boolean unused = scheduler.awaitUninterruptibly(closed, retryPause);
+        retryPause = BACKOFF.pauseAfter(retryPause);
       }
     }
   }
@@ -73,7 +73,7 @@ final class CatchUp implements Closeable {
     closed.complete(null);
     CompletableFuture<Void> last;
     synchronized (this) {
-      last = running;
+      last = runningTransfer;
     }
     scheduler.join(last);
   }

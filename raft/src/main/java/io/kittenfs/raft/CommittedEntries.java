@@ -74,35 +74,35 @@ final class CommittedEntries implements Consensus.Events {
     try {
       entry = Entry.decode(bytes);
       raiseLatestTerm(position);
-      noticeReplacement();
+      checkForReplacedDatabase();
       outcomes =
           entry.term() == position.term() ? applier.apply(position, entry.commands()) : List.of();
     } catch (IOException | RuntimeException | Error e) {
       throw stopAfterFailure("Applying entry " + position.index(), e);
     }
     notePosition(position);
-    proposer.committed(position, entry, outcomes);
+    proposer.onCommitted(position, entry, outcomes);
   }
 
   @Override
   public synchronized void committed(LogPosition position) {
     requireNotBroken();
     try {
-      noticeReplacement();
+      checkForReplacedDatabase();
     } catch (RuntimeException | Error e) {
       throw stopAfterFailure("Reading the database", e);
     }
     notePosition(position);
-    proposer.committed(position, null, List.of());
+    proposer.onCommitted(position, null, List.of());
   }
 
   /**
    * Notifies the proposer if the database was replaced with another copy. That is the case when the
    * database has entries that were never delivered to this object.
    */
-  private void noticeReplacement() {
+  private void checkForReplacedDatabase() {
     if (applier.position().index() > lastApplied.index()) {
-      proposer.replaced();
+      proposer.onDatabaseReplaced();
     }
   }
 
@@ -110,7 +110,7 @@ final class CommittedEntries implements Consensus.Events {
     if (position.index() > lastApplied.index()) {
       raiseLatestTerm(position);
       lastApplied = position;
-      divergence.applied(position.term());
+      divergence.onEntryApplied(position.term());
     }
   }
 
@@ -127,7 +127,7 @@ final class CommittedEntries implements Consensus.Events {
             && ((entry.index() <= own.index() && entry.term() > own.term())
                 || (entry.index() >= own.index() && entry.term() < own.term()));
     if (isContradicted) {
-      divergence.setUntil(Math.max(leaderTerm, own.term() + 1));
+      divergence.setUntilTerm(Math.max(leaderTerm, own.term() + 1));
     }
     return isContradicted;
   }
@@ -145,27 +145,28 @@ final class CommittedEntries implements Consensus.Events {
   @Override
   public void catchUp() {
     if (!divergence.isSet()) {
-      catchUp.start(this::replace);
+      catchUp.start(this::replaceDatabase);
     }
   }
 
-  private synchronized void replace(LogPosition copied, IoAction replacement) throws IOException {
+  private synchronized void replaceDatabase(LogPosition copyPosition, IoAction replacement)
+      throws IOException {
     requireNotBroken();
     if (divergence.isSet()) {
       throw new IOException("this copy has changes that its group lacks");
     }
-    if (copied.index() < lastApplied.index()) {
+    if (copyPosition.index() < lastApplied.index()) {
       // The log has continued with another leader, or the copy came from a member that was behind.
       throw new IOException(
           "the copy ends with entry "
-              + copied.index()
+              + copyPosition.index()
               + ", but this one with "
               + lastApplied.index());
     }
-    raiseLatestTerm(copied);
+    raiseLatestTerm(copyPosition);
     replacement.run();
     try {
-      noticeReplacement();
+      checkForReplacedDatabase();
       notePosition(position());
     } catch (RuntimeException | Error e) {
       throw stopAfterFailure("Reading the database", e);
@@ -178,9 +179,9 @@ final class CommittedEntries implements Consensus.Events {
     }
   }
 
-  private KittenException stopAfterFailure(String what, Throwable cause) {
+  private KittenException stopAfterFailure(String failedAction, Throwable cause) {
     broken = true;
-    LOGGER.error("{} failed; the copy of group {} stops", what, group, cause);
+    LOGGER.error("{} failed; the copy of group {} stops", failedAction, group, cause);
     proposer.stop();
     return new KittenException(
         ErrorCode.INTERNAL, "This node's copy failed. See this node's log for the cause.", cause);
@@ -188,11 +189,11 @@ final class CommittedEntries implements Consensus.Events {
 
   @Override
   public void leading(long term) {
-    proposer.leading(term);
+    proposer.onLeading(term);
   }
 
   @Override
   public void following() {
-    proposer.following();
+    proposer.onFollowing();
   }
 }

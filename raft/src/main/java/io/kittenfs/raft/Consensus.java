@@ -35,10 +35,10 @@ public interface Consensus extends Closeable {
    * one never will be.
    *
    * @param entry at most {@link #MAX_ENTRY_BYTES} long
-   * @param rejected called at most once, by any thread and possibly before this returns, when it is
-   *     certain that the entry was not appended and never will be
+   * @param onRejected called at most once, by any thread and possibly before this returns, when it
+   *     is certain that the entry was not appended and never will be
    */
-  void propose(byte[] entry, Runnable rejected);
+  void propose(byte[] entry, Runnable onRejected);
 
   /** The current state of this member; does not access the disk. */
   State state();
@@ -46,7 +46,7 @@ public interface Consensus extends Closeable {
   /**
    * The index of the first entry that is not on this member's disk yet; does not access the disk.
    */
-  default OptionalLong firstUnsynced() {
+  default OptionalLong firstUnsyncedIndex() {
     return OptionalLong.empty();
   }
 
@@ -62,14 +62,14 @@ public interface Consensus extends Closeable {
   /**
    * Adds one member to the group, or removes one, if this member leads. A new member first receives
    * the entries that it lacks, and joins only when it has them. Returns at once. Ignored while
-   * another change is in progress, and when the group has members other than {@code present}. A
-   * leader never removes itself: it must transfer the leadership first. {@link State#agreed} shows
-   * the result; until then, call this repeatedly.
+   * another change is in progress, and when the group has members other than {@code
+   * currentMembers}. A leader never removes itself: it must transfer the leadership first. {@link
+   * State#agreed} shows the result; until then, call this repeatedly.
    *
-   * @param present the current voting members
-   * @param members the future voting members: one more, or one less
+   * @param currentMembers the current voting members
+   * @param newMembers the future voting members: one more, or one less
    */
-  void changeMembers(List<PeerId> present, List<PeerId> members);
+  void changeMembers(List<PeerId> currentMembers, List<PeerId> newMembers);
 
   /**
    * Makes the group continue in this term or a later one. If this member leads in an earlier term,

@@ -22,11 +22,11 @@ public interface ConsensusNode extends Closeable {
    *
    * @param group the last members that this node knows, which are valid until the log has others.
    *     If this node is not among them, it has no vote until the group has agreed to add it
-   * @param create whether the group or this member is new, so that its log may be missing. An
+   * @param mayCreateLog whether the group or this member is new, so that its log may be missing. An
    *     existing log is continued. All members of a new group must begin with the same members
-   * @param led called whenever this node begins to lead the group; returns soon
+   * @param onBecomingLeader called whenever this node begins to lead the group; returns soon
    */
-  Consensus group(Group group, boolean create, Runnable led);
+  Consensus group(Group group, boolean mayCreateLog, Runnable onBecomingLeader);
 
   /**
    * Removes the log of a group in which this node takes no part, so that it can begin there again.
@@ -50,14 +50,14 @@ public interface ConsensusNode extends Closeable {
    * Registers these peers, so that this node can connect to them. Call this before an entry of a
    * log names them as members.
    */
-  void introduce(Collection<PeerId> peers);
+  void registerPeers(Collection<PeerId> peers);
 
   /**
    * Tries a new connection to the port of a peer. Returns at once.
    *
-   * @param connected called by any thread if that succeeds; returns soon
+   * @param onConnected called by any thread if that succeeds; returns soon
    */
-  void probe(PeerId peer, Runnable connected);
+  void probe(PeerId peer, Runnable onConnected);
 
   /** Closes all groups and the port. Idempotent. */
   @Override

@@ -27,10 +27,10 @@ public final class DivergenceMark {
   /** Reads the mark of the copy in this directory. */
   public DivergenceMark(Path directory) {
     this.file = directory.resolve("diverged");
-    this.endTerm = Files.exists(file) ? read(file) : NONE;
+    this.endTerm = Files.exists(file) ? readEndTerm(file) : NONE;
   }
 
-  private static long read(Path file) {
+  private static long readEndTerm(Path file) {
     try {
       return Objects.requireNonNullElse(Longs.tryParse(Files.readString(file)), NEVER);
     } catch (IOException e) {
@@ -49,10 +49,10 @@ public final class DivergenceMark {
    * later entry ends this mark.
    */
   public void setPermanently() {
-    setUntil(NEVER);
+    setUntilTerm(NEVER);
   }
 
-  synchronized void setUntil(long term) {
+  synchronized void setUntilTerm(long term) {
     if (term <= endTerm) {
       return;
     }
@@ -73,7 +73,7 @@ public final class DivergenceMark {
    * Called for each entry that the copy applies. Removes the mark once the entry's term shows that
    * the copy and its group agree again.
    */
-  void applied(long term) {
+  void onEntryApplied(long term) {
     if (isSet() && term >= endTerm) {
       try {
         remove();

@@ -29,18 +29,19 @@ class EntryApplier {
 
   /**
    * The position up to which the database has every entry of the log ({@link
-   * BatchApplier#position}).
+   * BatchApplier#appliedPosition}).
    */
   LogPosition position() {
-    return batches.position();
+    return batches.appliedPosition();
   }
 
   /**
-   * The number of written commands that changed something ({@link BatchApplier#index()}). It is the
-   * same on every copy, and is not an index of the Raft log.
+   * The number of written commands that changed something ({@link
+   * BatchApplier#lastCommandIndex()}). It is the same on every copy, and is not an index of the
+   * Raft log.
    */
   long index() {
-    return batches.index();
+    return batches.lastCommandIndex();
   }
 
   /**
@@ -66,8 +67,8 @@ class EntryApplier {
    *
    * @return {@link #position} from now on
    */
-  LogPosition makeDurable(LogPosition applied) throws IOException {
-    LogPosition position = batches.markApplied(applied);
+  LogPosition makeDurable(LogPosition appliedPosition) throws IOException {
+    LogPosition position = batches.markApplied(appliedPosition);
     database.sync();
     return position;
   }

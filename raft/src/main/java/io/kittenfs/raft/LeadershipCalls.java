@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LeadershipCalls {
   private static final Logger LOGGER = LoggerFactory.getLogger(LeadershipCalls.class);
-  private static final long NONE = 0;
+  private static final long NO_TERM = 0;
 
   private final int group;
   private final Scheduler scheduler;
@@ -25,17 +25,17 @@ final class LeadershipCalls {
   private Leadership listener;
 
   /** The term in which this node leads. */
-  private long ledTerm = NONE;
+  private long ledTerm = NO_TERM;
 
   /**
    * The term for which the listener was last notified that this node leads; {@code NONE} once it
    * was notified that this leadership has ended.
    */
-  private long announcedTerm = NONE;
+  private long announcedTerm = NO_TERM;
 
-  private boolean succeeded;
-  private boolean running;
-  private boolean paused;
+  private boolean hasListenerSucceeded;
+  private boolean isNotifying;
+  private boolean isWaitingToRetry;
 
   LeadershipCalls(int group, Scheduler scheduler) {
     this.group = group;
@@ -43,8 +43,8 @@ final class LeadershipCalls {
   }
 
   /** Notifies this listener from now on. */
-  synchronized void listen(Leadership one) {
-    listener = one;
+  synchronized void listen(Leadership newListener) {
+    listener = newListener;
     startNotifyingIfNeeded();
   }
 
@@ -56,18 +56,19 @@ final class LeadershipCalls {
 
   /** Records that this node has stopped leading; the listener is notified on another thread. */
   synchronized void follow() {
-    ledTerm = NONE;
+    ledTerm = NO_TERM;
     startNotifyingIfNeeded();
   }
 
   private boolean isUpToDate() {
     return listener == null
-        || (ledTerm == announcedTerm && (ledTerm == NONE || succeeded || paused));
+        || (ledTerm == announcedTerm
+            && (ledTerm == NO_TERM || hasListenerSucceeded || isWaitingToRetry));
   }
 
   private void startNotifyingIfNeeded() {
-    if (!running && !isUpToDate()) {
-      running = true;
+    if (!isNotifying && !isUpToDate()) {
+      isNotifying = true;
       scheduler.threads("leadership-calls-" + group).execute(this::run);
     }
   }
@@ -84,37 +85,37 @@ final class LeadershipCalls {
     boolean ends;
     synchronized (this) {
       if (isUpToDate()) {
-        running = false;
+        isNotifying = false;
         return false;
       }
-      ends = announcedTerm != NONE && announcedTerm != ledTerm;
+      ends = announcedTerm != NO_TERM && announcedTerm != ledTerm;
       term = ends ? announcedTerm : ledTerm;
     }
     if (ends) {
-      end();
+      notifyLeadershipEnded();
     } else {
-      begin(term);
+      notifyLeadershipBegan(term);
     }
     return true;
   }
 
-  private void end() {
+  private void notifyLeadershipEnded() {
     try {
       listener.following();
     } catch (RuntimeException | Error e) {
       LOGGER.error("Ending the leadership of group {} failed", group, e);
     }
     synchronized (this) {
-      announcedTerm = NONE;
+      announcedTerm = NO_TERM;
     }
   }
 
-  private void begin(long term) {
+  private void notifyLeadershipBegan(long term) {
     boolean again;
     synchronized (this) {
       again = announcedTerm == term;
       announcedTerm = term;
-      succeeded = false;
+      hasListenerSucceeded = false;
     }
     boolean done = false;
     try {
@@ -124,8 +125,8 @@ final class LeadershipCalls {
       logListenerFailure(again, e);
     }
     synchronized (this) {
-      succeeded = done;
-      paused = !done;
+      hasListenerSucceeded = done;
+      isWaitingToRetry = !done;
     }
     if (!done) {
       scheduler.after(Duration.ofNanos(RaftLimits.RETRY_NANOS), this::retry);
@@ -133,7 +134,7 @@ final class LeadershipCalls {
   }
 
   private synchronized void retry() {
-    paused = false;
+    isWaitingToRetry = false;
     startNotifyingIfNeeded();
   }
 
@@ -147,8 +148,8 @@ final class LeadershipCalls {
    * Logs a failure as an error once for each leadership. A leadership or a majority that was lost
    * meanwhile is not an error.
    */
-  private void logListenerFailure(boolean again, Throwable failure) {
-    if (again || isLossOfLeadership(failure)) {
+  private void logListenerFailure(boolean isRetry, Throwable failure) {
+    if (isRetry || isLossOfLeadership(failure)) {
       LOGGER.debug("Beginning the leadership of group {} failed", group, failure);
     } else {
       LOGGER.error(

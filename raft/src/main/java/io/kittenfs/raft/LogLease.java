@@ -12,56 +12,56 @@ package io.kittenfs.raft;
  * read by many.
  */
 class LogLease {
-  private final long length;
-  private final long leaderWait;
-  private volatile long end;
+  private final long lengthNanos;
+  private final long leaderWaitNanos;
+  private volatile long endNanos;
   private volatile long nextRenewalNanos;
 
   /**
-   * @param length the length of the lease
-   * @param leaderWait how long a new leader waits
+   * @param lengthNanos the length of the lease
+   * @param leaderWaitNanos how long a new leader waits
    */
-  LogLease(long length, long leaderWait) {
-    this.length = length;
-    this.leaderWait = leaderWait;
+  LogLease(long lengthNanos, long leaderWaitNanos) {
+    this.lengthNanos = lengthNanos;
+    this.leaderWaitNanos = leaderWaitNanos;
   }
 
   /** How long a new leader waits before it serves requests. */
-  final long leaderWait() {
-    return leaderWait;
+  final long leaderWaitNanos() {
+    return leaderWaitNanos;
   }
 
   /**
    * Extends the lease after an entry of this leadership is committed.
    *
-   * @param proposed a moment before the proposal of that entry
+   * @param proposedNanos a moment before the proposal of that entry
    */
-  void committed(long proposed) {
-    end = Math.max(end, proposed + length);
+  void extendFrom(long proposedNanos) {
+    endNanos = Math.max(endNanos, proposedNanos + lengthNanos);
   }
 
   /** Ends the lease, because this node lost its leadership, or was elected again. */
   final void drop() {
-    end = 0;
+    endNanos = 0;
   }
 
   /** Whether a read may be answered now. */
-  final boolean isValidAt(long now) {
-    return now < end;
+  final boolean isValidAt(long nowNanos) {
+    return nowNanos < endNanos;
   }
 
   /** How long reads may still be answered. */
-  final long remainingNanos(long now) {
-    return Math.max(0, end - now);
+  final long remainingNanos(long nowNanos) {
+    return Math.max(0, endNanos - nowNanos);
   }
 
   /** Whether the lease ends soon, and its last renewal was some time ago. */
-  final boolean needsRenewal(long now) {
-    return now >= nextRenewalNanos && end - now < length / 2;
+  final boolean needsRenewal(long nowNanos) {
+    return nowNanos >= nextRenewalNanos && endNanos - nowNanos < lengthNanos / 2;
   }
 
   /** Records that an entry is proposed to renew the lease. */
-  final void renewing(long now) {
-    nextRenewalNanos = now + RaftLimits.RENEWAL_NANOS;
+  final void markRenewalProposed(long nowNanos) {
+    nextRenewalNanos = nowNanos + RaftLimits.RENEWAL_NANOS;
   }
 }

@@ -5,15 +5,15 @@ import java.nio.ByteBuffer;
 /** A command that was submitted here and has no result yet. */
 final class PendingCommand<R> extends WaitingCaller<R> {
   final ByteBuffer bytes;
-  final int weight;
+  final int maxSizeBytes;
 
   /**
    * @param bytes the encoded command
-   * @param weight an upper bound of its size
+   * @param maxSizeBytes an upper bound of its size
    */
-  PendingCommand(long deadline, byte[] bytes, int weight) {
+  PendingCommand(long deadline, byte[] bytes, int maxSizeBytes) {
     super(deadline);
     this.bytes = ByteBuffer.wrap(bytes);
-    this.weight = weight;
+    this.maxSizeBytes = maxSizeBytes;
   }
 }

@@ -26,10 +26,10 @@ final class Proposals {
     boolean isFull =
         commands.size() >= RaftLimits.MAX_WAITING_CALLERS
             || (!commands.isEmpty()
-                && waitingBytes + command.weight > RaftLimits.MAX_WAITING_BYTES);
+                && waitingBytes + command.maxSizeBytes > RaftLimits.MAX_WAITING_BYTES);
     if (!isFull) {
       commands.add(command);
-      waitingBytes += command.weight;
+      waitingBytes += command.maxSizeBytes;
     }
     return !isFull;
   }
@@ -63,7 +63,7 @@ final class Proposals {
   }
 
   /** Whether only commands wait, and the next entry has room for more. */
-  boolean hasRoomForMore() {
+  boolean hasRoomForMoreCommands() {
     return !isRenewalRequested
         && readers.isEmpty()
         && commands.size() < RaftLimits.MAX_COMMANDS_PER_ENTRY
@@ -71,26 +71,27 @@ final class Proposals {
   }
 
   /** The number of commands that wait or are in flight. */
-  int unanswered() {
+  int unansweredCommandCount() {
     return commands.size()
         + inFlightEntries.stream().mapToInt(flight -> flight.commands().size()).sum();
   }
 
   /** Creates an entry from the commands that have waited longest. */
-  InFlightEntry nextEntry(long term, long writer, long number, long now) {
+  InFlightEntry nextEntry(long term, long writerId, long entryNumber, long nowNanos) {
     List<PendingCommand<?>> batch = new ArrayList<>();
     long bytes = 0;
     while (!commands.isEmpty() && batch.size() < RaftLimits.MAX_COMMANDS_PER_ENTRY) {
-      bytes += commands.peek().weight;
+      bytes += commands.peek().maxSizeBytes;
       if (bytes > RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY && !batch.isEmpty()) {
         break;
       }
-      waitingBytes -= commands.peek().weight;
+      waitingBytes -= commands.peek().maxSizeBytes;
       batch.add(commands.poll());
     }
     Entry entry =
-        new Entry(term, writer, number, batch.stream().map(command -> command.bytes).toList());
-    InFlightEntry flight = new InFlightEntry(entry, now, batch, List.copyOf(readers));
+        new Entry(
+            term, writerId, entryNumber, batch.stream().map(command -> command.bytes).toList());
+    InFlightEntry flight = new InFlightEntry(entry, nowNanos, batch, List.copyOf(readers));
     readers.clear();
     isRenewalRequested = false;
     inFlightEntries.add(flight);
@@ -107,8 +108,8 @@ final class Proposals {
   }
 
   /** Removes and returns the in-flight entries that match this condition. */
-  List<InFlightEntry> removeInFlightEntries(Predicate<InFlightEntry> which) {
-    List<InFlightEntry> removed = inFlightEntries.stream().filter(which).toList();
+  List<InFlightEntry> removeInFlightEntries(Predicate<InFlightEntry> condition) {
+    List<InFlightEntry> removed = inFlightEntries.stream().filter(condition).toList();
     inFlightEntries.removeAll(removed);
     return removed;
   }
@@ -124,8 +125,8 @@ final class Proposals {
    */
   List<PendingCommand<?>> removeCommands(long deadline) {
     List<PendingCommand<?>> removed = new ArrayList<>();
-    while (!commands.isEmpty() && commands.peek().deadline <= deadline) {
-      waitingBytes -= commands.peek().weight;
+    while (!commands.isEmpty() && commands.peek().deadlineNanos <= deadline) {
+      waitingBytes -= commands.peek().maxSizeBytes;
       removed.add(commands.poll());
     }
     return removed;
@@ -141,13 +142,13 @@ final class Proposals {
    */
   List<WaitingCaller<Void>> removeReaders(long deadline) {
     List<WaitingCaller<Void>> removed = overdue(readers, deadline);
-    readers.removeIf(reader -> reader.deadline <= deadline);
+    readers.removeIf(reader -> reader.deadlineNanos <= deadline);
     return removed;
   }
 
   /** The callers whose deadline has passed at this time. */
   static <C extends WaitingCaller<?>> List<C> overdue(List<C> callers, long deadline) {
-    return callers.stream().filter(caller -> caller.deadline <= deadline).toList();
+    return callers.stream().filter(caller -> caller.deadlineNanos <= deadline).toList();
   }
 
   List<InFlightEntry> inFlightEntries() {

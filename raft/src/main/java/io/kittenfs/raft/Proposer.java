@@ -36,10 +36,10 @@ final class Proposer {
 
   private final Consensus consensus;
   private final LogLease lease;
-  private final LongSupplier clock;
+  private final LongSupplier nanoClock;
   private final Scheduler scheduler;
   private final LeadershipCalls leadership;
-  private final Supplier<NotLeaderException> notLeader;
+  private final Supplier<NotLeaderException> notLeaderError;
 
   private final CommitObserver commits;
 
@@ -47,14 +47,14 @@ final class Proposer {
    * A random id that is written into each proposed entry, to distinguish the entries of this
    * process from those of other processes.
    */
-  private final long writer;
+  private final long writerId;
 
   private final Object lock = new Object();
   private final Proposals proposals = new Proposals();
   private final BatchDelay batchDelay = new BatchDelay();
   private volatile long term;
   private long servingFromNanos;
-  private long lastNumber;
+  private long lastEntryNumber;
   private volatile boolean draining;
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -64,7 +64,7 @@ final class Proposer {
   private boolean proposing;
 
   /** The number of threads that are about to submit more commands. */
-  private int submitters;
+  private int submittingThreads;
 
   /** Whether the next check for overdue callers is scheduled. */
   private boolean isTimeoutCheckScheduled;
@@ -72,25 +72,25 @@ final class Proposer {
   private volatile Role role = Role.FOLLOWER;
 
   /**
-   * @param clock in nanoseconds, the same as that of the lease
-   * @param notLeader creates the exception, outside the lock
+   * @param nanoClock in nanoseconds, the same as that of the lease
+   * @param notLeaderError creates the exception, outside the lock
    * @param runtime its observer is notified of entries with commands, under the lock
    */
   Proposer(
       Consensus consensus,
       LogLease lease,
-      LongSupplier clock,
+      LongSupplier nanoClock,
       LeadershipCalls leadership,
-      Supplier<NotLeaderException> notLeader,
+      Supplier<NotLeaderException> notLeaderError,
       LogRuntime runtime) {
     this.consensus = consensus;
     this.lease = lease;
-    this.clock = clock;
+    this.nanoClock = nanoClock;
     this.scheduler = runtime.scheduler();
     this.leadership = leadership;
-    this.notLeader = notLeader;
+    this.notLeaderError = notLeaderError;
     this.commits = runtime.commits();
-    this.writer = runtime.random().nextLong();
+    this.writerId = runtime.random().nextLong();
   }
 
   /** The role of this node in the log. */
@@ -119,18 +119,18 @@ final class Proposer {
   }
 
   /**
-   * Runs {@code submitting}, and holds back commands meanwhile so that they share one log entry.
-   * Commands are proposed earlier only if they fill an entry, a read waits, or the lease needs
-   * renewal.
+   * Runs {@code submitCommands}, and holds back commands meanwhile so that they share one log
+   * entry. Commands are proposed earlier only if they fill an entry, a read waits, or the lease
+   * needs renewal.
    */
-  <T> T submitTogether(Supplier<T> submitting) {
+  <T> T submitTogether(Supplier<T> submitCommands) {
     synchronized (lock) {
-      submitters++;
+      submittingThreads++;
     }
     try {
-      return submitting.get();
+      return submitCommands.get();
     } finally {
-      runStep(answers -> submitters--);
+      runStep(answers -> submittingThreads--);
     }
   }
 
@@ -153,7 +153,7 @@ final class Proposer {
       return false;
     }
     if (role == Role.FOLLOWER) {
-      answers.fail(List.of(caller), notLeader);
+      answers.fail(List.of(caller), notLeaderError);
       return false;
     }
     return true;
@@ -163,9 +163,9 @@ final class Proposer {
   void renewLease() {
     runStep(
         answers -> {
-          long now = clock.getAsLong();
+          long now = nanoClock.getAsLong();
           if (role == Role.LEADER && !proposals.hasEntriesInFlight() && lease.needsRenewal(now)) {
-            lease.renewing(now);
+            lease.markRenewalProposed(now);
             proposals.addRenewal();
           }
         });
@@ -175,15 +175,15 @@ final class Proposer {
    * Called when this node has become the leader in this term, and has applied all committed entries
    * of earlier terms. It serves requests only after the previous leader's lease is over.
    */
-  void leading(long newTerm) {
+  void onLeading(long newTerm) {
     runStep(
         answers -> {
           if (role != Role.STOPPED) {
             loseLeadership(Role.WAITING, answers);
             term = newTerm;
-            servingFromNanos = clock.getAsLong() + lease.leaderWait();
+            servingFromNanos = nanoClock.getAsLong() + lease.leaderWaitNanos();
             scheduler.after(
-                Duration.ofNanos(lease.leaderWait()), () -> startServingAfterWait(newTerm));
+                Duration.ofNanos(lease.leaderWaitNanos()), () -> startServingAfterWait(newTerm));
           }
         });
   }
@@ -191,7 +191,7 @@ final class Proposer {
   private void startServingAfterWait(long inTerm) {
     runStep(
         answers -> {
-          long left = servingFromNanos - clock.getAsLong();
+          long left = servingFromNanos - nanoClock.getAsLong();
           if (role == Role.WAITING && term == inTerm) {
             if (left > 0) {
               scheduler.after(Duration.ofNanos(left), () -> startServingAfterWait(inTerm));
@@ -204,7 +204,7 @@ final class Proposer {
   }
 
   /** Called when this node loses its leadership. */
-  void following() {
+  void onFollowing() {
     runStep(
         answers -> {
           if (role != Role.STOPPED) {
@@ -217,9 +217,9 @@ final class Proposer {
     role = next;
     lease.drop();
     leadership.follow();
-    answers.fail(proposals.removeCommands(), notLeader);
-    answers.fail(proposals.removeReaders(), notLeader);
-    proposals.inFlightEntries().forEach(flight -> answers.fail(flight.readers(), notLeader));
+    answers.fail(proposals.removeCommands(), notLeaderError);
+    answers.fail(proposals.removeReaders(), notLeaderError);
+    proposals.inFlightEntries().forEach(flight -> answers.fail(flight.readers(), notLeaderError));
   }
 
   /**
@@ -229,13 +229,13 @@ final class Proposer {
    * @param entry null for an entry that no member proposed
    * @param outcomes the outcomes of its commands
    */
-  void committed(LogPosition position, Entry entry, List<BatchApplier.Outcome> outcomes) {
+  void onCommitted(LogPosition position, Entry entry, List<BatchApplier.Outcome> outcomes) {
     runStep(
         answers -> {
           proposals
               .removeInFlightEntries(flight -> flight.entry().term() < position.term())
               .forEach(flight -> fail(flight, RaftFailures::entryLost, answers));
-          if (entry != null && entry.writer() == writer) {
+          if (entry != null && entry.writer() == writerId) {
             // Entries are committed in the order of their proposals, so an earlier one that is
             // missing is lost.
             proposals
@@ -251,28 +251,28 @@ final class Proposer {
   private void completeCommitted(
       InFlightEntry flight, List<BatchApplier.Outcome> outcomes, Answers answers) {
     if (role == Role.LEADER && flight.entry().term() == term) {
-      lease.committed(flight.proposed());
+      lease.extendFrom(flight.proposed());
     }
     if (!flight.commands().isEmpty()) {
-      long now = clock.getAsLong();
+      long now = nanoClock.getAsLong();
       commits.committed(flight.commands().size(), now - flight.proposed());
-      batchDelay.committed(
-          flight.commands().size() + proposals.unanswered(), flight.proposed(), now);
+      batchDelay.onCommitted(
+          flight.commands().size() + proposals.unansweredCommandCount(), flight.proposed(), now);
     }
     answers.add(() -> flight.complete(outcomes));
   }
 
   private void fail(
-      InFlightEntry flight, Supplier<? extends KittenException> whatBecameOfIt, Answers answers) {
-    answers.fail(flight.commands(), whatBecameOfIt);
-    answers.fail(flight.readers(), notLeader);
+      InFlightEntry flight, Supplier<? extends KittenException> commandError, Answers answers) {
+    answers.fail(flight.commands(), commandError);
+    answers.fail(flight.readers(), notLeaderError);
   }
 
   /**
    * Called when the database was replaced with a copy that has entries which were never delivered
    * to this member. The commands of all in-flight entries fail with an unknown outcome.
    */
-  void replaced() {
+  void onDatabaseReplaced() {
     runStep(
         answers ->
             proposals
@@ -280,12 +280,12 @@ final class Proposer {
                 .forEach(flight -> fail(flight, RaftFailures::outcomeUnknown, answers)));
   }
 
-  private void rejected(InFlightEntry flight) {
+  private void onRejected(InFlightEntry flight) {
     runStep(
         answers ->
             proposals
                 .removeInFlightEntry(flight.entry().number())
-                .forEach(removed -> fail(removed, notLeader, answers)));
+                .forEach(removed -> fail(removed, notLeaderError, answers)));
   }
 
   /** Refuses all requests from now on, and fails those that wait. */
@@ -345,11 +345,11 @@ final class Proposer {
           return;
         }
         proposing = true;
-        lastNumber++;
-        next = proposals.nextEntry(term, writer, lastNumber, clock.getAsLong());
+        lastEntryNumber++;
+        next = proposals.nextEntry(term, writerId, lastEntryNumber, nanoClock.getAsLong());
       }
       try {
-        consensus.propose(next.entry().encode(), () -> rejected(next));
+        consensus.propose(next.entry().encode(), () -> onRejected(next));
       } catch (RuntimeException e) {
         // The entry may or may not have been appended; the log will show it.
         LOGGER.error("Proposing an entry failed", e);
@@ -362,10 +362,13 @@ final class Proposer {
   }
 
   private boolean isWaitingForMoreCommands() {
-    return proposals.hasRoomForMore()
-        && (submitters > 0
+    return proposals.hasRoomForMoreCommands()
+        && (submittingThreads > 0
             || batchDelay.shouldHoldBack(
-                proposals.unanswered(), clock.getAsLong(), scheduler, this::propose));
+                proposals.unansweredCommandCount(),
+                nanoClock.getAsLong(),
+                scheduler,
+                this::propose));
   }
 
   /** Schedules a check for overdue callers while any caller waits. */
@@ -381,7 +384,7 @@ final class Proposer {
     runStep(
         answers -> {
           isTimeoutCheckScheduled = false;
-          long now = clock.getAsLong();
+          long now = nanoClock.getAsLong();
           answers.fail(proposals.removeCommands(now), RaftFailures::noMajority);
           answers.fail(proposals.removeReaders(now), RaftFailures::noMajority);
           for (InFlightEntry flight : proposals.inFlightEntries()) {

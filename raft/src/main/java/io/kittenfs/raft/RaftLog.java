@@ -62,7 +62,8 @@ public final class RaftLog implements CommandLog {
     long origin = scheduler.nanoTime() - 1;
     this.clock = () -> scheduler.nanoTime() - origin;
     this.leadership = new LeadershipCalls(group, scheduler);
-    this.proposer = new Proposer(consensus, lease, clock, leadership, this::notLeader, runtime);
+    this.proposer =
+        new Proposer(consensus, lease, clock, leadership, this::notLeaderError, runtime);
     this.catchUp = new CatchUp(group, copies, scheduler);
     this.entries = new CommittedEntries(group, applier, proposer, catchUp, divergence);
   }
@@ -75,8 +76,8 @@ public final class RaftLog implements CommandLog {
    *     may change it
    * @param codec encodes the commands of this state machine
    * @param consensus not started yet; closed together with the log
-   * @param copies replaces the database when this member lacks entries that the leader no longer
-   *     has
+   * @param snapshotSource replaces the database when this member lacks entries that the leader no
+   *     longer has
    * @param divergence is set when a leader lacks entries that are committed here
    * @throws KittenException INTERNAL when this member's data of the log cannot be used
    */
@@ -86,7 +87,7 @@ public final class RaftLog implements CommandLog {
       StateMachine machine,
       CommandCodec codec,
       Consensus consensus,
-      SnapshotSource copies,
+      SnapshotSource snapshotSource,
       DivergenceMark divergence,
       LogRuntime runtime) {
     RaftLog log =
@@ -96,7 +97,7 @@ public final class RaftLog implements CommandLog {
             consensus,
             new EntryApplier(database, machine, codec),
             new LogLease(RaftLimits.LEASE_NANOS, RaftLimits.LEADER_WAIT_NANOS),
-            copies,
+            snapshotSource,
             divergence,
             runtime);
     try {
@@ -112,7 +113,7 @@ public final class RaftLog implements CommandLog {
     consensus.start(entries);
   }
 
-  private NotLeaderException notLeader() {
+  private NotLeaderException notLeaderError() {
     Consensus.State state = consensus.state();
     return new NotLeaderException(group, state.term(), state.leader());
   }
@@ -120,7 +121,8 @@ public final class RaftLog implements CommandLog {
   @Override
   public <R> CompletableFuture<R> submit(Command<R> command) {
     int weight = command.weight();
-    PendingCommand<R> pending = new PendingCommand<>(deadline(), codec.encode(command), weight);
+    PendingCommand<R> pending =
+        new PendingCommand<>(answerDeadlineNanos(), codec.encode(command), weight);
     if (pending.bytes.remaining() > RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY) {
       pending.fail(RaftFailures.tooLarge());
     } else {
@@ -135,11 +137,11 @@ public final class RaftLog implements CommandLog {
   }
 
   @Override
-  public <T> T submitTogether(Supplier<T> submitting) {
-    return proposer.submitTogether(submitting);
+  public <T> T submitTogether(Supplier<T> submitCommands) {
+    return proposer.submitTogether(submitCommands);
   }
 
-  private long deadline() {
+  private long answerDeadlineNanos() {
     return clock.getAsLong() + RaftLimits.ANSWER_TIMEOUT_NANOS;
   }
 
@@ -161,11 +163,11 @@ public final class RaftLog implements CommandLog {
    * itself shows it, and a later read at that leader would go back in time.
    */
   @Override
-  public <T> T read(Supplier<T> reading) {
+  public <T> T read(Supplier<T> readOperation) {
     while (true) {
       long term = leadershipTerm();
       awaitReadable();
-      T result = reading.get();
+      T result = readOperation.get();
       if (hasNothingLaterThan(term)) {
         return result;
       }
@@ -173,12 +175,12 @@ public final class RaftLog implements CommandLog {
   }
 
   @Override
-  public <T> Optional<T> tryRead(Supplier<T> reading) {
+  public <T> Optional<T> tryRead(Supplier<T> readOperation) {
     long term = leadershipTerm();
     if (!isCoveredByLease()) {
       return Optional.empty();
     }
-    T result = reading.get();
+    T result = readOperation.get();
     return hasNothingLaterThan(term) ? Optional.of(result) : Optional.empty();
   }
 
@@ -204,7 +206,7 @@ public final class RaftLog implements CommandLog {
   }
 
   private CompletableFuture<Void> confirmLeadership() {
-    WaitingCaller<Void> reader = new WaitingCaller<>(deadline());
+    WaitingCaller<Void> reader = new WaitingCaller<>(answerDeadlineNanos());
     proposer.read(reader);
     return reader.future;
   }
@@ -212,7 +214,7 @@ public final class RaftLog implements CommandLog {
   @Override
   public void requireLeader() {
     if (proposer.role() == Role.FOLLOWER) {
-      throw notLeader();
+      throw notLeaderError();
     }
   }
 
@@ -251,7 +253,7 @@ public final class RaftLog implements CommandLog {
 
   @Override
   public OptionalLong pendingWrite() {
-    return consensus.firstUnsynced();
+    return consensus.firstUnsyncedIndex();
   }
 
   @Override

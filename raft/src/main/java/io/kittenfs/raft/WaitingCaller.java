@@ -8,14 +8,14 @@ class WaitingCaller<R> {
   final CompletableFuture<R> future = new CompletableFuture<>();
 
   /** When the caller has waited too long, by the clock of the log. */
-  final long deadline;
+  final long deadlineNanos;
 
-  WaitingCaller(long deadline) {
-    this.deadline = deadline;
+  WaitingCaller(long deadlineNanos) {
+    this.deadlineNanos = deadlineNanos;
   }
 
   /** Fails the caller, unless it already has a result. */
-  final void fail(KittenException why) {
-    future.completeExceptionally(why);
+  final void fail(KittenException error) {
+    future.completeExceptionally(error);
   }
 }

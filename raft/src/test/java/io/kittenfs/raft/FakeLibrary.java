@@ -165,7 +165,7 @@ public final class FakeLibrary {
     }
 
     @Override
-    public void introduce(Collection<PeerId> others) {}
+    public void registerPeers(Collection<PeerId> others) {}
 
     @Override
     public void probe(PeerId peer, Runnable connected) {

@@ -117,8 +117,8 @@ class PlantedFaultsIT {
           LogLease lease(LongSupplier clock) {
             return new LogLease(RaftLimits.LEASE_NANOS, RaftLimits.LEADER_WAIT_NANOS) {
               @Override
-              void committed(long proposed) {
-                super.committed(clock.getAsLong());
+              void extendFrom(long proposed) {
+                super.extendFrom(clock.getAsLong());
               }
             };
           }

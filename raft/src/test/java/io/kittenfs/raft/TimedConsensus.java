@@ -318,7 +318,7 @@ final class TimedConsensus implements Consensus {
   }
 
   @Override
-  public OptionalLong firstUnsynced() {
+  public OptionalLong firstUnsyncedIndex() {
     return raft != null && disk.flushed < disk.size()
         ? OptionalLong.of(disk.flushed + 1L)
         : OptionalLong.empty();

@@ -44,7 +44,7 @@ record ConsoleRules(
         permissions.require(request, operation, bucket);
         forwarding.run(() -> operation.handlerIn(handlers).answer(request, bucket));
       } catch (S3Error e) {
-        e.about(bucket).answer(exchange);
+        e.withBucketAndKeyOf(bucket).answer(exchange);
       }
     };
   }

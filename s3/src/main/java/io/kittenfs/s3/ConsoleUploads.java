@@ -26,9 +26,9 @@ import java.util.Set;
  */
 record ConsoleUploads(
     Handlers handlers, AccessControl control, Permissions permissions, Bulkhead forwarding) {
-  private static final String PATH = KvProtocol.CONSOLE_UPLOADS;
-  private static final String UPLOAD = "uploadId";
-  private static final String PART = "partNumber";
+  private static final String PATH = KvProtocol.CONSOLE_UPLOADS_ROUTE;
+  private static final String UPLOAD_ID_PARAMETER = "uploadId";
+  private static final String PART_NUMBER_PARAMETER = "partNumber";
   private static final String OBJECT_SIZE_HEADER = "x-amz-mp-object-size";
 
   /**
@@ -41,18 +41,22 @@ record ConsoleUploads(
     routes
         .openTo(Access.PER_UPLOAD)
         .postKey(PATH, (exchange, key) -> answer(exchange, key, Operation.CREATE_MULTIPART_UPLOAD))
-        .putKey(PATH, routes.withDocument(this::put), UPLOAD, PART)
+        .putKey(
+            PATH,
+            routes.withDocumentBudgetForKey(this::put),
+            UPLOAD_ID_PARAMETER,
+            PART_NUMBER_PARAMETER)
         .deleteKey(
             PATH,
             (exchange, key) -> answer(exchange, key, Operation.ABORT_MULTIPART_UPLOAD),
-            UPLOAD);
+            UPLOAD_ID_PARAMETER);
   }
 
   private void put(Exchange exchange, Key key) throws IOException {
     answer(
         exchange,
         key,
-        exchange.query().get(PART).isPresent()
+        exchange.query().get(PART_NUMBER_PARAMETER).isPresent()
             ? Operation.UPLOAD_PART
             : Operation.COMPLETE_MULTIPART_UPLOAD);
   }
@@ -76,7 +80,7 @@ record ConsoleUploads(
             operation.handlerIn(handlers).answer(request, target);
           });
     } catch (S3Error e) {
-      e.about(target).answer(exchange);
+      e.withBucketAndKeyOf(target).answer(exchange);
     }
   }
 

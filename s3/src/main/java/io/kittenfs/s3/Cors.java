@@ -29,16 +29,16 @@ record Cors(AccessControl control, HostNames names) {
    * Adds the CORS headers that allow a page of another site to read the response, or refuses the
    * request.
    */
-  void admit(Exchange exchange) {
+  void addCorsHeaders(Exchange exchange) {
     List<CorsRule> rules = rules(exchange);
-    if (rules.isEmpty() && !control.isOpen()) {
+    if (rules.isEmpty() && !control.allowsAllRequests()) {
       CrossOrigin.allowCrossOriginReads(exchange, rules);
       return;
     }
-    boolean isAllowed = !rules.isEmpty() && apply(exchange, rules);
+    boolean isAllowed = !rules.isEmpty() && applyMatchingRule(exchange, rules);
     // A cluster without a secret accepts any signature, so only this check stops a page of another
     // site from reaching other buckets or the settings.
-    if (control.isOpen() && !(isAllowed && isAboutObjects(exchange))) {
+    if (control.allowsAllRequests() && !(isAllowed && isAboutObjects(exchange))) {
       BrowserGuard.refuseForeignOrigin(exchange);
     }
   }
@@ -59,13 +59,13 @@ record Cors(AccessControl control, HostNames names) {
           400, "BadRequest", "OPTIONS needs an Origin and an Access-Control-Request-Method.");
     }
     if (!rules.isEmpty()) {
-      if (!apply(exchange, rules)) {
+      if (!applyMatchingRule(exchange, rules)) {
         throw new S3Error(
             403,
             "AccessForbidden",
             "No CORS rule of this bucket allows this origin, method and headers.");
       }
-    } else if (control.isOpen()) {
+    } else if (control.allowsAllRequests()) {
       throw S3Error.denied(
           "Pages of other sites can use only a cluster with a secret, or a bucket with CORS rules.");
     } else {
@@ -80,7 +80,7 @@ record Cors(AccessControl control, HostNames names) {
    * Applies the matching rule, and returns whether there is one. As at AWS, pages may send the
    * visitor's credentials, which is safe because S3 accepts only signatures.
    */
-  private static boolean apply(Exchange exchange, List<CorsRule> rules) {
+  private static boolean applyMatchingRule(Exchange exchange, List<CorsRule> rules) {
     Optional<CorsRule> rule = CrossOrigin.apply(exchange, rules);
     if (rule.filter(it -> !it.origins().contains("*")).isPresent()) {
       exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS, "true");

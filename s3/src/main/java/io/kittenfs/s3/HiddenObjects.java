@@ -9,13 +9,13 @@ import io.kittenfs.s3.protocol.Target;
 record HiddenObjects(Routes routes, MinioAdmin admin) {
 
   /** Refuses to store such an object. A signed request passes all routes but those of mc admin. */
-  void refuse(Target target) {
+  void refuseIfHidden(Target target) {
     String key = target.text();
     boolean isHiddenFromPublic =
         !target.isInHost()
             && routes.isOpenPath("/" + key)
             && routes.control().rules().of(key).publicPrefixes().mayRead(key);
-    if (isHiddenFromPublic || admin.hides(target)) {
+    if (isHiddenFromPublic || admin.isShadowedByAdminCall(target)) {
       throw S3Error.invalid(
           "/"
               + key

@@ -26,18 +26,20 @@ import java.util.stream.Stream;
  * the access log all follow from this table.
  */
 public enum Operation {
-  LIST_BUCKETS("GET", SERVICE, "", Need.ANY_READ, on -> on.bucketList::list),
+  LIST_BUCKETS("GET", SERVICE, "", RequiredPermission.ANY_READ, on -> on.bucketList::list),
 
-  HEAD_BUCKET("HEAD", BUCKET, "", Need.ANY_KEY, on -> on.buckets::head),
-  CREATE_BUCKET("PUT", BUCKET, "", Need.TOKEN, on -> on.buckets::create),
+  HEAD_BUCKET("HEAD", BUCKET, "", RequiredPermission.ANY_KEY, on -> on.buckets::head),
+  CREATE_BUCKET("PUT", BUCKET, "", RequiredPermission.TOKEN, on -> on.buckets::create),
   DELETE_BUCKET("DELETE", BUCKET, "", Action.DELETE_BUCKET, on -> on.buckets::delete),
-  GET_BUCKET_LOCATION("GET", BUCKET, "location", Need.ANY_KEY, on -> FixedSettings::location),
+  GET_BUCKET_LOCATION(
+      "GET", BUCKET, "location", RequiredPermission.ANY_KEY, on -> FixedSettings::location),
   LIST_OBJECTS("GET", BUCKET, "", Action.LIST_BUCKET, on -> on.listings::objects),
   LIST_MULTIPART_UPLOADS(
       "GET", BUCKET, "uploads", Action.LIST_BUCKET_MULTIPART_UPLOADS, on -> on.uploadList::list),
   LIST_OBJECT_VERSIONS(
       "GET", BUCKET, "versions", Action.LIST_BUCKET_VERSIONS, on -> on.versions::list),
-  DELETE_OBJECTS("POST", BUCKET, "delete", Need.TOKEN, on -> on.deletions::deleteListed),
+  DELETE_OBJECTS(
+      "POST", BUCKET, "delete", RequiredPermission.TOKEN, on -> on.deletions::deleteListed),
 
   GET_BUCKET_ACL("GET", BUCKET, "acl", Action.GET_BUCKET_POLICY, on -> on.descriptions::acl),
   PUT_BUCKET_ACL("PUT", BUCKET, "acl", Action.PUT_BUCKET_POLICY, on -> on.descriptions::acl),
@@ -46,12 +48,15 @@ public enum Operation {
   PUT_BUCKET_VERSIONING(
       "PUT", BUCKET, "versioning", Action.PUT_BUCKET_VERSIONING, on -> on.buckets::versioning),
   GET_BUCKET_POLICY("GET", BUCKET, "policy", Action.GET_BUCKET_POLICY, on -> on.rules::policy),
-  PUT_BUCKET_POLICY("PUT", BUCKET, "policy", Need.ADMIN, on -> on.rules::policy),
-  DELETE_BUCKET_POLICY("DELETE", BUCKET, "policy", Need.ADMIN, on -> on.rules::policy),
+  PUT_BUCKET_POLICY("PUT", BUCKET, "policy", RequiredPermission.ADMIN, on -> on.rules::policy),
+  DELETE_BUCKET_POLICY(
+      "DELETE", BUCKET, "policy", RequiredPermission.ADMIN, on -> on.rules::policy),
   GET_BUCKET_LIFECYCLE(
       "GET", BUCKET, "lifecycle", Action.GET_LIFECYCLE_CONFIGURATION, on -> on.rules::lifecycle),
-  PUT_BUCKET_LIFECYCLE("PUT", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
-  DELETE_BUCKET_LIFECYCLE("DELETE", BUCKET, "lifecycle", Need.ADMIN, on -> on.rules::lifecycle),
+  PUT_BUCKET_LIFECYCLE(
+      "PUT", BUCKET, "lifecycle", RequiredPermission.ADMIN, on -> on.rules::lifecycle),
+  DELETE_BUCKET_LIFECYCLE(
+      "DELETE", BUCKET, "lifecycle", RequiredPermission.ADMIN, on -> on.rules::lifecycle),
   GET_BUCKET_CORS("GET", BUCKET, "cors", Action.GET_BUCKET_CORS, on -> on.rules::cors),
   PUT_BUCKET_CORS("PUT", BUCKET, "cors", Action.PUT_BUCKET_CORS, on -> on.rules::cors),
   DELETE_BUCKET_CORS("DELETE", BUCKET, "cors", Action.DELETE_BUCKET_CORS, on -> on.rules::cors),
@@ -65,7 +70,8 @@ public enum Operation {
       "object-lock",
       Action.GET_BUCKET_OBJECT_LOCK_CONFIGURATION,
       on -> on.rules::lock),
-  PUT_OBJECT_LOCK_CONFIGURATION("PUT", BUCKET, "object-lock", Need.ADMIN, on -> on.rules::lock),
+  PUT_OBJECT_LOCK_CONFIGURATION(
+      "PUT", BUCKET, "object-lock", RequiredPermission.ADMIN, on -> on.rules::lock),
   GET_PUBLIC_ACCESS_BLOCK(
       "GET",
       BUCKET,
@@ -73,7 +79,11 @@ public enum Operation {
       Action.GET_BUCKET_POLICY,
       on -> on.rules::publicAccessBlock),
   PUT_PUBLIC_ACCESS_BLOCK(
-      "PUT", BUCKET, "publicAccessBlock", Need.ADMIN, on -> on.rules::publicAccessBlock),
+      "PUT",
+      BUCKET,
+      "publicAccessBlock",
+      RequiredPermission.ADMIN,
+      on -> on.rules::publicAccessBlock),
   DELETE_PUBLIC_ACCESS_BLOCK(
       "DELETE",
       BUCKET,
@@ -91,7 +101,7 @@ public enum Operation {
   LISTEN_BUCKET_NOTIFICATION(
       "GET",
       BUCKET,
-      BucketListener.EVENTS,
+      BucketListener.EVENTS_PARAMETER,
       Action.LISTEN_BUCKET_NOTIFICATION,
       on -> Operation::refuse),
   GET_BUCKET_ENCRYPTION(
@@ -153,7 +163,7 @@ public enum Operation {
       "GET", OBJECT, "attributes", Action.GET_OBJECT_ATTRIBUTES, on -> on.descriptions::attributes),
 
   /** Any other request. */
-  UNSUPPORTED("", SERVICE, "", Need.TOKEN, on -> Operation::refuse);
+  UNSUPPORTED("", SERVICE, "", RequiredPermission.TOKEN, on -> Operation::refuse);
 
   /** The parameters that choose an operation. A signature must cover them. */
   static final ImmutableSet<String> PARAMETERS =
@@ -172,7 +182,7 @@ public enum Operation {
    * The kind of permission that an operation requires for its target. If the target is a bucket,
    * the permission must cover all its keys.
    */
-  enum Need {
+  enum RequiredPermission {
     /** No particular right: the handler checks the token itself. */
     TOKEN,
     /** The right to read at least some keys. */
@@ -191,37 +201,43 @@ public enum Operation {
 
   /** Selects a handler among those of a node. */
   @Immutable
-  private interface Selector {
+  private interface HandlerSelector {
     Handler select(Handlers on);
   }
 
   private final String method;
   private final Target.Level level;
   private final String parameter;
-  private final Need need;
+  private final RequiredPermission requiredPermission;
   private final Action action;
-  private final Selector handler;
+  private final HandlerSelector handler;
 
-  Operation(String method, Target.Level level, String parameter, Action action, Selector handler) {
-    this(method, level, parameter, Need.ACTION, action, handler);
-  }
-
-  Operation(String method, Target.Level level, String parameter, Need need, Selector handler) {
-    this(method, level, parameter, need, null, handler);
+  Operation(
+      String method, Target.Level level, String parameter, Action action, HandlerSelector handler) {
+    this(method, level, parameter, RequiredPermission.ACTION, action, handler);
   }
 
   Operation(
       String method,
       Target.Level level,
       String parameter,
-      Need need,
+      RequiredPermission requiredPermission,
+      HandlerSelector handler) {
+    this(method, level, parameter, requiredPermission, null, handler);
+  }
+
+  Operation(
+      String method,
+      Target.Level level,
+      String parameter,
+      RequiredPermission requiredPermission,
       Action action,
-      Selector handler) {
+      HandlerSelector handler) {
     this.action = action;
     this.method = method;
     this.level = level;
     this.parameter = parameter;
-    this.need = need;
+    this.requiredPermission = requiredPermission;
     this.handler = handler;
   }
 
@@ -253,11 +269,11 @@ public enum Operation {
   }
 
   boolean isOnObject() {
-    return action != null && action.isOfObject();
+    return action != null && action.appliesToObject();
   }
 
-  Need need() {
-    return need;
+  RequiredPermission requiredPermission() {
+    return requiredPermission;
   }
 
   Handler handlerIn(Handlers handlers) {
@@ -314,7 +330,7 @@ public enum Operation {
   }
 
   /** Whether the header fields of the request describe a new object. */
-  boolean describesObject() {
+  boolean describesNewObject() {
     return this == PUT_OBJECT || this == COPY_OBJECT || this == CREATE_MULTIPART_UPLOAD;
   }
 
@@ -324,7 +340,7 @@ public enum Operation {
 
   /** Whether a request for this operation may name one version of an object. */
   public boolean takesVersion() {
-    return level == OBJECT && !describesObject() && !parameter.equals(LIST_PARTS.parameter);
+    return level == OBJECT && !describesNewObject() && !parameter.equals(LIST_PARTS.parameter);
   }
 
   /** Whether this operation lists keys on all workers. */

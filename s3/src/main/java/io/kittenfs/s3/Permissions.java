@@ -41,7 +41,9 @@ final class Permissions {
     String start =
         operation.listsKeys() ? target.text() + parameters.text("prefix") : target.text();
     Optional<PastBucket> past =
-        request.signer().equals(Signer.NOBODY) ? Optional.empty() : control.history().pastOf(start);
+        request.signer().equals(Signer.NOBODY)
+            ? Optional.empty()
+            : control.history().pastBucketOf(start);
     if (past.isPresent() && operation == Operation.CREATE_BUCKET) {
       throw new S3Error(400, "InvalidBucketName", past.get().readOnlyError().getMessage());
     }
@@ -64,7 +66,10 @@ final class Permissions {
     } else {
       if (operation.isOnObject()) {
         objects.require(
-            request.signer(), operation.action(), target, parameters.text(Versions.PARAMETER));
+            request.signer(),
+            operation.action(),
+            target,
+            parameters.text(Versions.VERSION_ID_PARAMETER));
         if (operation == Operation.GET_OBJECT_ATTRIBUTES) {
           objects.require(request.signer(), Action.GET_OBJECT, target);
         }
@@ -73,7 +78,8 @@ final class Permissions {
             .signer()
             .token()
             .ifPresent(
-                token -> require(request, forRequest(token, request, operation), operation, start));
+                token ->
+                    require(request, tokenForRequest(token, request, operation), operation, start));
       }
       if (request.signer().mustHoldOldValues() && request.isChange()) {
         requireAllowedForSafeWrite(request.signer().token().orElseThrow(), operation, parameters);
@@ -109,10 +115,10 @@ final class Permissions {
     }
   }
 
-  private boolean isPublic(Operation operation, Target target, String start) {
+  private boolean isPublic(Operation operation, Target target, String keyOrPrefix) {
     return switch (operation) {
-      case GET_OBJECT, HEAD_OBJECT -> publicPrefixesOf(target).mayRead(start);
-      case LIST_OBJECTS -> publicPrefixesOf(target).mayList(start);
+      case GET_OBJECT, HEAD_OBJECT -> publicPrefixesOf(target).mayRead(keyOrPrefix);
+      case LIST_OBJECTS -> publicPrefixesOf(target).mayList(keyOrPrefix);
       case HEAD_BUCKET -> publicPrefixesOf(target).mayList(target.text());
       case GET_BUCKET_LOCATION -> !publicPrefixesOf(target).equals(PublicPrefixes.NONE);
       case DELETE_OBJECTS -> settings.likeMinio() && !publicPrefixesOf(target).delete().isEmpty();
@@ -120,9 +126,9 @@ final class Permissions {
     };
   }
 
-  private static boolean isDenied(S3Request request, Operation operation, String start) {
+  private static boolean isDenied(S3Request request, Operation operation, String keyOrPrefix) {
     return operation != Operation.DELETE_OBJECTS
-        && request.signer().isDenied(actionInPolicies(operation), start);
+        && request.signer().isDenied(actionInPolicies(operation), keyOrPrefix);
   }
 
   private static Action actionInPolicies(Operation operation) {
@@ -137,7 +143,8 @@ final class Permissions {
    * The token as it applies to this request. As in MinIO, a request without a prefix meets no
    * policy condition on the prefix, not even {@code *}.
    */
-  private static Credential forRequest(Credential token, S3Request request, Operation operation) {
+  private static Credential tokenForRequest(
+      Credential token, S3Request request, Operation operation) {
     Parameters parameters = request.parameters();
     return operation.listsKeys() || operation == Operation.HEAD_BUCKET
         ? token.forList(
@@ -149,8 +156,9 @@ final class Permissions {
     return control.rules().ofBucket(target.bucket()).publicPrefixes();
   }
 
-  private void require(S3Request request, Credential token, Operation operation, String start) {
-    switch (operation.need()) {
+  private void require(
+      S3Request request, Credential token, Operation operation, String keyOrPrefix) {
+    switch (operation.requiredPermission()) {
       case TOKEN -> {}
       case ANY_READ -> {
         if (BucketList.prefixesVisibleTo(token).isEmpty()) {
@@ -164,16 +172,20 @@ final class Permissions {
               actionInPolicies(operation),
               // The asterisk stands for any key, so a grant for only the top level of the bucket
               // is not enough.
-              start + "*");
+              keyOrPrefix + "*");
         } else if (!token.mayUseAnyKeyUnder(
-            control.history().pastOf(start).map(past -> past.toRealKey(start)).orElse(start))) {
+            control
+                .history()
+                .pastBucketOf(keyOrPrefix)
+                .map(past -> past.toRealKey(keyOrPrefix))
+                .orElse(keyOrPrefix))) {
           throw S3Error.denied("The token is for other buckets.");
         }
       }
       case ACTION -> {
-        control.require(token, operation.action(), start);
+        control.require(token, operation.action(), keyOrPrefix);
         if (operation.listsKeys() && Listings.wantsMetadata(request.parameters())) {
-          control.require(token, Action.GET_OBJECT, start, false);
+          control.require(token, Action.GET_OBJECT, keyOrPrefix, false);
         }
       }
       case ADMIN -> control.requireAdmin(request, token);

@@ -74,7 +74,7 @@ public final class S3Routes {
             handlers.locks,
             handlers.encryption,
             handlers.names,
-            handlers.hidden::refuse,
+            handlers.hidden::refuseIfHidden,
             handlers.buckets,
             signatures,
             control,
@@ -113,8 +113,8 @@ public final class S3Routes {
               new ConsoleRules(handlers, routes.control(), s3.permissions, limits.forwarding())
                   .addTo(routes);
             });
-    routes.openTo(Access.EVERYBODY).aws(s3::tryAnswer, s3::answer);
-    routes.awsAsync(
+    routes.openTo(Access.EVERYBODY).serveS3(s3::tryAnswer, s3::answer);
+    routes.serveS3Async(
         BucketListener::isAskedFor,
         exchange -> s3.listen(exchange, subscriptions, routes.control()));
     new ConsoleUploads(handlers, routes.control(), s3.permissions, limits.forwarding())
@@ -130,26 +130,26 @@ public final class S3Routes {
     boolean isPut = exchange.method().equals("PUT");
     S3Request request = new S3Request(exchange);
     exchange.notes().keepParsedRequest(request);
-    Admitted admitted;
+    AuthorizedRequest admitted;
     Target target = UNKNOWN_TARGET;
     try {
-      if (!request.parameters().allKeepOperation()
+      if (!request.parameters().areAllNeutralToOperation()
           || (isPut
               ? ObjectRoutes.isCopy(request) || handlers.buckets.mustExist(request)
               : body.length > 0)) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
-      begin(exchange);
+      addCommonHeaders(exchange);
       target = Target.of(exchange, names);
       if (handlers.names.isAmbiguous(target)
           || PastBucket.namedIn(target.text()).isPresent()
           || handlers.admin.callNameOf(request, target).isPresent()) {
         return NonBlockingRoute.NEEDS_THREAD;
       }
-      admitted = admit(request, target);
+      admitted = authorize(request, target);
       requireSupported(request, admitted);
     } catch (S3Error | KittenException e) {
-      return S3Error.ofEither(e).about(target).answerNow(exchange);
+      return S3Error.ofS3OrKittenException(e).withBucketAndKeyOf(target).answerNow(exchange);
     }
     if (!admitted.target().isObject()) {
       return NonBlockingRoute.NEEDS_THREAD;
@@ -163,7 +163,7 @@ public final class S3Routes {
       return answer.exceptionallyCompose(
           failure -> afterFailure(exchange, admitted.target(), failure));
     } catch (S3Error e) {
-      return e.about(target).answerNow(exchange);
+      return e.withBucketAndKeyOf(target).answerNow(exchange);
     } catch (KittenException e) {
       return afterFailure(exchange, admitted.target(), e);
     }
@@ -177,7 +177,7 @@ public final class S3Routes {
       AsyncExchange exchange, Target target, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof KittenException refusal && refusal.code() != ErrorCode.UNAVAILABLE
-        ? S3Error.of(refusal).about(target).answerNow(exchange)
+        ? S3Error.of(refusal).withBucketAndKeyOf(target).answerNow(exchange)
         : CompletableFuture.failedFuture(cause);
   }
 
@@ -186,70 +186,70 @@ public final class S3Routes {
       throws IOException {
     Target target = UNKNOWN_TARGET;
     try {
-      begin(exchange);
+      addCommonHeaders(exchange);
       target = Target.of(exchange, names);
       S3Request request = new S3Request(exchange);
-      Admitted admitted = admit(request, target);
+      AuthorizedRequest admitted = authorize(request, target);
       if (admitted.operation() != Operation.LISTEN_BUCKET_NOTIFICATION
           || exchange.contentLength() > 0
           || exchange.header("Transfer-Encoding").isPresent()) {
         throw S3Error.notImplemented("?events, except alone and for one bucket");
       }
-      limits.forwarding().run(() -> handlers.buckets.require(request, admitted.target()));
+      limits.forwarding().run(() -> handlers.buckets.requireExists(request, admitted.target()));
       requireSupported(request, admitted);
       return new BucketListener(exchange, request, target, control).serve(subscriptions);
     } catch (S3Error | KittenException e) {
-      return S3Error.ofEither(e).about(target).answerNow(exchange);
+      return S3Error.ofS3OrKittenException(e).withBucketAndKeyOf(target).answerNow(exchange);
     }
   }
 
   /** A request that has passed the check of permissions. */
-  private record Admitted(Operation operation, Target target) {}
+  private record AuthorizedRequest(Operation operation, Target target) {}
 
-  private void begin(Exchange exchange) {
+  private void addCommonHeaders(Exchange exchange) {
     exchange.header(S3Error.REQUEST_ID, exchange.requestId());
-    cors.admit(exchange);
+    cors.addCorsHeaders(exchange);
   }
 
-  private Admitted admit(S3Request request, Target named) {
+  private AuthorizedRequest authorize(S3Request request, Target requestedTarget) {
 
     if (request.signer().equals(Signer.NOBODY)) {
-      request.setSigner(signatures.of(request, named));
+      request.setSigner(signatures.of(request, requestedTarget));
     }
     Target target;
     try (Bulkhead.Place place = limits.forwarding().place()) {
-      if (handlers.names.isAmbiguous(named)) {
+      if (handlers.names.isAmbiguous(requestedTarget)) {
         place.take();
       }
-      target = handlers.names.resolve(named);
+      target = handlers.names.resolve(requestedTarget);
     }
     Operation operation = Operation.of(request, target);
     request
         .notes()
         .noteS3Operation(operation.name(), target.bucket().isEmpty() ? "" : target.text());
     permissions.require(request, operation, target);
-    return new Admitted(operation, target);
+    return new AuthorizedRequest(operation, target);
   }
 
-  private void requireSupported(S3Request request, Admitted admitted) {
+  private void requireSupported(S3Request request, AuthorizedRequest admitted) {
     Operation operation = admitted.operation();
     Unsupported.refuseFields(request);
     if (!operation.takesVersion() && operation != Operation.UNSUPPORTED) {
-      Versions.requireNone(request);
+      Versions.requireNoVersionId(request);
     }
     if (admitted.target().isObject()) {
-      handlers.encryption.admit(request);
+      handlers.encryption.checkAndConfirm(request);
     }
-    if (operation.describesObject()) {
-      handlers.hidden.refuse(admitted.target());
-      handlers.locks.requirePossible(request, admitted.target());
+    if (operation.describesNewObject()) {
+      handlers.hidden.refuseIfHidden(admitted.target());
+      handlers.locks.requireValidLock(request, admitted.target());
     }
   }
 
   private void answer(Exchange exchange) throws IOException {
     Target target = UNKNOWN_TARGET;
     try {
-      begin(exchange);
+      addCommonHeaders(exchange);
       if (exchange.method().equals("OPTIONS")) {
         cors.answerPreflight(exchange);
         return;
@@ -270,28 +270,28 @@ public final class S3Routes {
                 () ->
                     handlers.admin.answer(
                         request, call.get(), () -> signatures.of(request, bucket)));
-      } else if (SecurityTokenService.isCall(request, target)) {
+      } else if (SecurityTokenService.isStsCall(request, target)) {
         sts.answer(request);
       } else if (FormUploads.isForm(request, target)) {
         limits.forwarding().run(() -> forms.store(request, bucket));
       } else {
-        Admitted admitted = admit(request, target);
+        AuthorizedRequest admitted = authorize(request, target);
         target = admitted.target();
         (admitted.operation().isList() ? limits.lists() : limits.forwarding())
             .run(() -> answer(request, admitted));
       }
     } catch (S3Error | KittenException e) {
-      S3Error.ofEither(e).about(target).answer(exchange);
+      S3Error.ofS3OrKittenException(e).withBucketAndKeyOf(target).answer(exchange);
     }
   }
 
-  private void answer(S3Request request, Admitted admitted) throws IOException {
+  private void answer(S3Request request, AuthorizedRequest admitted) throws IOException {
     Target target = admitted.target();
     Operation operation = admitted.operation();
     // Some operations accept any token. Such a token must not learn whether a bucket exists for
     // which it has no rights.
     boolean mayKnow =
-        operation.need() != Operation.Need.TOKEN
+        operation.requiredPermission() != Operation.RequiredPermission.TOKEN
             || request
                 .signer()
                 .token()
@@ -301,10 +301,10 @@ public final class S3Routes {
         && !target.bucket().isEmpty()
         && operation != Operation.CREATE_BUCKET
         && !operation.isDownload()) {
-      handlers.buckets.require(request, target);
+      handlers.buckets.requireExists(request, target);
     }
     requireSupported(request, admitted);
-    String version = request.parameters().text(Versions.PARAMETER);
+    String version = request.parameters().text(Versions.VERSION_ID_PARAMETER);
     if (operation.takesVersion() && ObjectNames.isMinioVersionId(version)) {
       request.setImportedVersion(handlers.names.version(target, version));
     }

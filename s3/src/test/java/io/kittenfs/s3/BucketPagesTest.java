@@ -36,7 +36,9 @@ class BucketPagesTest {
           String start = Long.toHexString(choices.nextLong() | 1L << 60);
           SortedSet<String> buckets = new TreeSet<>();
           for (String name : choices.list(1, 20, () -> start + name(choices))) {
-            put(choices.of(name + "/object", name + "/object", InternalKeys.BUCKETS + name));
+            put(
+                choices.of(
+                    name + "/object", name + "/object", InternalKeys.BUCKET_MARKER_PREFIX + name));
             put(start + name(choices) + choices.of("", "_/no-bucket"));
             buckets.add(name);
           }

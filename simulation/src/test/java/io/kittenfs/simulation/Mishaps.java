@@ -13,7 +13,8 @@ import java.util.Random;
 record Mishaps(Operator store, RemovalLedger ledger, Random random) {
   private static final String READ_ONLY = "read-only";
   private static final String NOT_PERMITTED = "Operation not permitted";
-  private static final List<String> FILE_ERRORS = List.of(NOT_PERMITTED, TrialWrite.NO_SPACE);
+  private static final List<String> FILE_ERRORS =
+      List.of(NOT_PERMITTED, TrialWrite.NO_SPACE_MESSAGE);
 
   /** So many keys reach each group. */
   private static final int KEYS_FOR_ALL_GROUPS = 20;

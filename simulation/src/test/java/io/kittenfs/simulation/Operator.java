@@ -76,7 +76,8 @@ final class Operator {
     ahead = ahead.plus(time);
     setClockError(Duration.ZERO);
     for (Host worker : test.cluster().workers()) {
-      Files.writeString(worker.disk().data().resolve(CautiousClock.CONFIRMED), now().toString());
+      Files.writeString(
+          worker.disk().data().resolve(CautiousClock.CONFIRMED_TIME_FILE), now().toString());
     }
     test.pause(Duration.ofSeconds(4));
   }

@@ -236,8 +236,8 @@ final class RandomRun {
             .filter(
                 key ->
                     !key.startsWith("once/")
-                        && !key.startsWith(InternalKeys.EVENT_NOTES)
-                        && !key.startsWith(InternalKeys.BUCKETS + "archive")
+                        && !key.startsWith(InternalKeys.WEBHOOK_NOTES_PREFIX)
+                        && !key.startsWith(InternalKeys.BUCKET_MARKER_PREFIX + "archive")
                         && !S3Users.owns(key)
                         && !HealthOfFiles.owns(key))
             .toList();

@@ -71,7 +71,7 @@ public final class SimulatedClient implements KeySender {
           response.header("ETag"),
           response.body().readAllBytes());
     } catch (IOException e) {
-      return NodeHttp.howMuchWasSent(sent, e) == NodeHttp.Sent.NOTHING
+      return NodeHttp.howMuchWasSent(sent, e) == NodeHttp.SendProgress.NOTHING
           ? new Answer.NothingDone()
           : new Answer.Unknown();
     }

@@ -240,7 +240,9 @@ public final class SimulatedCluster {
     KittenServer server =
         new KittenServer(
             new ServerSettings(
-                founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
+                founds
+                    ? ServerSettings.StartOrder.AFTER_FOUNDING
+                    : ServerSettings.StartOrder.MASTER_FIRST,
                 Optional.of(masterSettings(master)),
                 List.of(workerSettings(worker, variables))),
             workerMachine(worker, machine),

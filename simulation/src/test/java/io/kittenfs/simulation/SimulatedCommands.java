@@ -50,7 +50,7 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, Ins
               "Last-Modified",
               "Expires",
               "Repr-Digest",
-              KvProtocol.VERSION_ID)
+              KvProtocol.VERSION_ID_HEADER)
           .build();
 
   /** Fails unless the command succeeds. */

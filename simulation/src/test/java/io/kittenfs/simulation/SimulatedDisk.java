@@ -60,8 +60,8 @@ final class SimulatedDisk implements FileSystems {
    * an unmount.
    */
   enum Fault {
-    FULL(TrialWrite.NO_SPACE),
-    NO_INODES(TrialWrite.NO_SPACE),
+    FULL(TrialWrite.NO_SPACE_MESSAGE),
+    NO_INODES(TrialWrite.NO_SPACE_MESSAGE),
     READ_ONLY("Read-only file system"),
     READ_ERROR("Input/output error"),
     UNMOUNTED(null),
@@ -98,17 +98,17 @@ final class SimulatedDisk implements FileSystems {
   }
 
   @Override
-  public long size(Path directory) {
+  public long totalBytes(Path directory) {
     return total;
   }
 
   @Override
-  public long free(Path directory) {
+  public long freeBytes(Path directory) {
     return has(Fault.FULL) ? 0 : usableBytes();
   }
 
   @Override
-  public String name(Path directory) {
+  public String fileSystemName(Path directory) {
     return parent.getFileName().toString();
   }
 

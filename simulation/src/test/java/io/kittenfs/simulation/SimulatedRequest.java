@@ -221,7 +221,7 @@ final class SimulatedRequest extends HttpRequest {
     HttpFields.Mutable fields = HttpFields.build(getHeaders());
     // As a real server does, it knows requests of S3 by their signature.
     boolean isOfS3 = Strings.nullToEmpty(fields.get(HttpHeader.AUTHORIZATION)).startsWith("AWS");
-    String path = (isOfS3 ? Routes.AWS : "") + getPath();
+    String path = (isOfS3 ? Routes.S3_PATH_PREFIX : "") + getPath();
     if (body == null) {
       return new ExchangeInMemory.Head(getMethod(), path, getQuery(), fields, 0);
     }
@@ -279,7 +279,7 @@ final class SimulatedRequest extends HttpRequest {
           () -> {
             if (!isOver && getBody() instanceof StreamedBody upload) {
               noteActivity();
-              upload.progressed();
+              upload.reportProgress();
             }
           });
     }

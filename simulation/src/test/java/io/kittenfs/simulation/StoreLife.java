@@ -254,7 +254,8 @@ final class StoreLife {
   private List<Snapshot> takeSnapshots(UnaryOperator<Snapshot> expecting) {
     while (true) {
       // The thief may have deleted an empty bucket.
-      BUCKETS.forEach(bucket -> store.send("PUT", "/kv/" + InternalKeys.BUCKETS + bucket));
+      BUCKETS.forEach(
+          bucket -> store.send("PUT", "/kv/" + InternalKeys.BUCKET_MARKER_PREFIX + bucket));
       Map<String, List<VersionEntry>> histories = Maps.toMap(BUCKETS, store::history);
       Map<String, Map<String, ListingEntry>> objects = Maps.toMap(BUCKETS, store::objects);
       // A whole second, which the name of a bucket can have.

@@ -221,7 +221,9 @@ final class TokenUser {
                               .with(
                                   Setting.RESTORED_GAPS,
                                   List.of(
-                                      Gap.of(target.bucket() + "/", new Span(0, Span.OPEN)))))));
+                                      Gap.of(
+                                          target.bucket() + "/",
+                                          new Span(0, Span.OPEN_END_MILLIS)))))));
           case "/tokens" ->
               route.method().equals("POST")
                   ? "{\"name\": \"back-door\", \"rights\": [\"admin\"]}"
@@ -258,7 +260,7 @@ final class TokenUser {
                       + (route.method().equals("PUT") ? any(List.of(1, 1, -1)) : 0))
               .text();
       case "same_as", "after_version" -> target.id();
-      case "spans" -> "1-" + Span.OPEN;
+      case "spans" -> "1-" + Span.OPEN_END_MILLIS;
       case "ttl" -> any(List.of("1", "100d"));
       case "lock_days" -> any(List.of("1", "none"));
       case "expires_at" -> now().plus(Duration.ofDays(100)).toString();

@@ -22,7 +22,7 @@ public final class Admission implements AutoCloseable {
     refusals.put(key, why);
   }
 
-  void holds(QuotaAccount account, Usage size) {
+  void releaseOnClose(QuotaAccount account, Usage size) {
     releases.add(() -> account.release(size));
   }
 

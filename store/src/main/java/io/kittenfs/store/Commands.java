@@ -60,7 +60,7 @@ record Commands(
   }
 
   /** Whether displaced values are kept for undo. */
-  boolean keep() {
+  boolean keepsValuesForUndo() {
     return options.keepDeleted().get().filter(time -> !time.isZero()).isPresent();
   }
 
@@ -68,19 +68,24 @@ record Commands(
    * Wraps a command with the layer that receives the value that it displaces, and with the times
    * for locks.
    *
-   * @param keptIn as in {@link RetiringCommand}
+   * @param displacedValueLayer as in {@link RetiringCommand}
    */
-  <R> StoreCommand<R> retiring(Layer keptIn, String author, StoreCommand<R> command) {
-    return timed(
+  <R> StoreCommand<R> withRetention(
+      Layer displacedValueLayer, String author, StoreCommand<R> command) {
+    return withLockTimes(
         new RetiringCommand<>(
-            keptIn == Layer.KEPT && !keep() ? Layer.VALUES : keptIn, author, command));
+            displacedValueLayer == Layer.KEPT && !keepsValuesForUndo()
+                ? Layer.VALUES
+                : displacedValueLayer,
+            author,
+            command));
   }
 
   /**
    * Wraps a command with the times by which it judges locks. A store that never had bucket rules
    * has no locks, and needs no times.
    */
-  <R> StoreCommand<R> timed(StoreCommand<R> command) {
+  <R> StoreCommand<R> withLockTimes(StoreCommand<R> command) {
     if (view.rulesVersion() == 0) {
       return command;
     }
@@ -104,7 +109,7 @@ record Commands(
   PreparedWrite<Optional<Metadata>> prepared(
       Change change, StoreCommand<Optional<Metadata>> command) {
     return expiringIfUnmet(
-        prepared(remembered(change, command)), change.key().hash(), change.now());
+        prepared(withIdempotency(change, command)), change.key().hash(), change.now());
   }
 
   /**
@@ -123,14 +128,14 @@ record Commands(
         });
   }
 
-  private StoreCommand<Optional<Metadata>> remembered(
+  private StoreCommand<Optional<Metadata>> withIdempotency(
       Change change, StoreCommand<Optional<Metadata>> command) {
     if (change.once().isEmpty() || options.keepDeleted().get().isEmpty()) {
       return command;
     }
     return new IdempotentChange(
         slotOf(change.key()),
-        change.once().get().id(change.key().hash()),
+        change.once().get().resultKey(change.key().hash()),
         Hashing.sha256().hashUnencodedChars(change.content().toString()).asBytes(),
         change.now(),
         command);

@@ -26,16 +26,16 @@ import java.util.stream.Stream;
 record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioning> versioning) {
 
   /** An entry of a list. */
-  record Described(VersionEntry entry, Supplier<VersionDetails> details) {}
+  record DescribedEntry(VersionEntry entry, Supplier<VersionDetails> details) {}
 
   /** The entries of these layers whose id is below the given one, the newest first. */
-  Stream<Described> below(long id, Set<Layer> layers) {
+  Stream<DescribedEntry> entriesBelow(long id, Set<Layer> layers) {
     return history
-        .below(id, layers)
+        .entriesOlderThan(id, layers)
         .filter(this::isVisible)
         .map(
             entry ->
-                new Described(
+                new DescribedEntry(
                     describe(history.withBytes(entry), isLatest(entry)), () -> details(entry)));
   }
 
@@ -47,8 +47,12 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         new GivenOrigin(
             "",
             "",
-            isPlain ? List.of() : entry.spans().isEmpty() ? List.of(Span.NONE) : entry.spans(),
-            history.twins(entry).stream()
+            isPlain
+                ? List.of()
+                : entry.spansWhenPresent().isEmpty()
+                    ? List.of(Span.NONE)
+                    : entry.spansWhenPresent(),
+            history.versionsSharingBytesWith(entry).stream()
                 .map(HistoryEntry::id)
                 .filter(id -> id > entry.id())
                 .max(Long::compare)
@@ -62,7 +66,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         Maps.filterKeys(
             entry.metadata().fields().values(), VersionDetails.MUTABLE_FIELDS::contains),
         entry.timeline().lost().isEmpty() ? null : entry.timeline().lost(),
-        origin.added().equals(Origin.Added.NONE) ? null : origin.added());
+        origin.added().equals(Origin.BackupRestore.NONE) ? null : origin.added());
   }
 
   /**
@@ -86,44 +90,46 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
    * absence only outside the {@linkplain io.kittenfs.model.history.Gap gaps}. The result is marked
    * as the latest entry if restoring it would change nothing, so that a restore can be repeated.
    */
-  Optional<VersionEntry> at(long end) {
-    long moment = end / Metadata.VERSIONS_PER_MILLI - 1;
+  Optional<VersionEntry> entryJustBefore(long version) {
+    long moment = version / Metadata.VERSIONS_PER_MILLI - 1;
     Optional<HistoryEntry> likely =
-        history.next(end, KeyHistory.ALL_LAYERS).filter(entry -> entry.wasPresentAt(moment));
+        history
+            .newestOlderThan(version, KeyHistory.ALL_LAYERS)
+            .filter(entry -> entry.wasPresentAt(moment));
     if (likely.isPresent()) {
       return likely.map(entry -> describeAt(entry, moment));
     }
     // Search all entries, because a value that became present again may have any id.
     Optional<VersionEntry> lost = Optional.empty();
     for (Iterator<HistoryEntry> all =
-            history.below(Long.MAX_VALUE, KeyHistory.ALL_LAYERS).iterator();
+            history.entriesOlderThan(Long.MAX_VALUE, KeyHistory.ALL_LAYERS).iterator();
         all.hasNext(); ) {
       HistoryEntry entry = all.next();
       if (entry.wasPresentAt(moment)) {
         return Optional.of(describeAt(entry, moment));
       }
       if (entry.timeline().lost().contains(moment)) {
-        lost = Optional.of(lost(entry));
+        lost = Optional.of(lostValueEntry(entry));
       }
     }
     return lost;
   }
 
-  private VersionEntry describeAt(HistoryEntry entry, long moment) {
+  private VersionEntry describeAt(HistoryEntry entry, long timeMillis) {
     if (!isVisible(entry)) {
-      return lost(entry);
+      return lostValueEntry(entry);
     }
     HistoryEntry then =
         history.withBytes(
-            entry.timeline().expiringSince() > moment
+            entry.timeline().expiringSince() > timeMillis
                 ? new HistoryEntry(entry.layer(), entry.record().withExpiry(Optional.empty()))
                 : entry);
     return describe(then, isLikePresent(then));
   }
 
-  private static VersionEntry lost(HistoryEntry ofKey) {
+  private static VersionEntry lostValueEntry(HistoryEntry anyEntryOfKey) {
     return new VersionEntry(
-        ofKey.metadata().key().text(),
+        anyEntryOfKey.metadata().key().text(),
         null,
         VersionEntry.Kind.LOST,
         false,
@@ -181,7 +187,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
             : metadata.expires().filter(end -> time.hasExpired(entry.record())).orElse(null),
         Strings.emptyToNull(origin.storedBy()),
         Strings.emptyToNull(origin.endedBy()),
-        entry.isMarker() ? null : ListedKey.entryOf(entry.readable().metadata()),
+        entry.isMarker() ? null : ListedKey.entryOf(entry.recordForReaders().metadata()),
         ListedKey.lockOf(metadata));
   }
 }

@@ -5,7 +5,7 @@ import com.google.common.primitives.Bytes;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.store.HistoryDescription.Described;
+import io.kittenfs.store.HistoryDescription.DescribedEntry;
 import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.KeyHistory;
@@ -43,10 +43,10 @@ final class HistoryLister {
   private final ExpiryTime time;
   private final ListScope scope;
   private final Set<Layer> layers;
-  private final Index present = new Index(RowKeys::name);
-  private final Index former = new Index(RowKeys::formerName);
+  private final NameIndexReader presentNames = new NameIndexReader(RowKeys::nameIndexKey);
+  private final NameIndexReader formerNames = new NameIndexReader(RowKeys::formerName);
 
-  private record Name(Key key, NameEntry entry) {}
+  private record IndexedKey(Key key, NameEntry entry) {}
 
   HistoryLister(Cursor cursor, SlotStates states, long nowMillis, ListScope scope) {
     this.cursor = cursor;
@@ -60,16 +60,16 @@ final class HistoryLister {
 
   /**
    * @param limit the most entries and prefixes; the last key may lack its older entries
-   * @param bytes the most bytes that the keys of all entries take, unless there is only one
+   * @param maxKeyBytes the most bytes that the keys of all entries take, unless there is only one
    */
-  ListingPage page(Optional<Key> after, int limit, long bytes) {
+  ListingPage page(Optional<Key> after, int limit, long maxKeyBytes) {
     List<ListedKey> page = new ArrayList<>();
     int room = limit;
-    long bytesLeft = bytes;
+    long bytesLeft = maxKeyBytes;
     Optional<Key> last = after;
     byte[] from = after.map(scope::positionAfter).orElseGet(() -> new byte[0]);
     for (int read = 0; ; read++) {
-      Optional<Key> key = next(from);
+      Optional<Key> key = firstKeyFrom(from);
       if (key.isEmpty()) {
         return new ListingPage(page, null, states.owned());
       }
@@ -84,7 +84,7 @@ final class HistoryLister {
           folder.isPresent()
               ? 1
               : (int) Math.max(1, Math.min(room, bytesLeft / key.get().utf8().length));
-      List<Described> entries =
+      List<DescribedEntry> entries =
           entries(key.get()).limit(folder.isPresent() ? 1 : most + 1L).toList();
       if (entries.isEmpty() && folder.isPresent()) {
         from = Bytes.concat(key.get().utf8(), new byte[1]);
@@ -105,70 +105,77 @@ final class HistoryLister {
     }
   }
 
-  private ListedKey listed(Key key, List<Described> entries, boolean hasMore) {
+  private ListedKey listed(Key key, List<DescribedEntry> entries, boolean hasMore) {
     Map<String, VersionDetails> details = null;
     if (scope.kind() == ListScope.Kind.HISTORY || scope.kind() == ListScope.Kind.FORMER) {
       details = new TreeMap<>();
-      for (Described each : entries) {
+      for (DescribedEntry each : entries) {
         details.put(each.entry().version(), each.details().get());
       }
       details.values().removeIf(VersionDetails.NONE::equals);
     }
     return new VersionsOfKey(
-            key.text(), Lists.transform(entries, Described::entry), hasMore, details)
+            key.text(), Lists.transform(entries, DescribedEntry::entry), hasMore, details)
         .toListedKey();
   }
 
   /** The first key at or after {@code from} that may have an entry in the listed layers. */
-  private Optional<Key> next(byte[] from) {
-    Optional<Key> ofFormer = former.first(from).map(Name::key);
+  private Optional<Key> firstKeyFrom(byte[] from) {
+    Optional<Key> ofFormer = formerNames.first(from).map(IndexedKey::key);
     Optional<Key> ofPresent =
         scope.kind() == ListScope.Kind.FORMER
             ? Optional.empty()
-            : present.first(from).map(Name::key);
+            : presentNames.first(from).map(IndexedKey::key);
     return Stream.concat(ofFormer.stream(), ofPresent.stream()).min(Key::compareTo);
   }
 
-  private Stream<Described> entries(Key key) {
+  private Stream<DescribedEntry> entries(Key key) {
     NameEntry name =
-        former.head.filter(it -> it.key().equals(key)).or(() -> present.head).orElseThrow().entry();
+        formerNames
+            .currentName
+            .filter(it -> it.key().equals(key))
+            .or(() -> presentNames.currentName)
+            .orElseThrow()
+            .entry();
     KeyHistory history =
         new KeyHistory(
             view,
-            KeyHistory.Seek.of(cursor),
+            KeyHistory.RowSeeker.of(cursor),
             name,
             states.get(name.slot()).generation(),
             key.hash());
     HistoryDescription description =
         new HistoryDescription(history, time, () -> view.versioning(key));
     return scope.isAtOneTime()
-        ? description.at(scope.before()).stream()
-            .map(entry -> new Described(entry, () -> VersionDetails.NONE))
-        : description.below(scope.before(), layers);
+        ? description.entryJustBefore(scope.before()).stream()
+            .map(entry -> new DescribedEntry(entry, () -> VersionDetails.NONE))
+        : description.entriesBelow(scope.before(), layers);
   }
 
   /**
    * Reads one index of names. It seeks again only after the listing has passed its current name.
    */
-  private final class Index {
+  private final class NameIndexReader {
     private final UnaryOperator<byte[]> rowOf;
-    private Optional<Name> head = Optional.empty();
+    private Optional<IndexedKey> currentName = Optional.empty();
     private boolean hasEnded;
 
-    Index(UnaryOperator<byte[]> rowOf) {
+    NameIndexReader(UnaryOperator<byte[]> rowOf) {
       this.rowOf = rowOf;
     }
 
-    Optional<Name> first(byte[] from) {
+    Optional<IndexedKey> first(byte[] from) {
       if (!hasEnded
-          && head.filter(name -> Arrays.compareUnsigned(name.key().utf8(), from) >= 0).isEmpty()) {
-        head = seek(from);
-        hasEnded = head.isEmpty();
+          && currentName
+              .filter(name -> Arrays.compareUnsigned(name.key().utf8(), from) >= 0)
+              .isEmpty()) {
+        currentName = seek(from);
+        hasEnded = currentName.isEmpty();
       }
-      return head;
+      return currentName;
     }
 
-    private Optional<Name> seek(byte[] from) {
+    private Optional<IndexedKey> seek(byte[] from) {
       byte[] prefix = scope.prefix().getBytes(StandardCharsets.UTF_8);
       byte[] within = rowOf.apply(prefix);
       cursor.seek(Arrays.compareUnsigned(from, prefix) < 0 ? within : rowOf.apply(from));
@@ -178,7 +185,8 @@ final class HistoryLister {
         int shown = states.get(entry.slot()).generation();
         if (states.isVisible(entry.slot(), shown)
             && layers.stream().anyMatch(layer -> entry.isIn(layer.generationNumber(shown)))) {
-          return Optional.of(new Name(Key.ofUtf8(RowKeys.withoutFamily(cursor.key())), entry));
+          return Optional.of(
+              new IndexedKey(Key.ofUtf8(RowKeys.withoutFamily(cursor.key())), entry));
         }
       }
       return Optional.empty();

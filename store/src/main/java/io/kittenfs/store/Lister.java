@@ -46,30 +46,30 @@ final class Lister {
    */
   private record Name(Key key, KeyHash hash, NameEntry entry, boolean isPrefix) {}
 
-  private record Shown(Metadata metadata, boolean isHeld) {}
+  private record VisibleEntry(Metadata metadata, boolean isHeld) {}
 
-  private static final Comparator<Name> PLACE =
+  private static final Comparator<Name> BY_KEY_HASH =
       Comparator.comparing(name -> name.hash().bytes(), ORDER);
 
   private final Cursor cursor;
   private final StoreView view;
   private final SlotStates states;
   private final ExpiryTime time;
-  private final long bytes;
+  private final long maxKeyBytes;
   private final Supplier<Boolean> hasIndexes;
   private long keyBytes;
 
   /**
-   * @param bytes the maximum size of all keys on a page, which may therefore have fewer keys than
-   *     its limit
+   * @param maxKeyBytes the maximum size of all keys on a page, which may therefore have fewer keys
+   *     than its limit
    */
-  Lister(Cursor cursor, SlotStates states, long nowMillis, long bytes) {
-    this.bytes = bytes;
+  Lister(Cursor cursor, SlotStates states, long nowMillis, long maxKeyBytes) {
+    this.maxKeyBytes = maxKeyBytes;
     this.cursor = cursor;
     this.view = new StoreView(cursor::get);
     this.states = states;
     this.time = view.expiryTime(nowMillis);
-    this.hasIndexes = Suppliers.memoize(() -> view.indexes() == IndexState.COMPLETE);
+    this.hasIndexes = Suppliers.memoize(() -> view.indexState() == IndexState.COMPLETE);
   }
 
   /**
@@ -88,10 +88,10 @@ final class Lister {
     List<Name> keys = page.stream().filter(name -> !name.isPrefix()).toList();
     List<Key> prefixes = page.stream().filter(Name::isPrefix).map(Name::key).toList();
     try {
-      List<Shown> entries = entries(scope, keys);
+      List<VisibleEntry> entries = entries(scope, keys);
       return new Listing(
-          Lists.transform(entries, Shown::metadata),
-          held(entries),
+          Lists.transform(entries, VisibleEntry::metadata),
+          heldKeys(entries),
           List.of(),
           prefixes,
           next,
@@ -112,19 +112,19 @@ final class Lister {
     }
   }
 
-  private static Set<Key> held(List<Shown> entries) {
+  private static Set<Key> heldKeys(List<VisibleEntry> entries) {
     return entries.stream()
-        .filter(Shown::isHeld)
+        .filter(VisibleEntry::isHeld)
         .map(entry -> entry.metadata().key())
         .collect(Collectors.toSet());
   }
 
   /** Reads the records in the order of the database, which is faster than in the order of names. */
-  private List<Shown> entries(ListScope scope, List<Name> names) {
-    Shown[] found = new Shown[names.size()];
+  private List<VisibleEntry> entries(ListScope scope, List<Name> names) {
+    VisibleEntry[] found = new VisibleEntry[names.size()];
     IntStream.range(0, found.length)
         .boxed()
-        .sorted(Comparator.comparing(names::get, PLACE))
+        .sorted(Comparator.comparing(names::get, BY_KEY_HASH))
         .forEach(index -> found[index] = visible(scope, names.get(index)));
     return Arrays.stream(found).filter(Objects::nonNull).toList();
   }
@@ -133,46 +133,48 @@ final class Lister {
    * The value of a listed name; null if it has expired, or if deleted keys are listed and this key
    * has a value again.
    */
-  private Shown visible(ListScope scope, Name name) {
+  private VisibleEntry visible(ListScope scope, Name name) {
     int generation = states.get(name.entry().slot()).generation();
     Optional<StoredRecord> present =
         scope.kind() == ListScope.Kind.KEPT
             ? Optional.empty()
             : view.record(name.entry().slot(), generation, name.hash())
                 .filter(record -> !time.hasExpired(record));
-    if (!scope.deleted()) {
+    if (!scope.listsKeptValues()) {
       return present
-          .map(found -> new Shown(found.metadata().withKey(name.key()), false))
+          .map(found -> new VisibleEntry(found.metadata().withKey(name.key()), false))
           .orElse(null);
     }
     KeyHistory history =
-        new KeyHistory(view, KeyHistory.Seek.of(cursor), name.entry(), generation, name.hash());
+        new KeyHistory(
+            view, KeyHistory.RowSeeker.of(cursor), name.entry(), generation, name.hash());
     return present.isPresent()
         ? null
         : history
             .newestRestorable(time)
             .map(history::withBytes)
-            .map(found -> new Shown(found.metadata(), found.layer() == Layer.HELD))
+            .map(found -> new VisibleEntry(found.metadata(), found.layer() == Layer.HELD))
             .orElse(null);
   }
 
   private boolean isTooLong(List<Name> names, int limit) {
-    return names.size() > limit || (keyBytes > bytes && names.size() > 1);
+    return names.size() > limit || (keyBytes > maxKeyBytes && names.size() > 1);
   }
 
   /** The names of a page, and one more if there are more. */
   private List<Name> names(ListScope scope, Optional<Key> after, int limit) {
-    byte[] within = name(scope, scope.prefix().getBytes(StandardCharsets.UTF_8));
+    byte[] within = indexRowKey(scope, scope.prefix().getBytes(StandardCharsets.UTF_8));
     List<Name> names = new ArrayList<>();
-    byte[] from = after.map(key -> name(scope, scope.positionAfter(key))).orElse(within);
+    byte[] from = after.map(key -> indexRowKey(scope, scope.positionAfter(key))).orElse(within);
     cursor.seek(ORDER.compare(from, within) < 0 ? within : from);
     while (!isTooLong(names, limit) && cursor.nextWithin(within)) {
       Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
       NameEntry entry = NameEntry.decode(cursor.value());
       int shown = states.get(entry.slot()).generation();
       boolean isIn =
-          scope.deleted()
-              ? Layer.FORMER.stream().anyMatch(layer -> entry.isIn(layer.generationNumber(shown)))
+          scope.listsKeptValues()
+              ? Layer.WITH_FORMER_VALUES.stream()
+                  .anyMatch(layer -> entry.isIn(layer.generationNumber(shown)))
               : entry.isIn(shown);
       if (states.isVisible(entry.slot(), shown) && isIn) {
         Name name = new Name(key, scope.storedKeyOf(key).hash(), entry, false);
@@ -181,10 +183,10 @@ final class Lister {
           add(names, name);
         } else if (visible(scope, name) == null) {
           // The lookup moved this cursor.
-          cursor.seek(name(scope, Bytes.concat(key.utf8(), new byte[1])));
+          cursor.seek(indexRowKey(scope, Bytes.concat(key.utf8(), new byte[1])));
         } else {
           add(names, new Name(beginning.get(), name.hash(), entry, true));
-          cursor.seek(name(scope, scope.positionAfter(key)));
+          cursor.seek(indexRowKey(scope, scope.positionAfter(key)));
         }
       }
     }
@@ -196,9 +198,9 @@ final class Lister {
     keyBytes += name.key().utf8().length;
   }
 
-  private byte[] name(ListScope scope, byte[] utf8) {
+  private byte[] indexRowKey(ListScope scope, byte[] utf8) {
     return switch (scope.kind()) {
-      case PRESENT -> RowKeys.name(utf8);
+      case PRESENT -> RowKeys.nameIndexKey(utf8);
       case KEPT -> RowKeys.formerName(utf8);
       // Until the index of deleted keys is complete, use the index of former values, which includes
       // them.

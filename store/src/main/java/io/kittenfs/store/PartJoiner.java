@@ -37,10 +37,10 @@ final class PartJoiner {
     List<BlobContent> blobs = new ArrayList<>();
     // One read for all parts, so that the other copies are asked only once. The bytes of small
     // parts are not kept in memory.
-    List<Optional<Found>> records =
+    List<Optional<StoredPart>> records =
         parts.isEmpty()
             ? List.of()
-            : reader.readWith(
+            : reader.readIfSlotOwned(
                 Key.of(parts.get(0).key()).hash(),
                 () ->
                     parts.stream()
@@ -48,7 +48,7 @@ final class PartJoiner {
                             part ->
                                 reader
                                     .recordWithinRead(Key.of(part.key()).hash())
-                                    .map(it -> new Found(it.metadata(), BlobContent.of(it))))
+                                    .map(it -> new StoredPart(it.metadata(), BlobContent.of(it))))
                         .toList());
     for (int i = 0; i < parts.size(); i++) {
       ValuePart part = parts.get(i);
@@ -57,8 +57,8 @@ final class PartJoiner {
         // clients make only the last part small.
         return Optional.empty();
       }
-      Found record = records.get(i).orElseThrow(part::changedError);
-      part.require(record.metadata());
+      StoredPart record = records.get(i).orElseThrow(part::changedError);
+      part.requireUnchanged(record.metadata());
       if (record.metadata().size() > 0) {
         found.add(record.metadata());
         record.blob().ifPresent(blobs::add);
@@ -69,7 +69,7 @@ final class PartJoiner {
     }
     long size = found.stream().mapToLong(Metadata::size).sum();
     checkSize.accept(size);
-    byte[] digest = digests.of(found);
+    byte[] digest = digests.sha256Of(found);
     if (blobs.size() == found.size()) {
       return values.join(blobs, size, digest);
     }
@@ -83,14 +83,14 @@ final class PartJoiner {
     }
   }
 
-  private record Found(Metadata metadata, Optional<BlobContent> blob) {}
+  private record StoredPart(Metadata metadata, Optional<BlobContent> blob) {}
 
-  private BlobValue asBlob(Metadata small) throws IOException {
-    ValuePart part = ValuePart.of(small);
-    try (OpenValue value = reader.get(small.key().hash()).orElseThrow(part::changedError);
+  private BlobValue asBlob(Metadata smallPart) throws IOException {
+    ValuePart part = ValuePart.of(smallPart);
+    try (OpenValue value = reader.get(smallPart.key().hash()).orElseThrow(part::changedError);
         ValueWriter writer = values.newBlob()) {
-      part.require(value.metadata());
-      value.writeTo(writer, 0, small.size());
+      part.requireUnchanged(value.metadata());
+      value.writeTo(writer, 0, smallPart.size());
       return BlobValue.of(writer.finish()).orElseThrow();
     }
   }

@@ -106,8 +106,9 @@ public record PutRequest(
         .asBytes();
   }
 
-  private static String text(GivenVersion place) {
+  private static String text(GivenVersion givenVersion) {
     return "GivenVersion[id=%s, kind=%s, isNull=%s, ended=%s]"
-        .formatted(place.id(), place.kind(), place.isNull(), place.ended());
+        .formatted(
+            givenVersion.id(), givenVersion.kind(), givenVersion.isNull(), givenVersion.ended());
   }
 }

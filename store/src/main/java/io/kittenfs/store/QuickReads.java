@@ -17,17 +17,17 @@ final class QuickReads {
    * The share of reads that may be slow. Some always are, because a busy machine interrupts the
    * thread.
    */
-  private static final double LIMIT = 0.25;
+  private static final double MAX_SLOW_SHARE = 0.25;
 
   /** The weight of one read in the average. */
-  private static final double WEIGHT = 1.0 / 32;
+  private static final double WEIGHT_OF_ONE_READ = 1.0 / 32;
 
   private static final long PAUSE_NANOS = 1_000_000_000;
 
   private final LongSupplier nanoClock;
   private final LongSupplier diskReads;
   private volatile long diskReadsAtLastCheck;
-  private volatile long trustedUntil;
+  private volatile long nextPauseCheckNanos;
   private volatile double slowShare;
   private volatile long pausedSince;
   private volatile boolean isPaused;
@@ -38,7 +38,7 @@ final class QuickReads {
    */
   QuickReads(LongSupplier nanoClock, LongSupplier diskReads) {
     this.diskReads = diskReads;
-    this.trustedUntil = nanoClock.getAsLong();
+    this.nextPauseCheckNanos = nanoClock.getAsLong();
     this.nanoClock = nanoClock;
   }
 
@@ -53,22 +53,23 @@ final class QuickReads {
       isPaused = false;
     }
     Optional<T> found = reading.get();
-    took(before, nanoClock.getAsLong());
+    recordReadTime(before, nanoClock.getAsLong());
     return found;
   }
 
-  private void took(long before, long now) {
-    double next = slowShare + ((now - before > SLOW_NANOS ? 1 : 0) - slowShare) * WEIGHT;
+  private void recordReadTime(long startNanos, long endNanos) {
+    double next =
+        slowShare + ((endNanos - startNanos > SLOW_NANOS ? 1 : 0) - slowShare) * WEIGHT_OF_ONE_READ;
     slowShare = next;
-    if (next > LIMIT
-        && now - trustedUntil
+    if (next > MAX_SLOW_SHARE
+        && endNanos - nextPauseCheckNanos
             >= 0) { // Pause only if the process has read from a disk. Busy cores make reads slow,
       // too, and another thread would not help then.
       long reads = diskReads.getAsLong();
-      pausedSince = now;
+      pausedSince = endNanos;
       isPaused = reads < 0 || reads != diskReadsAtLastCheck;
       diskReadsAtLastCheck = reads;
-      trustedUntil = now + PAUSE_NANOS / 10;
+      nextPauseCheckNanos = endNanos + PAUSE_NANOS / 10;
     }
   }
 }

@@ -13,20 +13,20 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class QuotaAccount {
   /** The conditions under which an allowance was computed. It expires when any of them changes. */
-  record Basis(long term, int ownedSlots, Quota quota) {}
+  record AllowanceConditions(long term, int ownedSlots, Quota quota) {}
 
   /** Held while the other groups are asked. */
-  final Mutex asking;
+  final Mutex usageQueryLock;
 
   /** The bytes of the bodies that are arriving. */
-  final AtomicLong receiving = new AtomicLong();
+  final AtomicLong arrivingBytes = new AtomicLong();
 
   private Usage reserved = Usage.ZERO;
   private Usage allowance = Usage.ZERO;
-  private Optional<Basis> basis = Optional.empty();
+  private Optional<AllowanceConditions> allowanceConditions = Optional.empty();
 
   QuotaAccount(Scheduler scheduler) {
-    this.asking = new Mutex(scheduler);
+    this.usageQueryLock = new Mutex(scheduler);
   }
 
   /** The room reserved for writes that are admitted or being decided, and have not ended. */
@@ -42,22 +42,22 @@ final class QuotaAccount {
     reserved = reserved.minus(size);
   }
 
-  synchronized void allow(Usage room, Basis now) {
-    allowance = room;
-    basis = Optional.of(now);
+  synchronized void setAllowance(Usage newAllowance, AllowanceConditions currentConditions) {
+    allowance = newAllowance;
+    allowanceConditions = Optional.of(currentConditions);
   }
 
   /** Whether the allowance has room for a write. */
-  synchronized boolean covers(Usage size, Basis now) {
-    return basis.equals(Optional.of(now))
+  synchronized boolean allowanceCovers(Usage size, AllowanceConditions currentConditions) {
+    return allowanceConditions.equals(Optional.of(currentConditions))
         && size.bytes() <= allowance.bytes()
         && size.objects() <= allowance.objects()
         && size.overheadBytes() <= allowance.overheadBytes();
   }
 
   /** Reserves room from the allowance, if it has enough. */
-  synchronized boolean tryReserve(Usage size, Basis now) {
-    if (!covers(size, now)) {
+  synchronized boolean tryReserve(Usage size, AllowanceConditions currentConditions) {
+    if (!allowanceCovers(size, currentConditions)) {
       return false;
     }
     allowance = allowance.minus(size);

@@ -66,16 +66,16 @@ public final class QuotaGuard {
   private final Scheduler scheduler;
   private final RandomGenerator random;
   private final Map<String, QuotaAccount> accounts = new ConcurrentHashMap<>();
-  private final Semaphore waiting = new Semaphore(ThreadBudget.THREADS_FOR_QUOTA_CHECKS);
+  private final Semaphore waiterPermits = new Semaphore(ThreadBudget.THREADS_FOR_QUOTA_CHECKS);
 
   /**
    * A write to a bucket with a quota.
    *
    * @param holds whether the replaced value is held, and so still counts against the quota
    * @param isUndo whether the limits of {@link Quota#allowsUndo} apply
-   * @param credit see {@link PartKey#withCredit}
+   * @param credit see {@link PartKey#withQuotaCredit}
    */
-  public record Demand(
+  public record QuotaDemand(
       Key key, String bucket, Usage size, boolean holds, boolean isUndo, long credit) {
     boolean fits(Quota quota, Usage used, Usage growth) {
       return isUndo ? quota.allowsUndo(used, growth) : quota.allows(credited(used), growth);
@@ -102,32 +102,33 @@ public final class QuotaGuard {
   }
 
   /** What storing a value needs; empty if its bucket has no quota. */
-  public Optional<Demand> ofPut(Key key, RepresentationFields fields, long size, boolean holds) {
+  public Optional<QuotaDemand> ofPut(
+      Key key, RepresentationFields fields, long size, boolean holdsOldValue) {
     if (view.rulesVersion() == 0) {
       return Optional.empty();
     }
     BucketShare share = BucketShare.of(key, fields, size);
     return ifLimited(
-        new Demand(
+        new QuotaDemand(
             key,
             share.bucket(),
             share.usage().withOverheadBytes(Overhead.bytesOf(key, fields)),
-            holds,
+            holdsOldValue,
             false,
-            PartKey.creditOf(key, fields)));
+            PartKey.quotaCreditOf(key, fields)));
   }
 
   /** What a write needs that adds only overhead, such as tags or the beginning of an upload. */
-  public Optional<Demand> ofOverhead(Key key, Overhead overhead) {
-    return ifLimited(new Demand(key, overhead.bucket(), overhead.usage(), false, false, 0));
+  public Optional<QuotaDemand> ofOverhead(Key key, Overhead overhead) {
+    return ifLimited(new QuotaDemand(key, overhead.bucket(), overhead.usage(), false, false, 0));
   }
 
-  private Optional<Demand> ifLimited(Demand demand) {
+  private Optional<QuotaDemand> ifLimited(QuotaDemand demand) {
     return view.quota(demand.bucket()).equals(Quota.NONE) ? Optional.empty() : Optional.of(demand);
   }
 
   /** By how much a write would change its bucket now. */
-  private Usage growth(Demand demand) {
+  private Usage growth(QuotaDemand demand) {
     Usage size = demand.size();
     Key key = demand.key();
     int slot = key.hash().slot(options.slots());
@@ -146,75 +147,80 @@ public final class QuotaGuard {
   }
 
   /** Begins to check a body against the quota while its bytes arrive. */
-  public Arrival arrival(Key key, RepresentationFields fields, boolean holds) {
-    return new Arrival(size -> ofPut(key, fields, size, holds));
+  public IncomingBodyCheck beginIncomingBodyCheck(
+      Key key, RepresentationFields fields, boolean holdsOldValue) {
+    return new IncomingBodyCheck(size -> ofPut(key, fields, size, holdsOldValue));
   }
 
   /**
    * A request body that is arriving. All arriving bodies of a bucket together take no more than its
    * quota. Used by one thread, which closes this object once the value is stored or abandoned.
    */
-  public final class Arrival implements AutoCloseable {
-    private final LongFunction<Optional<Demand>> demands;
-    private AtomicLong ofBucket = new AtomicLong();
-    private long counted;
-    private long checked = -1;
+  public final class IncomingBodyCheck implements AutoCloseable {
+    private final LongFunction<Optional<QuotaDemand>> demandForSize;
+    private AtomicLong arrivingBytesOfBucket = new AtomicLong();
+    private long countedBytes;
+    private long checkedUpToBytes = -1;
 
-    private Arrival(LongFunction<Optional<Demand>> demands) {
-      this.demands = demands;
+    private IncomingBodyCheck(LongFunction<Optional<QuotaDemand>> demandForSize) {
+      this.demandForSize = demandForSize;
     }
 
     /** Refuses a size that would not fit now. A value that passes may still be refused. */
     public void expect(long size) {
-      if (size > counted || checked < 0) {
-        demands.apply(size).ifPresent(demand -> expect(demand, size));
+      if (size > countedBytes || checkedUpToBytes < 0) {
+        demandForSize.apply(size).ifPresent(demand -> expect(demand, size));
       }
     }
 
-    private void expect(Demand demand, long size) {
+    private void expect(QuotaDemand demand, long size) {
       if (size > SMALL_BYTES) {
-        ofBucket = account(demand.bucket()).receiving;
-        ofBucket.addAndGet(size - counted);
-        counted = size;
+        arrivingBytesOfBucket = account(demand.bucket()).arrivingBytes;
+        arrivingBytesOfBucket.addAndGet(size - countedBytes);
+        countedBytes = size;
       }
-      if (size > checked) { // A body of unknown length is checked again when it has doubled.
-        checked = Math.min(LongMath.saturatedMultiply(2, size), largestSize(demand, counted));
+      if (size
+          > checkedUpToBytes) { // A body of unknown length is checked again when it has doubled.
+        checkedUpToBytes =
+            Math.min(LongMath.saturatedMultiply(2, size), largestFittingSize(demand, countedBytes));
       }
     }
 
     @Override
     public void close() {
-      ofBucket.addAndGet(-counted);
-      counted = 0;
+      arrivingBytesOfBucket.addAndGet(-countedBytes);
+      countedBytes = 0;
     }
   }
 
   /**
    * Refuses a write that does not fit, and otherwise returns a size up to which it would still fit.
    *
-   * @param own the bytes that this write adds to the arriving bodies of its bucket
+   * @param ownArrivingBytes the bytes that this write adds to the arriving bodies of its bucket
    */
-  private long largestSize(Demand demand, long own) {
+  private long largestFittingSize(QuotaDemand demand, long ownArrivingBytes) {
     String bucket = demand.bucket();
     long size = demand.size().bytes();
     if (!hasAllSlots()
         && account(bucket)
-            .covers(demand.size().plus(Usage.of(0, receiving(bucket) - own)), basis(bucket))) {
+            .allowanceCovers(
+                demand.size().plus(Usage.of(0, arrivingBytes(bucket) - ownArrivingBytes)),
+                allowanceConditions(bucket))) {
       return size;
     }
     Quota quota = view.quota(bucket);
     Optional<UsagePage> all =
         hasAllSlots()
             ? Optional.empty()
-            : Optional.of(waitingForOthers(() -> options.buckets().usage().apply(bucket)));
+            : Optional.of(withWaiterPermit(() -> options.buckets().usage().apply(bucket)));
     Usage used =
         demand.credited(
             all.map(page -> page.of(bucket)).orElseGet(() -> log.read(() -> view.usage(bucket))));
     Usage growth = growth(demand);
     quota.require(bucket, used, growth);
-    if (own > 0
-        && all.map(UsagePage::receiving).orElse(receiving(bucket))
-            > Math.max(own, quota.maxBytes())) {
+    if (ownArrivingBytes > 0
+        && all.map(UsagePage::receiving).orElse(arrivingBytes(bucket))
+            > Math.max(ownArrivingBytes, quota.maxBytes())) {
       throw unavailable(
           "The uploads to the bucket " + bucket + " that are under way fill its quota.");
     }
@@ -224,7 +230,7 @@ public final class QuotaGuard {
   }
 
   /** Admits a write without waiting, if that is possible. */
-  public Optional<Admission> tryAdmit(Demand demand) {
+  public Optional<Admission> tryAdmit(QuotaDemand demand) {
     Admission admission = new Admission();
     return hasAllSlots() || tryAllowance(demand.bucket(), demand.size(), admission)
         ? Optional.of(admission)
@@ -235,7 +241,7 @@ public final class QuotaGuard {
    * Admits or refuses writes to different keys. The other groups are asked once for all writes to
    * one bucket.
    */
-  public Admission admit(List<Demand> demands) {
+  public Admission admit(List<QuotaDemand> demands) {
     Admission admission = new Admission();
     if (demands.isEmpty() || hasAllSlots()) {
       return admission;
@@ -252,17 +258,18 @@ public final class QuotaGuard {
     }
   }
 
-  private void admit(String bucket, Collection<Demand> demands, Admission admission) {
+  private void admit(String bucket, Collection<QuotaDemand> demands, Admission admission) {
     Usage size = demands.stream().map(it -> it.size()).reduce(Usage.ZERO, Usage::plus);
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     BooleanSupplier isLate = () -> scheduler.nanoTime() - end >= 0;
     Supplier<Boolean> attempt =
         () ->
             tryAllowance(bucket, size, admission)
-                || (!isLate.getAsBoolean() && ask(bucket, demands, size, admission));
+                || (!isLate.getAsBoolean()
+                    && tryDecideByAskingGroups(bucket, demands, size, admission));
     Duration pause = BACKOFF.first();
     while (!tryAllowance(bucket, size, admission)
-        && !waitingForOthers(() -> account(bucket).asking.call(attempt))) {
+        && !withWaiterPermit(() -> account(bucket).usageQueryLock.call(attempt))) {
       if (isLate.getAsBoolean()) {
         demands.forEach(
             demand ->
@@ -274,15 +281,15 @@ public final class QuotaGuard {
       }
       scheduler.sleepUninterruptibly(
           Duration.ofMillis(1L + random.nextInt((int) pause.toMillis())));
-      pause = BACKOFF.after(pause);
+      pause = BACKOFF.pauseAfter(pause);
     }
   }
 
   private boolean tryAllowance(String bucket, Usage size, Admission admission) {
     QuotaAccount account = account(bucket);
-    boolean isCovered = account.tryReserve(size, basis(bucket));
+    boolean isCovered = account.tryReserve(size, allowanceConditions(bucket));
     if (isCovered) {
-      admission.holds(account, size);
+      admission.releaseOnClose(account, size);
     }
     return isCovered;
   }
@@ -291,21 +298,22 @@ public final class QuotaGuard {
    * Asks all groups for their usage, and admits or refuses each write. Returns false, deciding
    * nothing, if the outcome depends on writes in progress.
    */
-  private boolean ask(String bucket, Collection<Demand> demands, Usage size, Admission admission) {
+  private boolean tryDecideByAskingGroups(
+      String bucket, Collection<QuotaDemand> demands, Usage size, Admission admission) {
     QuotaAccount account = account(bucket);
-    QuotaAccount.Basis basis = basis(bucket);
+    QuotaAccount.AllowanceConditions basis = allowanceConditions(bucket);
     Quota quota = basis.quota();
-    account.allow(Usage.ZERO, basis);
+    account.setAllowance(Usage.ZERO, basis);
     account.reserve(size);
     try {
       UsagePage all = options.buckets().usage().apply(bucket);
-      Usage silent = quota.share(all.missingSlots(), options.slots());
+      Usage silent = quota.fractionOfLimits(all.missingSlots(), options.slots());
       // At least zero: if this group has not answered, the sum lacks this reservation, too.
       Usage underWay = all.reserved().minus(size).combine(Usage.ZERO, Math::max);
       Usage used = all.of(bucket);
       Usage admitted = Usage.ZERO;
       Map<Key, KittenException> refusals = new HashMap<>();
-      for (Demand demand : demands) {
+      for (QuotaDemand demand : demands) {
         Usage growth = growth(demand);
 
         if (!demand.fits(quota, used.plus(silent), growth)) {
@@ -320,21 +328,22 @@ public final class QuotaGuard {
       }
       refusals.forEach(admission::refuse);
       account.reserve(admitted);
-      admission.holds(account, admitted);
-      account.allow(allowance(basis, used.plus(silent).plus(underWay)), basis);
+      admission.releaseOnClose(account, admitted);
+      account.setAllowance(allowance(basis, used.plus(silent).plus(underWay)), basis);
       return true;
     } finally {
       account.release(size);
     }
   }
 
-  private Usage allowance(QuotaAccount.Basis basis, Usage taken) {
-    Quota quota = basis.quota();
-    Usage share = quota.share(basis.ownedSlots(), (long) PERCENT * options.slots());
-    return share.combine(quota.limits().minus(taken), Math::min);
+  private Usage allowance(QuotaAccount.AllowanceConditions conditions, Usage usedQuota) {
+    Quota quota = conditions.quota();
+    Usage share = quota.fractionOfLimits(conditions.ownedSlots(), (long) PERCENT * options.slots());
+    return share.combine(quota.limits().minus(usedQuota), Math::min);
   }
 
-  private static KittenException refusal(Demand demand, Quota quota, Usage used, Usage growth) {
+  private static KittenException refusal(
+      QuotaDemand demand, Quota quota, Usage used, Usage growth) {
     String bucket = demand.bucket();
     try {
       if (demand.isUndo()) {
@@ -351,14 +360,14 @@ public final class QuotaGuard {
     }
   }
 
-  private <T> T waitingForOthers(Supplier<T> asking) {
-    if (!waiting.tryAcquire()) {
+  private <T> T withWaiterPermit(Supplier<T> query) {
+    if (!waiterPermits.tryAcquire()) {
       throw unavailable("Too many writes wait for the check of a quota.");
     }
     try {
-      return asking.get();
+      return query.get();
     } finally {
-      waiting.release();
+      waiterPermits.release();
     }
   }
 
@@ -370,8 +379,9 @@ public final class QuotaGuard {
     return owned.count() == options.slots();
   }
 
-  private QuotaAccount.Basis basis(String bucket) {
-    return new QuotaAccount.Basis(log.status().term(), owned.count(), view.quota(bucket));
+  private QuotaAccount.AllowanceConditions allowanceConditions(String bucket) {
+    return new QuotaAccount.AllowanceConditions(
+        log.status().term(), owned.count(), view.quota(bucket));
   }
 
   private QuotaAccount account(String bucket) {
@@ -385,8 +395,8 @@ public final class QuotaGuard {
   }
 
   /** The bytes of the bodies that are arriving here for a bucket. */
-  long receiving(String bucket) {
+  long arrivingBytes(String bucket) {
     QuotaAccount account = accounts.get(bucket);
-    return account == null ? 0 : account.receiving.get();
+    return account == null ? 0 : account.arrivingBytes.get();
   }
 }

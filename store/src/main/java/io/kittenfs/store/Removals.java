@@ -39,12 +39,12 @@ final class Removals {
 
   /** As {@link Store#remove}. */
   PreparedWrite<Optional<Metadata>> prepare(
-      Key key, ChangeOptions options, Removal removal, StoreReader.Records records) {
+      Key key, ChangeOptions options, Removal removal, StoreReader.RecordLookup records) {
     if (removal.kind() == Removal.Kind.PURGE && !view.hasFormat6()) {
       throw Releases.notUpgraded();
     }
     if (options.author().equals(ChangeOptions.BY_LIFECYCLE_RULE.author())
-        && !commands.submitter().watch().mayEndPeriods()) {
+        && !commands.submitter().watch().mayEndRetentionPeriods()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "The clock has jumped, so nothing is removed by it yet.");
     }
@@ -63,11 +63,11 @@ final class Removals {
         new RemoveCommand(commands.slotOf(key), key, removal, options.condition(), change.now());
     boolean mayBeMany =
         (removal.kind() == Removal.Kind.FOREVER || removal.kind() == Removal.Kind.HELD)
-            && hasManyFormer(key);
+            && hasManyFormerValues(key);
     return commands
         .prepared(
             change,
-            commands.retiring(
+            commands.withRetention(
                 layerFor(key, removal, holds, options.condition(), records),
                 options.author(),
                 command))
@@ -75,7 +75,7 @@ final class Removals {
             result -> {
               Optional<Metadata> removed = result.get();
               if (mayBeMany && removed.isPresent()) {
-                purge(key, removal, removed.get().id());
+                purge(key, removal, removed.get().historyId());
               }
               if (!removal.isOrdinaryWithoutVersions()) {
                 commands.submitter().wakeJanitor();
@@ -91,27 +91,27 @@ final class Removals {
   private Layer layerFor(
       Key key,
       Removal removal,
-      boolean holds,
+      boolean holdsOldValue,
       Precondition condition,
-      StoreReader.Records records) {
+      StoreReader.RecordLookup records) {
     boolean hasVersions = view.versioning(key) != Versioning.OFF;
     if (!removal.isOrdinaryWithoutVersions()
         || (hasVersions && removal.kind() == Removal.Kind.VERSION)) {
-      return holds ? Layer.HELD : Layer.VALUES;
+      return holdsOldValue ? Layer.HELD : Layer.VALUES;
     }
-    if ((hasVersions || holds) && condition instanceof Precondition.Matches) {
+    if ((hasVersions || holdsOldValue) && condition instanceof Precondition.Matches) {
       // Going back in time deletes new keys with such a condition, and must work on a full disk.
       // Each such deletion needs a present value, so their number is bounded.
       space.awaitHalfOfMinFree(commands.submitter().scheduler());
     } else if (hasVersions) {
       // The deletion frees nothing, and writes a delete marker.
       values.checkSpace();
-    } else if (holds) {
+    } else if (holdsOldValue) {
       requireRoomToHold(key, records);
     }
-    return holds
+    return holdsOldValue
         ? Layer.HELD
-        : hasVersions || (commands.keep() && hasRoomToKeep(key, records))
+        : hasVersions || (commands.keepsValuesForUndo() && hasRoomToKeep(key, records))
             ? Layer.KEPT
             : Layer.VALUES;
   }
@@ -120,19 +120,19 @@ final class Removals {
    * Whether one command may not be enough to remove the history of a key. Leaves a margin for
    * entries that are added before the command is applied.
    */
-  private boolean hasManyFormer(Key key) {
-    return IntStream.of(view.formerName(commands.slotOf(key), key).counts()).sum()
+  private boolean hasManyFormerValues(Key key) {
+    return IntStream.of(view.formerValuesIndexEntry(commands.slotOf(key), key).counts()).sum()
         > PurgeCommand.MAX_ENTRIES / 2;
   }
 
-  private void purge(Key key, Removal removal, long below) {
+  private void purge(Key key, Removal removal, long belowVersionId) {
     try {
-      for (long next = below; next > 0; ) {
+      for (long next = belowVersionId; next > 0; ) {
         next =
             commands
                 .submitter()
                 .submit(
-                    commands.timed(
+                    commands.withLockTimes(
                         new PurgeCommand(
                             commands.slotOf(key),
                             key,
@@ -152,7 +152,7 @@ final class Removals {
   /**
    * Requires disk space if the value is small, because holding a small value writes it once more.
    */
-  private void requireRoomToHold(Key key, StoreReader.Records records) {
+  private void requireRoomToHold(Key key, StoreReader.RecordLookup records) {
     if (records.of(key.hash()).filter(record -> record.blob().isEmpty()).isPresent()) {
       values.checkSpace();
     }
@@ -162,7 +162,7 @@ final class Removals {
    * Whether a deleted value can be kept for undo. Keeping a small value writes it once more, and
    * deletions must not fill the rest of a full disk.
    */
-  private boolean hasRoomToKeep(Key key, StoreReader.Records records) {
+  private boolean hasRoomToKeep(Key key, StoreReader.RecordLookup records) {
     boolean othersHaveRoom = !values.areOtherCopiesFull();
     return (othersHaveRoom && !space.isFull())
         || records.of(key.hash()).flatMap(StoredRecord::blob).isPresent()

@@ -57,7 +57,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   private boolean needsCopy(HistoryEntry entry, String author) {
     return entry.layer() == Layer.VERSIONS
         && (!commands.view().hasFormat6()
-            || (entry.hasTwins()
+            || (entry.sharesBytesWithOtherVersions()
                 && commands
                     .reader()
                     .entryWithinRead(
@@ -70,13 +70,13 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   }
 
   /** What an undo would add to its bucket; empty for nothing. */
-  Optional<QuotaGuard.Demand> demand(Key key, Optional<VersionId> id, String author) {
+  Optional<QuotaGuard.QuotaDemand> demand(Key key, Optional<VersionId> id, String author) {
     // The bytes of a held value count against the quota already; only the object is new.
     return entryToRestore(key, id)
         .filter(entry -> entry.isForUndo() || needsCopy(entry, author))
         .map(
             entry ->
-                new QuotaGuard.Demand(
+                new QuotaGuard.QuotaDemand(
                     key,
                     BucketName.of(key).orElse(BucketShare.NO_BUCKET),
                     Usage.of(1, entry.layer() == Layer.HELD ? 0 : entry.metadata().size())
@@ -89,10 +89,11 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   /**
    * As {@link Store#undo}, once the log allows reads.
    *
-   * @param isAlone false in a batch, whose other writes must not wait for the file of a large value
+   * @param isOutsideBatch false in a batch, whose other writes must not wait for the file of a
+   *     large value
    */
   PreparedWrite<Optional<Metadata>> prepare(
-      Key key, ChangeOptions options, Optional<VersionId> id, boolean isAlone) {
+      Key key, ChangeOptions options, Optional<VersionId> id, boolean isOutsideBatch) {
     // Read the present value first, so that a change in between fails the condition of the copy.
     Optional<Metadata> present =
         hasVersions(key)
@@ -114,7 +115,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
           options,
           content,
           id.isPresent() ? options.condition() : orUnchanged(options.condition(), present),
-          isAlone);
+          isOutsideBatch);
     }
 
     // A restore must work on a full disk: a stolen token can fill the disk, and making room could
@@ -130,7 +131,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
         id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
     return commands.prepared(
         change,
-        commands.timed(
+        commands.withLockTimes(
             new RetiringCommand<>(
                 Layer.KEPT,
                 options.author(),
@@ -158,11 +159,11 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
   private PreparedWrite<Optional<Metadata>> copy(
       HistoryEntry old,
       ChangeOptions options,
-      List<?> content,
+      List<?> requestIdentity,
       Precondition condition,
-      boolean isAlone) {
+      boolean isOutsideBatch) {
 
-    if (old.record().blob().isPresent() && !isAlone) {
+    if (old.record().blob().isPresent() && !isOutsideBatch) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "A large version is restored by itself. Try again.");
     }
@@ -174,7 +175,9 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
             Optional.empty(),
             options
                 .idempotencyKey()
-                .map(once -> new IdempotencyKey(once.text(), Optional.of(content.toString()))),
+                .map(
+                    once ->
+                        new IdempotencyKey(once.text(), Optional.of(requestIdentity.toString()))),
             new GivenTimes(Optional.of(old.metadata().modified()), Optional.empty()),
             false,
             Optional.empty(),
@@ -191,14 +194,15 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     }
   }
 
-  private Metadata await(Supplier<PutOutcome> result, PutRequest request, boolean isNarrowed) {
+  private Metadata await(
+      Supplier<PutOutcome> result, PutRequest request, boolean hasAddedCondition) {
     try {
       return result.get().metadata();
     } catch (SlotFrozenException e) {
       values.discard(request.value());
       throw e;
     } catch (PreconditionFailedException e) {
-      throw isNarrowed ? RestoreCommand.changedMeanwhile() : e;
+      throw hasAddedCondition ? RestoreCommand.changedMeanwhile() : e;
     }
   }
 
@@ -211,7 +215,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
   private StagedValue copyOfBytes(HistoryEntry old) {
     Key key = old.metadata().key();
-    StoreReader.Records same =
+    StoreReader.RecordLookup same =
         hash -> entryToRestore(key, Optional.of(new VersionId(old.id()))).map(HistoryEntry::record);
     try (OpenValue value =
             commands.reader().get(key.hash(), same).orElseThrow(RestoreCommand::changedMeanwhile);

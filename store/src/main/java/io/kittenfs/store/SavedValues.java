@@ -23,7 +23,8 @@ import java.util.Optional;
  * Thread-safe.
  */
 record SavedValues(Commands commands) {
-  private static final long NEAR_IDS = Duration.ofHours(1).toMillis() * Metadata.VERSIONS_PER_MILLI;
+  private static final long VERSION_IDS_PER_HOUR =
+      Duration.ofHours(1).toMillis() * Metadata.VERSIONS_PER_MILLI;
 
   /** Refuses times that a worker of the previous release could not store. */
   void requireFormat(GivenTimes times) {
@@ -38,12 +39,12 @@ record SavedValues(Commands commands) {
 
   /** The command that stores a value with given times; the put itself if no times are given. */
   StoreCommand<PutOutcome> command(GivenTimes times, PutCommand put) {
-    return dated(
+    return commandWithGivenTimes(
         times.version().isEmpty() || commands.view().hasFormat6() ? times : times.withoutOrigin(),
         put);
   }
 
-  private StoreCommand<PutOutcome> dated(GivenTimes times, PutCommand put) {
+  private StoreCommand<PutOutcome> commandWithGivenTimes(GivenTimes times, PutCommand put) {
     if (times.isEmpty()) {
       return put;
     }
@@ -56,7 +57,7 @@ record SavedValues(Commands commands) {
       return new RepairCommand(times.version().orElseThrow().id().value(), put);
     }
     if (times.version().isPresent() && !times.isObject()) {
-      return adding(times, put);
+      return addVersionCommand(times, put);
     }
     DatedPutCommand dated =
         new DatedPutCommand(
@@ -73,7 +74,7 @@ record SavedValues(Commands commands) {
    * value's own date does not, since a clock that was ahead has then assigned the id. The other ids
    * of that backup lie near it, so the store skips past them as well.
    */
-  private StoreCommand<PutOutcome> adding(GivenTimes times, PutCommand put) {
+  private StoreCommand<PutOutcome> addVersionCommand(GivenTimes times, PutCommand put) {
     if (!hasFormat7()) {
       return new AddVersionCommand(times.withoutFormat7(), put);
     }
@@ -90,7 +91,10 @@ record SavedValues(Commands commands) {
             .or(() -> times.modified().filter(any -> isFuture))
             .orElse(Metadata.timeOf(id));
     if (isFuture && !stored.isAfter(limit) && id > commands.view().lastVersion().version()) {
-      commands.submitter().watch().prepareForVersion(LongMath.saturatedAdd(id, NEAR_IDS));
+      commands
+          .submitter()
+          .watch()
+          .prepareForVersion(LongMath.saturatedAdd(id, VERSION_IDS_PER_HOUR));
     }
     return new AddVersionCommand.OfFormat7(
         times.withoutFormat7(),

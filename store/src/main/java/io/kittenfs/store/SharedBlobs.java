@@ -48,8 +48,8 @@ public final class SharedBlobs {
    * Whether this copy has the file of a key's value; empty when the key is missing or its value
    * needs no file.
    */
-  public Optional<Boolean> has(Key key) {
-    return reader.copyOf(key.hash()).flatMap(StoredRecord::blob).map(files::has);
+  public Optional<Boolean> hasFileOf(Key key) {
+    return reader.recordInThisCopy(key.hash()).flatMap(StoredRecord::blob).map(files::has);
   }
 
   /** Creates the files that the leader names. */
@@ -80,7 +80,7 @@ public final class SharedBlobs {
    * copy does not have the entry, or if its log has been replaced since.
    */
   public boolean hasDropped(BlobId id, LogPosition entry) {
-    LogPosition here = BatchApplier.position(database::get);
+    LogPosition here = BatchApplier.appliedPosition(database::get);
     boolean hasEntry = here.term() >= entry.term() && here.index() >= entry.index();
     return hasEntry && !reaper.isStillNeeded(id);
   }

@@ -17,21 +17,24 @@ import java.util.function.Supplier;
  */
 public final class StaleView {
   private final StoreReader reader;
-  private final StoreReader.Records records;
+  private final StoreReader.RecordLookup records;
   private final Supplier<Duration> age;
-  private final Duration limit;
+  private final Duration maxAge;
 
   /**
    * @param records finds the record of a key
    * @param age the maximum age of data that is read from now on
-   * @param limit the maximum age that the caller accepts
+   * @param maxAge the maximum age that the caller accepts
    */
   StaleView(
-      StoreReader reader, StoreReader.Records records, Supplier<Duration> age, Duration limit) {
+      StoreReader reader,
+      StoreReader.RecordLookup records,
+      Supplier<Duration> age,
+      Duration maxAge) {
     this.reader = reader;
     this.records = records;
     this.age = age;
-    this.limit = limit;
+    this.maxAge = maxAge;
   }
 
   /**
@@ -61,13 +64,13 @@ public final class StaleView {
    */
   public Duration age() {
     Duration now = age.get();
-    if (now.compareTo(limit) > 0) {
+    if (now.compareTo(maxAge) > 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This worker's copy of the key may be "
               + now.toMillis()
               + " ms old, but the request accepts at most "
-              + limit.toMillis()
+              + maxAge.toMillis()
               + " ms (?max_stale=). Retry, or accept older data.");
     }
     return now;

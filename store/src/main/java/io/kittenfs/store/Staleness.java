@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 final class Staleness {
   /** The shortest time between two requests to the leader. */
-  private static final long PACE_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long MIN_REQUEST_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final CommandLog log;
   private final BlobPeers peers;
@@ -34,14 +34,14 @@ final class Staleness {
   private final StoreClock clock;
 
   // Guarded by this object's monitor.
-  private OptionalLong asked = OptionalLong.empty();
+  private OptionalLong lastRequestNanos = OptionalLong.empty();
   private boolean isAsking;
 
   /** A response that this copy has not caught up with; null if there is none. */
-  private Answer ahead;
+  private LeaderResponse responseToCatchUpWith;
 
   /** When the latest request was sent whose response this copy has caught up with. */
-  private OptionalLong complete = OptionalLong.empty();
+  private OptionalLong caughtUpAsOfNanos = OptionalLong.empty();
 
   /**
    * The response of the leader.
@@ -49,7 +49,7 @@ final class Staleness {
    * @param asked a moment before the request, by the steady clock
    * @param commands at least the number of commands that were acknowledged by then
    */
-  private record Answer(long asked, long commands) {}
+  private record LeaderResponse(long asked, long commands) {}
 
   Staleness(CommandLog log, BlobPeers peers, StoreView view, StoreClock clock) {
     this.log = log;
@@ -73,16 +73,16 @@ final class Staleness {
           ErrorCode.UNAVAILABLE, "This worker's copy of the key has stopped. Use another node.");
     }
     askIfDue();
-    OptionalLong since = caughtUp();
+    OptionalLong since = caughtUpAsOf();
     return since.isPresent() ? ageSince(since.getAsLong()) : ageByVersion();
   }
 
-  private Supplier<Duration> ageSince(long moment) {
-    return () -> Duration.ofNanos(clock.steady().getAsLong() - moment);
+  private Supplier<Duration> ageSince(long steadyNanos) {
+    return () -> Duration.ofNanos(clock.steady().getAsLong() - steadyNanos);
   }
 
   private Supplier<Duration> ageByVersion() {
-    long newest = view.lastVersion().millis();
+    long newest = view.lastVersion().lastChangeMillis();
     if (newest == 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
@@ -97,46 +97,50 @@ final class Staleness {
     synchronized (this) {
       // Do not ask while an earlier response is still ahead: a copy that is always slightly behind
       // would never catch up with the latest response.
-      boolean isDue = asked.isEmpty() || now - asked.getAsLong() >= PACE_NANOS;
+      boolean isDue =
+          lastRequestNanos.isEmpty()
+              || now - lastRequestNanos.getAsLong() >= MIN_REQUEST_INTERVAL_NANOS;
       if (!isDue || isAsking || caughtUpOrAhead()) {
         return;
       }
-      asked = OptionalLong.of(now);
+      lastRequestNanos = OptionalLong.of(now);
       isAsking = true;
     }
     // Inside a future, so that the request counts as ended even if starting it throws.
     CompletableFuture<?> unused =
         CompletableFuture.completedFuture(null)
-            .thenCompose(begun -> commands())
+            .thenCompose(begun -> fetchLeaderCommandCount())
             .whenComplete(
                 (commands, nobodyKnows) ->
-                    answered(nobodyKnows == null ? new Answer(now, commands) : null));
+                    answered(nobodyKnows == null ? new LeaderResponse(now, commands) : null));
   }
 
-  /** Updates {@link #complete}; returns whether there is still a response to catch up with. */
+  /**
+   * Updates {@link #caughtUpAsOfNanos}; returns whether there is still a response to catch up with.
+   */
   private boolean caughtUpOrAhead() {
-    if (ahead != null && log.commandIndex() >= ahead.commands()) {
-      complete = OptionalLong.of(ahead.asked());
-      ahead = null;
+    if (responseToCatchUpWith != null && log.commandIndex() >= responseToCatchUpWith.commands()) {
+      caughtUpAsOfNanos = OptionalLong.of(responseToCatchUpWith.asked());
+      responseToCatchUpWith = null;
     }
-    return ahead != null;
+    return responseToCatchUpWith != null;
   }
 
-  private CompletableFuture<Long> commands() {
+  private CompletableFuture<Long> fetchLeaderCommandCount() {
     return log.role().leads()
         ? log.readable().thenApply(unused -> log.commandIndex())
         : peers.commandsAtLeader();
   }
 
-  private synchronized void answered(Answer answer) {
+  private synchronized void answered(LeaderResponse answer) {
     isAsking = false;
     if (answer != null) {
-      ahead = answer;
+      responseToCatchUpWith = answer;
     }
   }
 
-  private synchronized OptionalLong caughtUp() {
+  private synchronized OptionalLong caughtUpAsOf() {
     boolean unused = caughtUpOrAhead();
-    return complete;
+    return caughtUpAsOfNanos;
   }
 }

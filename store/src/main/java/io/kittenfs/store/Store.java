@@ -167,7 +167,7 @@ public final class Store implements Closeable {
    */
   public PutOutcome put(Key key, PutRequest request) {
     PutOutcome stored = parts.writer.put(key, request).run();
-    parts.uploads.stored(key);
+    parts.uploads.onKeyStored(key);
     return stored;
   }
 
@@ -186,13 +186,13 @@ public final class Store implements Closeable {
   /**
    * Reads many keys and prepares their writes, after asking the other copies once.
    *
-   * @param first the first of the keys
-   * @param preparing may run twice, so it must not submit the writes
+   * @param firstKey the first of the keys
+   * @param prepareWrites may run twice, so it must not submit the writes
    * @throws NotOwnerException when the slot of the first key is not here
    */
-  public <T> T prepare(Key first, Function<StoreBatch, T> preparing) {
+  public <T> T prepare(Key firstKey, Function<StoreBatch, T> prepareWrites) {
     StoreBatch batch = new StoreBatch(parts);
-    return parts.reader.readWith(first.hash(), () -> preparing.apply(batch));
+    return parts.reader.readIfSlotOwned(firstKey.hash(), () -> prepareWrites.apply(batch));
   }
 
   /**
@@ -226,11 +226,12 @@ public final class Store implements Closeable {
    * As {@link #get}, for an entry in the history of a key. It may be a delete marker.
    *
    * @param id empty for the newest version
-   * @param withUndo whether it may also be a value that is kept or held
+   * @param includesUndoValues whether it may also be a value that is kept or held
    */
-  public Optional<OpenValue> getVersion(Key key, Optional<VersionId> id, boolean withUndo) {
+  public Optional<OpenValue> getVersion(
+      Key key, Optional<VersionId> id, boolean includesUndoValues) {
     return parts.reader.getVersion(
-        key, id, withUndo ? KeyHistory.ALL_LAYERS : KeyHistory.VERSION_LAYERS);
+        key, id, includesUndoValues ? KeyHistory.ALL_LAYERS : KeyHistory.VERSION_LAYERS);
   }
 
   /** Whether the bucket of a key has versions, or has had them. */
@@ -252,8 +253,8 @@ public final class Store implements Closeable {
    * The metadata of a key in this copy, whether or not it leads; may be outdated. Does not wait for
    * other nodes, and changes nothing.
    */
-  public Optional<Metadata> copyOf(Key key) {
-    return parts.reader.copyOf(key.hash()).map(StoredRecord::metadata);
+  public Optional<Metadata> metadataInThisCopy(Key key) {
+    return parts.reader.recordInThisCopy(key.hash()).map(StoredRecord::metadata);
   }
 
   /**
@@ -268,18 +269,18 @@ public final class Store implements Closeable {
    * Opens a view for reading this copy alone, whether or not it leads. Does not wait for other
    * nodes, and changes nothing. If this is the only copy, these are ordinary reads.
    *
-   * @param limit the maximum age of the data
+   * @param maxAge the maximum age of the data
    * @throws KittenException UNAVAILABLE when the data may be older, or its age is unknown; the
    *     leader is then being asked, so another attempt may soon succeed
    */
-  public StaleView staleView(Duration limit) {
+  public StaleView staleView(Duration maxAge) {
     boolean isOnly = !parts.peers.hasOthers();
     StaleView view =
         new StaleView(
             parts.reader,
-            isOnly ? parts.reader::record : parts.reader::stale,
+            isOnly ? parts.reader::record : parts.reader::possiblyStaleRecord,
             parts.staleness.age(),
-            limit);
+            maxAge);
     Duration unused = view.age();
     return view;
   }
@@ -306,8 +307,8 @@ public final class Store implements Closeable {
   }
 
   /** Whether this copy has the result of an earlier request with this idempotency key. */
-  public boolean remembers(Key key, IdempotencyKey once) {
-    return parts.writer.remembers(key, once);
+  public boolean hasResultFor(Key key, IdempotencyKey idempotencyKey) {
+    return parts.writer.hasResultFor(key, idempotencyKey);
   }
 
   /**
@@ -350,7 +351,9 @@ public final class Store implements Closeable {
    */
   public Optional<Metadata> delete(Key key, Precondition condition, boolean forever) {
     return remove(
-        key, ChangeOptions.NONE.when(condition), forever ? Removal.FOREVER : Removal.PRESENT);
+        key,
+        ChangeOptions.NONE.when(condition),
+        forever ? Removal.FOREVER : Removal.OF_PRESENT_VALUE);
   }
 
   /**
@@ -370,7 +373,8 @@ public final class Store implements Closeable {
    * What an {@link #undo} would add to its bucket; empty if the bucket has no quota, the value does
    * not exist, or the undo needs no room.
    */
-  public Optional<QuotaGuard.Demand> demandOfUndo(Key key, Optional<VersionId> id, String author) {
+  public Optional<QuotaGuard.QuotaDemand> demandOfUndo(
+      Key key, Optional<VersionId> id, String author) {
     return parts
         .buckets
         .quotas()
@@ -412,18 +416,19 @@ public final class Store implements Closeable {
    * @param after only keys after this one. If the list shows that key only by its common beginning,
    *     it continues after all keys with that beginning
    * @param limit the maximum number of keys and prefixes together, at least 1
-   * @param bytes the maximum size of all keys on the page, unless it has only one
+   * @param maxKeyBytes the maximum size of all keys on the page, unless it has only one
    */
-  public Listing list(ListScope scope, Optional<Key> after, int limit, long bytes) {
-    return parts.reader.list(scope, after, limit, bytes);
+  public Listing list(ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
+    return parts.reader.list(scope, after, limit, maxKeyBytes);
   }
 
   /**
    * As {@link #list(ListScope, Optional, int, long)}, for a scope that {@linkplain
    * ListScope#isOfHistory lists histories}, in the form that nodes exchange.
    */
-  public ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
-    return parts.reader.listHistory(scope, after, limit, bytes);
+  public ListingPage listHistory(
+      ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
+    return parts.reader.listHistory(scope, after, limit, maxKeyBytes);
   }
 
   /** Opens a consistent view of everything in a slot. The caller closes it. */
@@ -501,7 +506,7 @@ public final class Store implements Closeable {
 
   /** A description of damaged rows in this copy; empty while none were found. */
   public Optional<String> damage() {
-    return parts.damage.found();
+    return parts.damage.description();
   }
 
   /**
@@ -510,13 +515,13 @@ public final class Store implements Closeable {
    * 100.
    */
   public long damagedValues() {
-    return parts.damage.values(parts.reader::copyIn);
+    return parts.damage.countDamagedValues(parts.reader::copyIn);
   }
 
   /** When the last verification ended, and any jump of the clock that should be reported. */
   public Housekeeping housekeeping() {
     return new Housekeeping(
-        parts.verification.finished().orElse(null),
+        parts.verification.lastFinishedAt().orElse(null),
         null,
         parts.view.jumpState().jump().orElse(null));
   }
@@ -527,8 +532,8 @@ public final class Store implements Closeable {
   }
 
   /** Records that this copy is damaged, unless that is known already. */
-  public void noteDamage(String what) {
-    parts.damage.found(what);
+  public void noteDamage(String description) {
+    parts.damage.recordDamage(description);
   }
 
   /** Whether this copy is being replaced with another one, see {@link #startInstall}. */
@@ -542,7 +547,7 @@ public final class Store implements Closeable {
   }
 
   /** Identifies the oldest write that waits for the disk; empty if none does. */
-  public OptionalLong pendingWrite() {
+  public OptionalLong oldestPendingWriteId() {
     return parts.log.pendingWrite();
   }
 
@@ -559,7 +564,7 @@ public final class Store implements Closeable {
         sum.bytes(),
         parts.database.diskBytes() + sum.blobBytes(),
         parts.database.openCursors(),
-        parts.janitor.pinnedBlobs() + parts.reaper.pending(),
+        parts.janitor.pinnedBlobs() + parts.reaper.pendingRemovalCount(),
         parts.janitor.pendingSweeps());
   }
 

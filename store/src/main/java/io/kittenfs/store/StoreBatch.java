@@ -44,7 +44,7 @@ public final class StoreBatch {
         .then(
             result -> {
               PutOutcome stored = result.get();
-              parts.uploads.stored(key);
+              parts.uploads.onKeyStored(key);
               return stored;
             });
   }

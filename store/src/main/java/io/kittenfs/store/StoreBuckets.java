@@ -54,15 +54,15 @@ public final class StoreBuckets {
    * The usage of buckets in this store, as of one moment. The store first adopts the latest bucket
    * rules of its worker.
    *
-   * @param from the name of the first bucket to list
+   * @param firstBucket the name of the first bucket to list
    */
-  public UsagePage usage(String from, int limit) {
+  public UsagePage usage(String firstBucket, int limit) {
     log.requireLeader();
     rules.catchUp();
     count.begin();
     // First: a write that ends meanwhile may be counted twice, but is never missed.
-    Usage reserved = quotas.reserved(from);
-    return log.read(() -> read(from, limit, reserved));
+    Usage reserved = quotas.reserved(firstBucket);
+    return log.read(() -> read(firstBucket, limit, reserved));
   }
 
   /** The gaps in this store's histories of the keys with a prefix. */
@@ -80,13 +80,13 @@ public final class StoreBuckets {
         });
   }
 
-  private UsagePage read(String from, int limit, Usage reserved) {
+  private UsagePage read(String firstBucket, int limit, Usage reserved) {
     try (Cursor cursor = database.cursor()) {
       byte[] prefix = RowKeys.usage("");
       SortedMap<String, Usage> buckets = new TreeMap<>();
       String next = null;
       // Skip the empty name, which counts the keys outside all buckets.
-      cursor.seek(from.isEmpty() ? after(prefix) : RowKeys.usage(from));
+      cursor.seek(firstBucket.isEmpty() ? nextPossibleKey(prefix) : RowKeys.usage(firstBucket));
       while (next == null && cursor.nextWithin(prefix)) {
         String name = RowKeys.bucketOf(cursor.key(), prefix);
         if (buckets.size() == limit) {
@@ -95,7 +95,7 @@ public final class StoreBuckets {
           buckets.put(name, Formats.decode(cursor.value(), BucketRows::usage));
           // Seek instead of stepping: a step would pass each version of the row that LevelDB still
           // has, one for each write.
-          cursor.seek(after(cursor.key()));
+          cursor.seek(nextPossibleKey(cursor.key()));
         }
       }
       StoreView view = new StoreView(cursor::get);
@@ -103,14 +103,14 @@ public final class StoreBuckets {
           buckets,
           next,
           reserved,
-          quotas.receiving(from),
+          quotas.arrivingBytes(firstBucket),
           slotStates.of(cursor).owned(),
           view.rulesVersion(),
           view.countProgress().isComplete());
     }
   }
 
-  private static byte[] after(byte[] key) {
+  private static byte[] nextPossibleKey(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
   }
 }

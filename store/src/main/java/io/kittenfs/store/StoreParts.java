@@ -199,7 +199,7 @@ final class StoreParts implements Closeable {
     return new StagedValues(
         options.inlineMax(),
         files,
-        ValueWriter.Room.of(space, scheduler),
+        ValueWriter.DiskSpace.of(space, scheduler),
         time,
         random,
         peers,
@@ -213,7 +213,7 @@ final class StoreParts implements Closeable {
             new StoreStateMachine(
                 blob -> keeper.committed(BlobContent.of(blob)),
                 reaper::remove,
-                this::reached,
+                this::onCheckpointReached,
                 recent),
             damage));
   }
@@ -295,10 +295,10 @@ final class StoreParts implements Closeable {
     usage.verify(damage);
   }
 
-  private void reached(CheckpointCommand command, Checkpoint answer) {
+  private void onCheckpointReached(CheckpointCommand command, Checkpoint answer) {
     checkpoints.add(answer);
     if (command.verify()) {
-      verification.begin();
+      verification.requestFullVerification();
     }
   }
 
@@ -318,7 +318,7 @@ final class StoreParts implements Closeable {
   }
 
   /** Switches to the database of another copy, and drops what was known about the old one. */
-  private void switchTo(StoreDatabases.Next next, IoAction check) throws IOException {
+  private void switchTo(StoreDatabases.NextDatabase next, IoAction check) throws IOException {
     reaper.whileRemovingNone(
         () -> {
           check.run();

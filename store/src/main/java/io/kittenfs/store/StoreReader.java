@@ -43,11 +43,11 @@ final class StoreReader {
 
   /** A way to find the record of a key. */
   @FunctionalInterface
-  interface Records {
+  interface RecordLookup {
     Optional<StoredRecord> of(KeyHash hash);
   }
 
-  private final int slots;
+  private final int slotCount;
   private final Database database;
   private final StoreView view;
   private final BlobKeeper blobs;
@@ -55,22 +55,22 @@ final class StoreReader {
   private final StoreClock clock;
   private final ClockWatch watch;
   private final Damage damage;
-  private final QuickReads quick;
+  private final QuickReads quickReads;
   private final SlotStatesCache slotStates;
 
   /**
-   * @param slots the number of slots among which the keys are divided
+   * @param slotCount the number of slots among which the keys are divided
    * @param damage is notified of damaged records
    */
   StoreReader(
-      int slots,
+      int slotCount,
       SlotStatesCache slotStates,
       Database database,
       StoreView view,
       BlobKeeper blobs,
       ClockWatch watch,
       Damage damage) {
-    this.slots = slots;
+    this.slotCount = slotCount;
     this.database = database;
     this.view = view;
     this.blobs = blobs;
@@ -79,7 +79,7 @@ final class StoreReader {
     this.watch = watch;
     this.damage = damage;
     this.slotStates = slotStates;
-    this.quick = new QuickReads(clock.steady(), DiskReads::ofProcess);
+    this.quickReads = new QuickReads(clock.steady(), DiskReads::bytesReadByProcess);
   }
 
   /** As {@link Store#get}. */
@@ -91,7 +91,7 @@ final class StoreReader {
    * Opens the value of the record that is found. If its file is gone, the record is looked up
    * again.
    */
-  Optional<OpenValue> get(KeyHash hash, Records records) {
+  Optional<OpenValue> get(KeyHash hash, RecordLookup records) {
     IOException failure = null;
     Optional<StoredRecord> record = Optional.empty();
     for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
@@ -125,7 +125,7 @@ final class StoreReader {
         key,
         (history, time) ->
             history
-                .below(Long.MAX_VALUE, Set.of(Layer.HELD))
+                .entriesOlderThan(Long.MAX_VALUE, Set.of(Layer.HELD))
                 .filter(entry -> !time.hasExpired(entry.record()))
                 .findFirst());
   }
@@ -142,23 +142,23 @@ final class StoreReader {
                     new HistoryDescription(history, time, () -> view.versioning(key))::isVisible));
   }
 
-  private Optional<OpenValue> getFormer(Key key, Choice choice) {
+  private Optional<OpenValue> getFormer(Key key, HistoryEntryPicker choice) {
     return get(
         key.hash(),
-        same -> log.read(() -> entryWithinRead(key, choice)).map(HistoryEntry::readable));
+        same -> log.read(() -> entryWithinRead(key, choice)).map(HistoryEntry::recordForReaders));
   }
 
   /** Picks an entry of a history. */
   @FunctionalInterface
-  interface Choice {
+  interface HistoryEntryPicker {
     Optional<HistoryEntry> in(KeyHistory history, ExpiryTime time);
   }
 
   /**
    * Finds an entry of a history in this copy, as of one moment, without asking the other copies.
    */
-  Optional<HistoryEntry> entryWithinRead(Key key, Choice choice) {
-    int slot = key.hash().slot(slots);
+  Optional<HistoryEntry> entryWithinRead(Key key, HistoryEntryPicker choice) {
+    int slot = key.hash().slot(slotCount);
     long now = clock.millisForExpiry();
     return damage.recordReadFailures(
         () -> {
@@ -167,7 +167,7 @@ final class StoreReader {
             KeyHistory history =
                 KeyHistory.of(
                     then,
-                    KeyHistory.Seek.of(cursor),
+                    KeyHistory.RowSeeker.of(cursor),
                     slot,
                     then.requireOwned(slot).generation(),
                     key);
@@ -178,20 +178,21 @@ final class StoreReader {
 
   /** Finds a value that {@link Damage} knows, in this copy. */
   Optional<StoredRecord> copyIn(Layer layer, KeyHash address) {
-    int slot = address.slot(slots);
+    int slot = address.slot(slotCount);
     return layer == Layer.VALUES
-        ? copyOf(address)
+        ? recordInThisCopy(address)
         : view.record(layer, slot, view.slot(slot).generation(), address);
   }
 
   /** As {@link Store#tryGet}. */
   Optional<OpenValue> tryGet(KeyHash hash) {
-    return clock.isReady() ? quick.read(() -> inMemory(hash)) : Optional.empty();
+    return clock.isReady() ? quickReads.read(() -> inMemory(hash)) : Optional.empty();
   }
 
   private Optional<OpenValue> inMemory(KeyHash hash) {
     Optional<StoredRecord> record =
-        damage.recordReadFailures(() -> log.tryRead(() -> stored(hash)).orElse(Optional.empty()));
+        damage.recordReadFailures(
+            () -> log.tryRead(() -> recordEvenIfExpired(hash)).orElse(Optional.empty()));
     if (record.isPresent()
         && record.get().value() instanceof InlineValue inline
         && inline.isWhole()
@@ -221,22 +222,22 @@ final class StoreReader {
   }
 
   /** As {@link CommandLog#read}, if the slot of this key is here. */
-  <T> T readWith(KeyHash hash, Supplier<T> reading) {
+  <T> T readIfSlotOwned(KeyHash hash, Supplier<T> reading) {
     return log.read(
         () -> {
-          view.requireOwned(hash.slot(slots));
+          view.requireOwned(hash.slot(slotCount));
           return reading.get();
         });
   }
 
   private Optional<StoredRecord> present(KeyHash hash) {
     while (true) {
-      Optional<StoredRecord> record = stored(hash);
+      Optional<StoredRecord> record = recordEvenIfExpired(hash);
       if (record.isEmpty() || !isExpired(record.get())) {
         return record;
       }
       long now = clock.millisForExpiry();
-      if (log.submitAndWait(new ExpireCommand(hash.slot(slots), List.of(hash), now))) {
+      if (log.submitAndWait(new ExpireCommand(hash.slot(slotCount), List.of(hash), now))) {
         return Optional.empty();
       }
       // The record was replaced before it expired: look again.
@@ -244,8 +245,8 @@ final class StoreReader {
   }
 
   /** Finds a record even if it has expired. */
-  private Optional<StoredRecord> stored(KeyHash hash) {
-    int slot = hash.slot(slots);
+  private Optional<StoredRecord> recordEvenIfExpired(KeyHash hash) {
+    int slot = hash.slot(slotCount);
     SlotState after = view.requireOwned(slot);
     while (true) {
       SlotState before = after;
@@ -261,13 +262,13 @@ final class StoreReader {
    * The record of a key in this copy, if its slot is here, whether or not this copy leads. Changes
    * nothing.
    */
-  Optional<StoredRecord> stale(KeyHash hash) {
-    return stored(hash).filter(record -> !isExpired(record));
+  Optional<StoredRecord> possiblyStaleRecord(KeyHash hash) {
+    return recordEvenIfExpired(hash).filter(record -> !isExpired(record));
   }
 
-  /** As {@link Store#copyOf}. */
-  Optional<StoredRecord> copyOf(KeyHash hash) {
-    int slot = hash.slot(slots);
+  /** As {@link Store#metadataInThisCopy}. */
+  Optional<StoredRecord> recordInThisCopy(KeyHash hash) {
+    int slot = hash.slot(slotCount);
     return view.record(slot, view.slot(slot).generation(), hash)
         .filter(record -> !isExpired(record));
   }
@@ -275,7 +276,7 @@ final class StoreReader {
   /** As {@link Store#openFile}. */
   Optional<OpenValue> openFile(KeyHash hash, HashCode digest) {
     return damage
-        .recordReadFailures(() -> copyOf(hash))
+        .recordReadFailures(() -> recordInThisCopy(hash))
         .filter(record -> record.metadata().digest().equals(digest))
         .flatMap(blobs::openIfHere);
   }
@@ -285,7 +286,7 @@ final class StoreReader {
    * That write was applied here, so the database is recent enough.
    */
   void expire(KeyHash hash, long nowMillis) {
-    int slot = hash.slot(slots);
+    int slot = hash.slot(slotCount);
     SlotState state = view.slot(slot);
     Optional<StoredRecord> record = view.record(slot, state.generation(), hash);
     if (record.isPresent() && isExpired(record.get(), nowMillis)) {
@@ -294,18 +295,19 @@ final class StoreReader {
   }
 
   /** As {@link Store#list(ListScope, Optional, int, long)}. */
-  Listing list(ListScope scope, Optional<Key> after, int limit, long bytes) {
+  Listing list(ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
     return log.read(
         () -> {
           long now = clock.millisForExpiry();
           try (Cursor cursor = database.cursor()) {
-            return new Lister(cursor, slotStates.of(cursor), now, bytes).list(scope, after, limit);
+            return new Lister(cursor, slotStates.of(cursor), now, maxKeyBytes)
+                .list(scope, after, limit);
           }
         });
   }
 
   /** As {@link Store#listHistory}. */
-  ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long bytes) {
+  ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
     return log.read(
         () -> {
           if (scope.isAtOneTime()) {
@@ -314,7 +316,7 @@ final class StoreReader {
           long now = clock.millisForExpiry();
           try (Cursor cursor = database.cursor()) {
             return new HistoryLister(cursor, slotStates.of(cursor), now, scope)
-                .page(after, limit, bytes);
+                .page(after, limit, maxKeyBytes);
           }
         });
   }

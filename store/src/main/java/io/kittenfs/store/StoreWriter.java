@@ -48,7 +48,7 @@ final class StoreWriter {
   private static final Duration TTL_MIN = Duration.ofMillis(1);
   private static final Duration MAX_TTL = Duration.ofDays(36_525);
 
-  private final int slots;
+  private final int slotCount;
   private final StoreView view;
   private final StoreReader reader;
   private final StagedValues values;
@@ -62,7 +62,7 @@ final class StoreWriter {
     this.commands = commands;
     this.saved = new SavedValues(commands);
     this.space = space;
-    this.slots = commands.options().slots();
+    this.slotCount = commands.options().slots();
     this.keepDeleted = commands.options().keepDeleted();
     this.view = commands.view();
     this.reader = commands.reader();
@@ -74,7 +74,7 @@ final class StoreWriter {
   void checkPut(Key key, Precondition condition) {
     KeyHash hash = key.hash();
     submitter.requireWritable();
-    view.requireOwned(hash.slot(slots));
+    view.requireOwned(hash.slot(slotCount));
     values.checkSpace();
     if (!(condition instanceof Precondition.None)) {
       Optional<Metadata> present = reader.record(hash).map(StoredRecord::metadata);
@@ -82,12 +82,15 @@ final class StoreWriter {
     }
   }
 
-  /** As {@link Store#remembers}. */
-  boolean remembers(Key key, IdempotencyKey once) {
-    int slot = key.hash().slot(slots);
+  /** As {@link Store#hasResultFor}. */
+  boolean hasResultFor(Key key, IdempotencyKey idempotencyKey) {
+    int slot = key.hash().slot(slotCount);
     long oldest = submitter.nowMillis() - IdempotentPut.RESULT_RETENTION.toMillis();
     return view.record(
-            Layer.ANSWERS, slot, view.slot(slot).generation(), once.id(key.hash()).hash())
+            Layer.ANSWERS,
+            slot,
+            view.slot(slot).generation(),
+            idempotencyKey.resultKey(key.hash()).hash())
         .filter(result -> result.metadata().written().toEpochMilli() > oldest)
         .isPresent();
   }
@@ -153,12 +156,13 @@ final class StoreWriter {
     submitter.requireWritable();
     saved.requireFormat(request.times());
     request.ttl().ifPresent(StoreWriter::checkTtl);
-    view.requireWritable(key.hash().slot(slots));
+    view.requireWritable(key.hash().slot(slotCount));
   }
 
-  private StoreCommand<PutOutcome> command(Key key, PutRequest request, boolean holds, long now) {
+  private StoreCommand<PutOutcome> command(
+      Key key, PutRequest request, boolean holdsOldValue, long now) {
     KeyHash hash = key.hash();
-    int slot = hash.slot(slots);
+    int slot = hash.slot(slotCount);
     StoreCommand<PutOutcome> plain =
         saved.command(
             request.times(),
@@ -172,12 +176,13 @@ final class StoreWriter {
                 request.ttl(),
                 now));
     StoreCommand<PutOutcome> put =
-        commands.retiring(holds ? Layer.HELD : Layer.KEPT, request.author(), plain);
+        commands.withRetention(holdsOldValue ? Layer.HELD : Layer.KEPT, request.author(), plain);
     // Remember the result only once the master has sent the --keep-deleted time: until then, the
     // janitor would not remove it.
     StoreCommand<PutOutcome> remembered =
         request.once().isPresent() && keepDeleted.get().isPresent()
-            ? new IdempotentPut(slot, request.once().get().id(hash), request.digest(), now, put)
+            ? new IdempotentPut(
+                slot, request.once().get().resultKey(hash), request.digest(), now, put)
             : put;
     StoreCommand<PutOutcome> joined =
         request.joins().isPresent() && view.countProgress().hasBegun()
@@ -222,28 +227,31 @@ final class StoreWriter {
 
   /** Prepares a {@link KeyCall.Lock}. */
   PreparedWrite<Optional<Metadata>> lock(
-      Key key, Optional<VersionId> id, ObjectLock change, boolean bypasses) {
+      Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
     if (change.daysAfter() > 0 && !view.hasFormat6()) {
       throw Releases.notUpgraded();
     }
     // Only setting a lock needs space. Ending a lock must work on a full disk, as the first step to
     // freeing room.
-    if (change.isHeld() || (change.period().isPresent() && !bypasses)) {
+    if (change.isHeld() || (change.period().isPresent() && !bypassesGovernance)) {
       values.checkSpace();
     }
     return commands.prepared(
-        commands.timed(
+        commands.withLockTimes(
             new LockCommand(
                 commands.slotOf(key),
                 key,
                 id.map(VersionId::value).orElse(-1L),
                 change.text(),
-                bypasses,
+                bypassesGovernance,
                 submitter.nowMillis())));
   }
 
   private Optional<Metadata> touch(
-      Key key, Precondition condition, Optional<Duration> ttl, Optional<IdempotencyKey> once) {
+      Key key,
+      Precondition condition,
+      Optional<Duration> ttl,
+      Optional<IdempotencyKey> idempotencyKey) {
     ttl.ifPresent(StoreWriter::checkTtl);
     values.checkSpace();
     KeyHash hash = key.hash();
@@ -251,8 +259,8 @@ final class StoreWriter {
     Optional<Metadata> touched =
         commands
             .prepared(
-                new Commands.Change(key, now, once, List.of("touch", condition, ttl)),
-                new TouchCommand(hash.slot(slots), hash, condition, ttl, now))
+                new Commands.Change(key, now, idempotencyKey, List.of("touch", condition, ttl)),
+                new TouchCommand(hash.slot(slotCount), hash, condition, ttl, now))
             .run();
     if (touched.isEmpty()) {
       reader.expire(hash, now);
@@ -263,7 +271,9 @@ final class StoreWriter {
   /** As {@link Store#clear}. */
   long clear() {
     long keys =
-        IntStream.range(0, slots).mapToLong(slot -> submitter.submit(new ClearCommand(slot))).sum();
+        IntStream.range(0, slotCount)
+            .mapToLong(slot -> submitter.submit(new ClearCommand(slot)))
+            .sum();
     submitter.wakeJanitor();
     return keys;
   }

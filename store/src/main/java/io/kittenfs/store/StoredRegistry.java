@@ -36,7 +36,7 @@ public final class StoredRegistry {
    * Replaces the registry. Refused with PRECONDITION_FAILED unless the stored one has the expected
    * version.
    */
-  public void replace(long expected, SavedRegistry next) {
-    log.submitAndWait(new SaveRegistryCommand(expected, next.version(), next.content()));
+  public void replace(long expectedVersion, SavedRegistry next) {
+    log.submitAndWait(new SaveRegistryCommand(expectedVersion, next.version(), next.content()));
   }
 }

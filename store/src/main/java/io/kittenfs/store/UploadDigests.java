@@ -53,7 +53,7 @@ final class UploadDigests implements AutoCloseable {
    * Continues to hash an upload in the background if this newly stored key is one of its parts.
    * Does not block.
    */
-  void stored(Key key) {
+  void onKeyStored(Key key) {
     PartKey.of(key)
         .map(PartKey::upload)
         .ifPresent(
@@ -71,7 +71,7 @@ final class UploadDigests implements AutoCloseable {
    * @throws KittenException UNAVAILABLE when such a part has changed or is gone, INTERNAL when it
    *     cannot be read
    */
-  byte[] of(List<Metadata> parts) {
+  byte[] sha256Of(List<Metadata> parts) {
     Upload upload =
         PartKey.of(parts.get(0).key())
             .map(first -> uploads.remove(first.upload()))
@@ -89,9 +89,9 @@ final class UploadDigests implements AutoCloseable {
      * A fingerprint of the parts that {@link #value} includes, because the client may complete the
      * upload with other parts.
      */
-    private Hasher seen = Hashing.sha256().newHasher();
+    private Hasher hashedPartsFingerprint = Hashing.sha256().newHasher();
 
-    private int count;
+    private int hashedPartCount;
     private boolean isComplete;
 
     void catchUp(String prefix) {
@@ -101,12 +101,15 @@ final class UploadDigests implements AutoCloseable {
           List<Metadata> next =
               reader
                   .list(
-                      ListScope.of(new PartKey(prefix, count + 1).prefix()), Optional.empty(), 1, 1)
+                      ListScope.of(new PartKey(prefix, hashedPartCount + 1).prefix()),
+                      Optional.empty(),
+                      1,
+                      1)
                   .entries();
           if (next.isEmpty()) {
             return;
           }
-          note(seen, next.get(0));
+          addToFingerprint(hashedPartsFingerprint, next.get(0));
           read(next.get(0));
         }
       } catch (KittenException e) {
@@ -118,29 +121,30 @@ final class UploadDigests implements AutoCloseable {
     void complete(List<Metadata> parts) {
       isComplete = true;
       Hasher wanted = Hashing.sha256().newHasher();
-      parts.stream().limit(count).forEach(part -> note(wanted, part));
-      if (!wanted.hash().equals(seen.hash())) {
+      parts.stream().limit(hashedPartCount).forEach(part -> addToFingerprint(wanted, part));
+      if (!wanted.hash().equals(hashedPartsFingerprint.hash())) {
         reset();
       }
-      parts.subList(count, parts.size()).forEach(this::read);
+      parts.subList(hashedPartCount, parts.size()).forEach(this::read);
     }
 
-    private static void note(Hasher list, Metadata part) {
-      list.putBytes(part.key().hash().bytes())
+    private static void addToFingerprint(Hasher fingerprint, Metadata part) {
+      fingerprint
+          .putBytes(part.key().hash().bytes())
           .putLong(part.version())
           .putBytes(part.digest().asBytes());
     }
 
     private void reset() {
       value.reset();
-      seen = Hashing.sha256().newHasher();
-      count = 0;
+      hashedPartsFingerprint = Hashing.sha256().newHasher();
+      hashedPartCount = 0;
     }
 
     private void read(Metadata part) {
       try (OpenValue found =
           reader.get(part.key().hash()).orElseThrow(ValuePart.of(part)::changedError)) {
-        ValuePart.of(part).require(found.metadata());
+        ValuePart.of(part).requireUnchanged(found.metadata());
         ReadableByteChannel bytes = found.read(0, part.size());
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         while (bytes.read(buffer.clear()) >= 0) {
@@ -156,7 +160,7 @@ final class UploadDigests implements AutoCloseable {
             "The part " + part.key() + " cannot be read. Nothing was stored; upload it again.",
             e);
       }
-      count++;
+      hashedPartCount++;
     }
   }
 

@@ -48,7 +48,9 @@ class CommandSizeTest {
     byte[] value = new byte[size];
     HashCode digest = Hashing.sha256().hashBytes(value);
     Map<String, String> fields = new HashMap<>();
-    RepresentationFields.NAMES.subList(0, 4).forEach(name -> fields.put(name, "x".repeat(1024)));
+    RepresentationFields.STORED_FIELD_NAMES
+        .subList(0, 4)
+        .forEach(name -> fields.put(name, "x".repeat(1024)));
     fields.put("Cache-Control", "");
     return new StoredRecord(
         new Metadata(

@@ -80,7 +80,7 @@ class CountersCheckTest {
   @Test
   void aSlotWithoutOneOfItsNamesIsNamed() throws IOException {
     Key key = Key.of("key5");
-    change(writes -> writes.delete(RowKeys.name(key.utf8())));
+    change(writes -> writes.delete(RowKeys.nameIndexKey(key.utf8())));
     assertThat(check())
         .singleElement()
         .asString()

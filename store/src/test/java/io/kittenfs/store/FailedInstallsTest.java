@@ -88,7 +88,7 @@ class FailedInstallsTest {
     Files.createDirectories(place());
     StoreDatabases databases = new StoreDatabases(place(), engine(choice));
     try (Database open = databases.openLive()) {
-      StoreDatabases.Next next = databases.openNext();
+      StoreDatabases.NextDatabase next = databases.openNext();
       // As when the disk fails after LIVE has its new name: the store continues with its old
       // database.
       Files.writeString(place().resolve("LIVE"), "db-1");

@@ -66,7 +66,7 @@ class FilesThatInstallsNeedTest {
             database, files, InstantSource.system(), () -> {}, () -> false, () -> true, upkeep)) {
       reaper.start();
       reaper.remove(List.of(named, dropped));
-      await().until(() -> reaper.pending() == 0);
+      await().until(() -> reaper.pendingRemovalCount() == 0);
     }
     assertThat(files.has(dropped)).isFalse();
     assertThat(files.has(named)).isTrue();

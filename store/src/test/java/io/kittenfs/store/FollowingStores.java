@@ -50,7 +50,7 @@ final class FollowingStores {
   /** Receives the missing large values; returns their number. */
   static int receiveMissing(Store source, SnapshotInstall install) throws IOException {
     List<BlobContent> missing = new ArrayList<>();
-    install.forEachMissing(missing::add);
+    install.forEachMissingBlob(missing::add);
     for (BlobContent blob : missing) {
       install.receive(blob, new ByteArrayInputStream(bytes(source, blob)));
     }

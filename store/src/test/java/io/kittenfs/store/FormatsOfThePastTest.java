@@ -106,7 +106,9 @@ class FormatsOfThePastTest {
   void everyFieldChangesTheDigestAndComesBack() {
     RepresentationFields type = RepresentationFields.ofType("text/css");
     StoredRecord without = record(type);
-    for (String name : RepresentationFields.NAMES.subList(1, RepresentationFields.NAMES.size())) {
+    for (String name :
+        RepresentationFields.STORED_FIELD_NAMES.subList(
+            1, RepresentationFields.STORED_FIELD_NAMES.size())) {
       RepresentationFields fields =
           new RepresentationFields(Map.of("Content-Type", "text/css", name, "x y"));
       StoredRecord with = record(fields);

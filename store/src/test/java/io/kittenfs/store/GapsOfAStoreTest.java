@@ -143,7 +143,7 @@ class GapsOfAStoreTest {
     try (Store store = open(false)) {
       now.set(START.plusSeconds(60));
 
-      store.slots().assign(0, 1 + EpochSteps.WITHOUT_DATA);
+      store.slots().assign(0, 1 + EpochSteps.INCREASE_WITHOUT_DATA);
 
       assertThat(isKnown(store, "box/a", START.plusSeconds(30))).isFalse();
       assertThat(isKnown(store, "box/a", now.get())).isTrue();

@@ -88,7 +88,8 @@ class HeldValuesTest {
 
   private void delete() {
     assertThat(
-            store.remove(KEY, new ChangeOptions(ALWAYS, Optional.empty(), true), Removal.PRESENT))
+            store.remove(
+                KEY, new ChangeOptions(ALWAYS, Optional.empty(), true), Removal.OF_PRESENT_VALUE))
         .isPresent();
   }
 
@@ -156,9 +157,9 @@ class HeldValuesTest {
     Optional<IdempotencyKey> once = IdempotencyKey.parse(List.of("once"));
     put(1);
     Optional<Metadata> deleted =
-        store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.PRESENT);
+        store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.OF_PRESENT_VALUE);
     put(2);
-    assertThat(store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.PRESENT))
+    assertThat(store.remove(KEY, new ChangeOptions(ALWAYS, once, true), Removal.OF_PRESENT_VALUE))
         .isEqualTo(deleted);
     assertThat(TestStores.get(store, KEY.text()).orElseThrow()).hasSize(2);
   }
@@ -172,7 +173,7 @@ class HeldValuesTest {
             store.remove(
                 KEY,
                 new ChangeOptions(Precondition.matching("\"0\""), Optional.empty(), true),
-                Removal.PRESENT));
+                Removal.OF_PRESENT_VALUE));
   }
 
   @Test
@@ -188,7 +189,8 @@ class HeldValuesTest {
     free.set(MIN_FREE - 1);
     assertThat(store.delete(KEY, ALWAYS, false)).isPresent();
 
-    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.HELD).orElseThrow().size()).isOne();
+    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.OF_HELD_VALUES).orElseThrow().size())
+        .isOne();
   }
 
   @Test
@@ -205,7 +207,7 @@ class HeldValuesTest {
             store.remove(
                 Key.of("other"),
                 new ChangeOptions(ALWAYS, Optional.empty(), true),
-                Removal.PRESENT));
+                Removal.OF_PRESENT_VALUE));
     assertThat(sizeAfterUndo()).isEqualTo(LARGE);
   }
 
@@ -216,8 +218,8 @@ class HeldValuesTest {
     now.set(START.plus(KEPT).plusSeconds(1));
     await().until(() -> blobs() == 0);
     put(3);
-    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.HELD).isPresent()).isTrue();
-    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.HELD).isPresent()).isFalse();
+    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.OF_HELD_VALUES).isPresent()).isTrue();
+    assertThat(store.remove(KEY, ChangeOptions.NONE, Removal.OF_HELD_VALUES).isPresent()).isFalse();
     delete();
     assertThat(store.delete(KEY, ALWAYS, true)).isPresent();
     assertThat(store.undo(KEY, ChangeOptions.NONE.when(ALWAYS), Optional.empty())).isEmpty();

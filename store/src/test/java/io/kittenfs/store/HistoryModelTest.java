@@ -200,7 +200,8 @@ class HistoryModelTest {
         case REPAIR ->
             entry.filter(it -> it.text() != null).ifPresent(wrong -> repair(key, history, wrong));
         case RARE -> {
-          Removal removal = any(List.of(Removal.HELD, Removal.HELD, Removal.FOREVER));
+          Removal removal =
+              any(List.of(Removal.OF_HELD_VALUES, Removal.OF_HELD_VALUES, Removal.FOREVER));
           var unused = store.remove(key, ChangeOptions.NONE, removal);
           history.remove(each -> removal.equals(Removal.FOREVER) || each.place() == Place.HELD);
         }
@@ -210,7 +211,7 @@ class HistoryModelTest {
 
     private void put(Key key, ModelHistory history, boolean holds) {
       String text = step + "x".repeat(random.nextInt(4) == 0 ? SlotFixture.INLINE_MAX : 0);
-      history.change(put(key, text, GivenTimes.NONE, holds).id(), text, versioning, holds);
+      history.change(put(key, text, GivenTimes.NONE, holds).historyId(), text, versioning, holds);
     }
 
     private Metadata put(Key key, String text, GivenTimes times, boolean holds) {
@@ -240,7 +241,7 @@ class HistoryModelTest {
         return;
       }
       assertThatThrownBy(() -> put(key, text + "+", place, false)).hasMessageContaining("size");
-      assertThat(put(key, text, place, false).id()).isEqualTo(wrong.id());
+      assertThat(put(key, text, place, false).historyId()).isEqualTo(wrong.id());
       history.repair(wrong, text);
     }
 
@@ -250,11 +251,11 @@ class HistoryModelTest {
           store.remove(
               key,
               new ChangeOptions(new Precondition.None(), Optional.empty(), holds),
-              kind == Step.MARK ? Removal.MARK : Removal.PRESENT);
+              kind == Step.MARK ? Removal.WITH_DELETE_MARKER : Removal.OF_PRESENT_VALUE);
       assertThat(result.isPresent())
           .isEqualTo(
               history.present().isPresent() || (kind == Step.MARK && versioning != Versioning.OFF));
-      result.ifPresent(marker -> history.change(marker.id(), null, versioning, holds));
+      result.ifPresent(marker -> history.change(marker.historyId(), null, versioning, holds));
     }
 
     private void removeOld(Key key, ModelHistory history, Entry version) {
@@ -284,11 +285,11 @@ class HistoryModelTest {
             if (old.isVersion()
                 && store.parts.view.hasFormat6()
                 && history.twins(old) < Twins.MAX_FREE_RESTORES) {
-              history.restoreTwin(restored.orElseThrow().id(), old, versioning);
+              history.restoreTwin(restored.orElseThrow().historyId(), old, versioning);
               return;
             }
             history.remove(entry -> entry.equals(old) && !old.isVersion());
-            history.change(restored.orElseThrow().id(), old.text(), versioning, false);
+            history.change(restored.orElseThrow().historyId(), old.text(), versioning, false);
           });
     }
 
@@ -373,7 +374,8 @@ class HistoryModelTest {
         if (history.more()) {
           all.addAll(
               listed(
-                  scope.below(key.key(), VersionId.of(Iterables.getLast(all).version()).value()),
+                  scope.ofKeyBeforeId(
+                      key.key(), VersionId.of(Iterables.getLast(all).version()).value()),
                   Optional.empty()));
         }
       }

@@ -176,7 +176,7 @@ class LinkedPartsTest {
     assertThat(copies.files(1))
         .as("linked, not sent whole")
         .anyMatch(file -> file.endsWith("index"));
-    assertThat(copies.store(1).blobs().has(WHOLE)).contains(true);
+    assertThat(copies.store(1).blobs().hasFileOf(WHOLE)).contains(true);
     assertThat(read(copies.store(1))).isEqualTo(expected());
   }
 

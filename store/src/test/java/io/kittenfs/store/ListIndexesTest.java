@@ -111,7 +111,7 @@ class ListIndexesTest {
   }
 
   private static void awaitIndexes(Store store) {
-    await().until(() -> store.parts.view.indexes() == IndexState.COMPLETE);
+    await().until(() -> store.parts.view.indexState() == IndexState.COMPLETE);
   }
 
   private void take(Store store, Step step) {
@@ -124,9 +124,11 @@ class ListIndexesTest {
             case PUT_WITH_TTL -> put(store, key, step.value(), ttl);
             case DELETE -> store.delete(key, NONE, false);
             case DELETE_AND_HOLD ->
-                store.remove(key, new ChangeOptions(NONE, Optional.empty(), true), Removal.PRESENT);
+                store.remove(
+                    key, new ChangeOptions(NONE, Optional.empty(), true), Removal.OF_PRESENT_VALUE);
             case DELETE_FOREVER -> store.delete(key, NONE, true);
-            case FORGET_HELD -> store.remove(key, ChangeOptions.NONE, Removal.HELD).isPresent();
+            case FORGET_HELD ->
+                store.remove(key, ChangeOptions.NONE, Removal.OF_HELD_VALUES).isPresent();
             case UNDO -> store.undo(key, ChangeOptions.NONE.when(NONE), Optional.empty());
             case SET_TTL -> TestStores.touch(store, key, NONE, ttl);
             case REMOVE_TTL -> TestStores.touch(store, key, NONE, Optional.empty());
@@ -159,7 +161,7 @@ class ListIndexesTest {
     assertThat(list(store, all.ofDeleted()))
         .containsExactlyElementsOf(
             list(store, all.ofKept()).stream().filter(key -> !present.contains(key)).toList());
-    if (store.parts.view.indexes() == IndexState.COMPLETE) {
+    if (store.parts.view.indexState() == IndexState.COMPLETE) {
       assertThat(list(store, all.ofUploads()))
           .containsExactlyElementsOf(
               present.stream().flatMap(key -> uploadName(store, key).stream()).sorted().toList());
@@ -169,7 +171,7 @@ class ListIndexesTest {
   private static Optional<Key> uploadName(Store store, Key key) {
     String target =
         new String(TestStores.get(store, key.text()).orElseThrow(), StandardCharsets.UTF_8);
-    return UploadName.idIn(key).map(id -> UploadName.of(target, id).key());
+    return UploadName.uploadIdIn(key).map(id -> UploadName.of(target, id).key());
   }
 
   @Test

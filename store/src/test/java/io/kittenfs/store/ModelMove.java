@@ -146,7 +146,7 @@ final class ModelMove {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (StoreExport export = attempt.from().export(attempt.arrival())) {
       export.writeTo(out);
-      after = export.position();
+      after = export.commandIndex();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -154,7 +154,7 @@ final class ModelMove {
   }
 
   private void sendChanges() {
-    StoreExport.Changes changes = new StoreExport.Changes(after, 0, 0, true);
+    StoreExport.ChangesSummary changes = new StoreExport.ChangesSummary(after, 0, 0, true);
     while (changes.more()) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       try (StoreExport export = attempt.from().export(attempt.arrival())) {

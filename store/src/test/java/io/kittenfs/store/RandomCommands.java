@@ -303,10 +303,10 @@ public final class RandomCommands {
   private Removal removal() {
     return choices.of(
         Removal.purging(version()),
-        Removal.PRESENT,
+        Removal.OF_PRESENT_VALUE,
         Removal.FOREVER.onlySince(time()),
-        Removal.HELD.onlySince(time()),
-        Removal.ofVersion(version()).bypassing(flag()));
+        Removal.OF_HELD_VALUES.onlySince(time()),
+        Removal.ofVersion(version()).bypassingGovernance(flag()));
   }
 
   private SlotRange range() {
@@ -338,7 +338,7 @@ public final class RandomCommands {
   }
 
   private RepresentationFields fields() {
-    List<String> names = RepresentationFields.NAMES;
+    List<String> names = RepresentationFields.STORED_FIELD_NAMES;
     Map<String, String> all = new HashMap<>();
     for (String name : names) {
       if (name.equals(names.get(0)) || choices.nextBoolean()) {

@@ -113,7 +113,7 @@ class ReplicaEqualityTest {
 
     /** The index of the next entry that this copy must receive. */
     int nextEntry() {
-      return (int) applier.position().index() + 1;
+      return (int) applier.appliedPosition().index() + 1;
     }
 
     /** Replaces this copy with another one. Its large values have no bytes here. */
@@ -134,7 +134,7 @@ class ReplicaEqualityTest {
                   () -> {})) {
         snapshot.writeRows(rows);
         install.receiveRows(new ByteArrayInputStream(rows.toByteArray()));
-        install.forEachMissing(this::makeFile);
+        install.forEachMissingBlob(this::makeFile);
         install.finish();
       }
     }
@@ -345,7 +345,7 @@ class ReplicaEqualityTest {
       follow(follower, lead(leader, seed), new Random(seed));
       assertThat(follower.rows()).isEqualTo(leader.rows());
       assertThat(follower.answers).isEqualTo(leader.answers);
-      assertThat(follower.applier.index()).isEqualTo(leader.applier.index());
+      assertThat(follower.applier.lastCommandIndex()).isEqualTo(leader.applier.lastCommandIndex());
     }
   }
 

@@ -146,7 +146,7 @@ class SlotBetweenStoresTest {
     long position;
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (StoreExport export = source.slots().outgoing().export(move)) {
-      position = export.position();
+      position = export.commandIndex();
       put(source, first, 11);
       put(source, third, 300);
       source.delete(Key.of(second), new Precondition.None(), false);
@@ -161,7 +161,7 @@ class SlotBetweenStoresTest {
     source.delete(Key.of(SlotFixture.key(SLOT, 4)), new Precondition.None(), false);
     out.reset();
     try (StoreExport export = source.slots().outgoing().export(move)) {
-      StoreExport.Changes changes = export.writeChangesTo(out, position, 2);
+      StoreExport.ChangesSummary changes = export.writeChangesTo(out, position, 2);
       assertThat(changes.records()).isEqualTo(2);
       assertThat(changes.bytes()).isEqualTo(311);
       assertThat(changes.more()).isTrue();

@@ -58,7 +58,7 @@ final class SlotFixture {
   /** Sends all changes, a few at a time; returns the position up to which they were sent. */
   static long sendChanges(Store source, Store destination, SlotArrival move, long after, int limit)
       throws IOException {
-    StoreExport.Changes changes = new StoreExport.Changes(after, 0, 0, true);
+    StoreExport.ChangesSummary changes = new StoreExport.ChangesSummary(after, 0, 0, true);
     while (changes.more()) {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       try (StoreExport export = source.slots().outgoing().export(move)) {

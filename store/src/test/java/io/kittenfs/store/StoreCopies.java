@@ -305,12 +305,12 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     @Override
-    public boolean isLost(BlobId id, boolean exceptOne) {
+    public boolean isLost(BlobId id, boolean allowsOneSilentMember) {
       return false;
     }
 
     @Override
-    public boolean isDropped(BlobId id, LogPosition named) {
+    public boolean isDropped(BlobId id, LogPosition referencedAt) {
       throw new UnsupportedOperationException("these copies never lack rows");
     }
 

@@ -57,11 +57,11 @@ class UndoOnBadDisksTest {
     store.close();
   }
 
-  private void enter(SpaceGuard.State state) {
+  private void enter(SpaceGuard.DiskState state) {
     space.setHealthCheck(
-        new SpaceGuard.Health() {
+        new SpaceGuard.DiskHealthCheck() {
           @Override
-          public SpaceGuard.State state() {
+          public SpaceGuard.DiskState state() {
             return state;
           }
         });
@@ -75,14 +75,14 @@ class UndoOnBadDisksTest {
 
   @ParameterizedTest
   @EnumSource
-  void theyStayWhileBytesAreFree(SpaceGuard.State state) {
+  void theyStayWhileBytesAreFree(SpaceGuard.DiskState state) {
     enter(state);
     assertThatAllStay();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"NO_INODES", "FAILED"})
-  void theyStayIfBytesAreNotAllThatIsLacking(SpaceGuard.State state) {
+  void theyStayIfBytesAreNotAllThatIsLacking(SpaceGuard.DiskState state) {
     enter(state);
     free.set(MIN_FREE);
     assertThatAllStay();
@@ -92,7 +92,7 @@ class UndoOnBadDisksTest {
   void theyStayOnADiskThatOthersHaveFilled() {
     free.set(MIN_FREE / 2);
     assertThatAllStay();
-    enter(SpaceGuard.State.FULL);
+    enter(SpaceGuard.DiskState.FULL);
     free.set(0);
     assertThatAllStay();
   }

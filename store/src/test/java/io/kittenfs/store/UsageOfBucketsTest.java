@@ -117,12 +117,12 @@ class UsageOfBucketsTest {
           case DELETE, DELETE_FOREVER ->
               keys.delete(key, ChangeOptions.NONE, step.kind() == Kind.DELETE_FOREVER);
           case DELETE_AND_HOLD -> keys.delete(key, holding, false);
-          case FORGET_HELD -> keys.remove(key, ChangeOptions.NONE, Removal.HELD);
+          case FORGET_HELD -> keys.remove(key, ChangeOptions.NONE, Removal.OF_HELD_VALUES);
           case UNDO -> keys.undo(key, ChangeOptions.NONE);
           case PUT_PART ->
               keys.put(
                   Key.of(UPLOAD + "0000" + (1 + step.size() / 200)),
-                  PutOptions.ofType(PartKey.typeFor("box")),
+                  PutOptions.ofType(PartKey.contentTypeFor("box")),
                   body);
           case ABORT -> deleteParts(store);
           case COMPLETE -> complete(store);

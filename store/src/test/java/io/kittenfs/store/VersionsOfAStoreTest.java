@@ -151,7 +151,7 @@ class VersionsOfAStoreTest {
                 2,
                 ImmutableSortedMap.of(),
                 ImmutableSortedMap.of("box", Versioning.ENABLED),
-                ImmutableSortedMap.of("box", LockRule.renewing(3))));
+                ImmutableSortedMap.of("box", LockRule.withRenewingRetention(3))));
     ObjectLock lock = ObjectLock.parse("days-after=3");
     GivenVersion place =
         new GivenVersion(
@@ -176,7 +176,7 @@ class VersionsOfAStoreTest {
   @Test
   void theMarkerAboveASavedVersionDoesNotTakeTheIdOfAValueThatUndoKeeps() {
     Metadata kept = put(PLAIN, 3, false);
-    store.remove(PLAIN, ChangeOptions.NONE, Removal.PRESENT);
+    store.remove(PLAIN, ChangeOptions.NONE, Removal.OF_PRESENT_VALUE);
     store
         .slots()
         .rules()
@@ -185,12 +185,16 @@ class VersionsOfAStoreTest {
                 2, ImmutableSortedMap.of(), ImmutableSortedMap.of("plain", Versioning.ENABLED)));
     GivenVersion before =
         new GivenVersion(
-            new VersionId(kept.id() - 1), GivenVersion.Kind.VERSION, false, Optional.of(tick()));
+            new VersionId(kept.historyId() - 1),
+            GivenVersion.Kind.VERSION,
+            false,
+            Optional.of(tick()));
 
     put(PLAIN, 1, Optional.empty(), GivenTimes.NONE.with(before), false);
 
     assertThat(sizes(PLAIN)).containsExactly(-1L, 3L, 1L);
-    assertThat(store.getVersion(PLAIN, Optional.of(new VersionId(kept.id())), false)).isEmpty();
+    assertThat(store.getVersion(PLAIN, Optional.of(new VersionId(kept.historyId())), false))
+        .isEmpty();
   }
 
   @Test
@@ -205,7 +209,8 @@ class VersionsOfAStoreTest {
     put(KEY, 2, Optional.of(Duration.ofMillis(1)), GivenTimes.NONE, false);
     tick();
 
-    assertThat(TestStores.tag(store, KEY, Optional.of(new VersionId(old.id())), "a=b")).isPresent();
+    assertThat(TestStores.tag(store, KEY, Optional.of(new VersionId(old.historyId())), "a=b"))
+        .isPresent();
     assertThat(sizes(KEY)).containsExactly(-1L, 1L);
   }
 
@@ -240,7 +245,7 @@ class VersionsOfAStoreTest {
             Removal.ofVersion(first.versionId()),
             Removal.ofVersion(VersionId.NULL),
             Removal.FOREVER,
-            Removal.HELD)) {
+            Removal.OF_HELD_VALUES)) {
       assertRefused(ErrorCode.FORBIDDEN, () -> store.remove(KEY, HOLDING, removal));
     }
     assertRefused(
@@ -269,7 +274,7 @@ class VersionsOfAStoreTest {
   @Test
   void manyHeldValuesGoOnRequest() {
     IntStream.range(0, 2 * PurgeCommand.MAX_ENTRIES + 5).forEach(size -> put(PLAIN, size, true));
-    assertThat(store.remove(PLAIN, ChangeOptions.NONE, Removal.HELD)).isPresent();
+    assertThat(store.remove(PLAIN, ChangeOptions.NONE, Removal.OF_HELD_VALUES)).isPresent();
     assertThat(sizes(PLAIN)).containsExactly(2L * PurgeCommand.MAX_ENTRIES + 4);
   }
 
@@ -283,7 +288,7 @@ class VersionsOfAStoreTest {
     put(key, 2, true);
     put(key, 3, true);
     tick();
-    assertThat(store.remove(key, HOLDING, Removal.PRESENT)).isPresent();
+    assertThat(store.remove(key, HOLDING, Removal.OF_PRESENT_VALUE)).isPresent();
     assertThat(at(key, before)).isEmpty();
     assertThat(at(key, tick())).isEmpty();
     VersionEntry then = at(key, good).orElseThrow();
@@ -336,20 +341,26 @@ class VersionsOfAStoreTest {
             GivenTimes.NONE.with(
                 new GivenVersion(
                     new VersionId(id), GivenVersion.Kind.VERSION, false, Optional.empty()));
-    put(KEY, 1, Optional.empty(), withId.apply(present.id() - 9), false);
-    put(KEY, 1, Optional.empty(), withId.apply(present.id() - 9), false);
+    put(KEY, 1, Optional.empty(), withId.apply(present.historyId() - 9), false);
+    put(KEY, 1, Optional.empty(), withId.apply(present.historyId() - 9), false);
     assertRefused(
         ErrorCode.PRECONDITION_FAILED,
-        () -> put(KEY, 2, Optional.empty(), withId.apply(present.id() - 9), false));
+        () -> put(KEY, 2, Optional.empty(), withId.apply(present.historyId() - 9), false));
     assertRefused(
         ErrorCode.PRECONDITION_FAILED,
-        () -> put(KEY, 2, Optional.empty(), withId.apply(present.id() + 9), false));
+        () -> put(KEY, 2, Optional.empty(), withId.apply(present.historyId() + 9), false));
     assertRefused(
         ErrorCode.INVALID_REQUEST,
-        () -> put(Key.of("box/other"), 2, Optional.empty(), withId.apply(2 * present.id()), false));
+        () ->
+            put(
+                Key.of("box/other"),
+                2,
+                Optional.empty(),
+                withId.apply(2 * present.historyId()),
+                false));
     assertRefused(
         ErrorCode.CONFLICT,
-        () -> put(PLAIN, 2, Optional.empty(), withId.apply(present.id()), false));
+        () -> put(PLAIN, 2, Optional.empty(), withId.apply(present.historyId()), false));
     assertThat(sizes(KEY)).containsExactly(5L, 1L);
   }
 }

@@ -115,7 +115,7 @@ final class Adoption {
       return false;
     }
     try (OpenValue value = found.get()) {
-      if (!create(value) && !isInCluster(value.metadata())) {
+      if (!putInClusterIfAbsent(value) && !isInCluster(value.metadata())) {
         return false;
       }
       String etag = value.metadata().etag();
@@ -142,7 +142,7 @@ final class Adoption {
    * Stores the value in the cluster unless its key already exists there; returns whether it was
    * stored.
    */
-  private boolean create(OpenValue value) throws KeyRefusedException {
+  private boolean putInClusterIfAbsent(OpenValue value) throws KeyRefusedException {
     Metadata metadata = value.metadata();
     RepresentationFields fields =
         new RepresentationFields(
@@ -153,7 +153,7 @@ final class Adoption {
               .withChange(ChangeOptions.IF_ABSENT)
               .withTtl(metadata.expires().map(this::ttl))
               .withDigest(Optional.of(metadata.digest()));
-      keys.put(metadata.key(), options, new OwnValue(value));
+      keys.put(metadata.key(), options, new NodeLocalValueBody(value));
       return true;
     } catch (PreconditionFailedException e) {
       return false;
@@ -170,14 +170,16 @@ final class Adoption {
    */
   private static KeyRefusedException refusal(Key key, KittenException failure) {
     return switch (failure.code()) {
-      case UNAVAILABLE, OUTCOME_UNKNOWN -> throw stopped(failure.code(), key, failure);
+      case UNAVAILABLE, OUTCOME_UNKNOWN ->
+          throw adoptionStoppedException(failure.code(), key, failure);
       case REQUEST_TIMEOUT, BAD_GATEWAY, DISK_FULL ->
-          throw stopped(ErrorCode.BAD_GATEWAY, key, failure);
+          throw adoptionStoppedException(ErrorCode.BAD_GATEWAY, key, failure);
       default -> new KeyRefusedException(failure.code().status(), failure.getMessage());
     };
   }
 
-  private static KittenException stopped(ErrorCode code, Key key, KittenException failure) {
+  private static KittenException adoptionStoppedException(
+      ErrorCode code, Key key, KittenException failure) {
     return new KittenException(
         code,
         "The adoption stopped at the key "
@@ -190,8 +192,8 @@ final class Adoption {
         failure);
   }
 
-  private Duration ttl(Instant end) {
-    return Duration.ofSeconds(Math.max(1, Duration.between(clock.instant(), end).toSeconds()));
+  private Duration ttl(Instant expiry) {
+    return Duration.ofSeconds(Math.max(1, Duration.between(clock.instant(), expiry).toSeconds()));
   }
 
   /** Whether the cluster has the same value and keeps it at least as long. */
@@ -207,10 +209,10 @@ final class Adoption {
     }
   }
 
-  private static boolean expiresNoLaterThan(Metadata nodeLocal, Instant end) {
+  private static boolean expiresNoLaterThan(Metadata nodeLocal, Instant clusterExpiry) {
     return nodeLocal
         .expires()
-        .filter(mine -> end.isAfter(mine.minus(EXPIRY_TOLERANCE)))
+        .filter(mine -> clusterExpiry.isAfter(mine.minus(EXPIRY_TOLERANCE)))
         .isPresent();
   }
 
@@ -227,10 +229,10 @@ final class Adoption {
   }
 
   /** A node-local value as the body of a request, which can be sent again. */
-  private static final class OwnValue extends ReplayableBody {
+  private static final class NodeLocalValueBody extends ReplayableBody {
     private final OpenValue value;
 
-    OwnValue(OpenValue value) {
+    NodeLocalValueBody(OpenValue value) {
       this.value = value;
     }
 

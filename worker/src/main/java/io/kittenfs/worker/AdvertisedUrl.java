@@ -14,7 +14,7 @@ import java.net.InetAddress;
 final class AdvertisedUrl {
   private final WorkerSettings settings;
   private final int port;
-  private volatile NodeUrl last;
+  private volatile NodeUrl lastFoundUrl;
 
   /**
    * @param port the port on which the worker listens
@@ -23,22 +23,22 @@ final class AdvertisedUrl {
   AdvertisedUrl(WorkerSettings settings, int port) throws IOException {
     this.settings = settings;
     this.port = port;
-    this.last = find();
+    this.lastFoundUrl = find();
   }
 
   /** The URL that was found last; does not block. */
-  NodeUrl last() {
-    return last;
+  NodeUrl lastFoundUrl() {
+    return lastFoundUrl;
   }
 
   /** Determines the URL again; may block while names are resolved. */
   NodeUrl findAgain() {
     try {
-      last = find();
+      lastFoundUrl = find();
     } catch (IOException e) {
       // The host name does not resolve at the moment, so the last URL is kept.
     }
-    return last;
+    return lastFoundUrl;
   }
 
   private NodeUrl find() throws IOException {

@@ -64,16 +64,16 @@ final class CloneRoutes {
     stores.with(store -> answer(exchange, index, copy(store, source, index, replace)));
   }
 
-  private StoreImport.Imported copy(Store store, NodeAddress source, int index, boolean replace)
-      throws IOException {
-    try (StoreImport session = store.startImport(NODE_LOCAL_SLOT, replace)) {
+  private StoreImport.ImportTotals copy(
+      Store store, NodeAddress source, int sourceIndex, boolean mayReplaceKeys) throws IOException {
+    try (StoreImport session = store.startImport(NODE_LOCAL_SLOT, mayReplaceKeys)) {
       try (NodeStream stream = open(source)) {
         session.readFrom(new BufferedInputStream(stream.body(), BUFFER_BYTES));
       } catch (IOException | NodeRefusedException e) {
         throw new KittenException(
             ErrorCode.BAD_GATEWAY,
             "Worker "
-                + index
+                + sourceIndex
                 + " at "
                 + source
                 + " did not send all its keys; nothing changed here."
@@ -82,7 +82,7 @@ final class CloneRoutes {
                     : " Try again."),
             e);
       }
-      return session.commit(replace);
+      return session.commit(mayReplaceKeys);
     }
   }
 
@@ -101,10 +101,10 @@ final class CloneRoutes {
     }
   }
 
-  private static void answer(Exchange exchange, int source, StoreImport.Imported imported)
+  private static void answer(Exchange exchange, int sourceIndex, StoreImport.ImportTotals imported)
       throws IOException {
     Map<String, Object> document = new LinkedHashMap<>();
-    document.put("source", source);
+    document.put("source", sourceIndex);
     document.put("records", imported.records());
     document.put("bytes", imported.bytes());
     Json.write(exchange, 200, document);

@@ -108,15 +108,15 @@ final class ClusterParts implements Closeable {
   private final SlotEvents events = new SlotEvents();
   private final WorkerDisk disk;
   private final FullGroups fullGroups;
-  private final StoredData stored;
+  private final StoredData storedData;
 
   private final RuleChanges rules;
   private final S3Settings s3;
-  private final Path data;
+  private final Path dataDirectory;
   private final RandomGenerator random;
   private final NodeTls tls;
   private final Scheduler scheduler;
-  private final SenderLimit senders = new SenderLimit();
+  private final SenderLimit senderLimit = new SenderLimit();
 
   /** The requests for keys that this worker has answered; null before it has routes. */
   private volatile Supplier<Traffic> traffic = () -> null;
@@ -151,7 +151,7 @@ final class ClusterParts implements Closeable {
             .map(urls -> new MasterChoice(urls, identity, nodes, local));
     this.rules = new RemoteRules(nodes.http(), () -> masters.map(MasterChoice::current));
     this.s3 = settings.http().s3();
-    this.data = stores.data();
+    this.dataDirectory = stores.data();
     this.random = stores.random();
     this.zone = settings.zone();
     this.scheduler = stores.scheduler();
@@ -164,7 +164,7 @@ final class ClusterParts implements Closeable {
 
     Jitter jitter = new Jitter(stores.random());
     this.manager = newManager(parts);
-    this.latency = new DiskLatency(replicas::pendingWrites);
+    this.latency = new DiskLatency(replicas::oldestPendingWriteByGroup);
     this.peers =
         new PeerWatch(
             identity,
@@ -175,7 +175,8 @@ final class ClusterParts implements Closeable {
             manager,
             latency,
             group -> mayLead(group, stores.clock()));
-    this.handOvers = new HandOvers(peers, latency, replicas, manager::handOver, scheduler);
+    this.handOvers =
+        new HandOvers(peers, latency, replicas, manager::handOverLeadership, scheduler);
     this.scrubs = new Scrubs(replicas, handOvers, identity, nodes.http(), scheduler);
 
     this.client =
@@ -196,7 +197,7 @@ final class ClusterParts implements Closeable {
             guard,
             scheduler,
             random);
-    this.stored = new StoredData(identity, replicas, manager, cache, disk, stores);
+    this.storedData = new StoredData(identity, replicas, manager, cache, disk, stores);
     this.cacheSweep = new TaskQueue(scheduler, "cache-sweep");
     this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache, latency);
     this.mover =
@@ -215,9 +216,9 @@ final class ClusterParts implements Closeable {
     return new ReplicaManager(
         replicas,
         new ReplicaSpace(
-            disk::free,
+            disk::freeBytes,
             parts.stores.space()::deadBytes,
-            disk.size(),
+            disk.sizeBytes(),
             settings.minFree(),
             disk::whyCopiesMustClose),
         new VotingNodes(
@@ -237,11 +238,11 @@ final class ClusterParts implements Closeable {
                     () -> addresses(group),
                     () -> replicas.leaderElsewhere(group.id()),
                     () -> leads(group.id()),
-                    senders,
+                    senderLimit,
                     () -> fullGroups.contains(group.id())),
             requestHeartbeat),
         settings.bodies().withoutImports(),
-        this::resignAll);
+        this::handOverAllLeaderships);
   }
 
   /** Whether the cluster seems to be this process, with several disks. */
@@ -273,7 +274,7 @@ final class ClusterParts implements Closeable {
    * Transfers the leadership of all groups that this worker leads to other members ({@link
    * HandOvers#resignAll}).
    */
-  void resignAll() {
+  void handOverAllLeaderships() {
     handOvers.resignAll();
   }
 
@@ -286,14 +287,14 @@ final class ClusterParts implements Closeable {
    * neither full nor failed, it is not leaving the group, and its clock skew is small enough.
    * Otherwise the master would move the leadership away.
    */
-  private boolean mayLead(Group group, WorkerClock own) {
+  private boolean mayLead(Group group, WorkerClock workerClock) {
     boolean leads = leads(group.id());
     return replicas.find(group.id()).filter(Replica::isOpen).isPresent()
         && (leads || replicas.leaderElsewhere(group.id()).isPresent())
         && !isFull
         && !disk.hasFailed()
         && group.leaving().filter(peer -> identity.hasIndex(peer.worker())).isEmpty()
-        && own.skew().filter(skew -> skew.isTooLargeToLead(!leads)).isEmpty();
+        && workerClock.skew().filter(skew -> skew.isTooLargeToLead(!leads)).isEmpty();
   }
 
   /** The present addresses of a group's other copies. */
@@ -344,7 +345,7 @@ final class ClusterParts implements Closeable {
   }
 
   /** The check whether this worker can serve keys. */
-  ServingCheck serving() {
+  ServingCheck servingCheck() {
     return client.servingCheck();
   }
 
@@ -364,11 +365,11 @@ final class ClusterParts implements Closeable {
   }
 
   /** The statistics of all stores on this worker. */
-  StoredData stored() {
-    return stored;
+  StoredData storedData() {
+    return storedData;
   }
 
-  WorkerReport report(OpenableStore own) {
+  WorkerReport report(OpenableStore nodeLocalStore) {
     Optional<SlotReport> report = manager.soloReport(mover::destinations);
     report.ifPresent(told -> events.observe(told.owned()));
     guard.shrinkCache(0);
@@ -379,9 +380,10 @@ final class ClusterParts implements Closeable {
         manager.vote().orElse(null),
         manager.reports(mover::destinations),
         NodeVersion.text(),
-        stored.diskSpace(own, isFull, latency.hasStalled(), s3.encryptedDisk(), local.diskFaults()),
+        storedData.diskReport(
+            nodeLocalStore, isFull, latency.hasStalled(), s3.encryptedDisk(), local.diskFaults()),
         traffic.get(),
-        tls.endingSoon(clock.instant()),
+        tls.expiringSoon(clock.instant()),
         zone.orElse(null),
         peers.reach().orElse(null));
   }
@@ -392,7 +394,7 @@ final class ClusterParts implements Closeable {
         Arrays.asList(identity.view().rules(), reply.commonFormat(), reply.keepDeletedMs());
     if (!settings.equals(settingsOfStores)) {
       settingsOfStores = settings;
-      replicas.all().forEach(replica -> replica.run(Store::settingsChanged));
+      replicas.all().forEach(replica -> replica.runIfOpen(Store::settingsChanged));
     }
     fullGroups.set(reply.fullGroups());
     manager.applyOrdersToSoloGroup(reply);
@@ -414,11 +416,12 @@ final class ClusterParts implements Closeable {
   /**
    * Adds the routes.
    *
-   * @param own the store whose keys {@code POST /adopt} moves to the cluster
+   * @param nodeLocalStore the store whose keys {@code POST /adopt} moves to the cluster
    */
-  void addTo(Routes routes, StoreAccess own) {
+  void addTo(Routes routes, StoreAccess nodeLocalStore) {
     traffic = routes.traffic();
-    new KeyProtocols(client, rules, s3, () -> data, clock, random).addTo(routes, S3Routes::addTo);
+    new KeyProtocols(client, rules, s3, () -> dataDirectory, clock, random)
+        .addTo(routes, S3Routes::addTo);
     Routes ofNodes = routes.openTo(Access.NODES);
     new PeerRoutes(
             keys,
@@ -437,11 +440,12 @@ final class ClusterParts implements Closeable {
         .addTo(ofNodes.reportingProgress(scheduler, this::isSendingToOtherMembers, SYNC_TIMEOUT));
     peers.addTo(ofNodes);
     ofNodes.serve(Endpoints.REQUEST_HEARTBEAT, this::heartbeat);
-    routes.postWithoutBody("/adopt", new Adoption(own, new RoutedKeys(client), clock)::adopt);
+    routes.postWithoutBody(
+        "/adopt", new Adoption(nodeLocalStore, new RoutedKeys(client), clock)::adopt);
   }
 
   private boolean isSendingToOtherMembers() {
-    return senders.areAnyTaken() && !disk.hasFailed();
+    return senderLimit.areAnyPermitsInUse() && !disk.hasFailed();
   }
 
   private void heartbeat(Exchange exchange) {

@@ -17,7 +17,7 @@ final class FullGroups {
   private static final Duration REPORT_LIFETIME = Duration.ofSeconds(10);
 
   private final LongSupplier nanoTime;
-  private volatile Report last = new Report(List.of(), 0);
+  private volatile Report lastReport = new Report(List.of(), 0);
 
   private record Report(List<Integer> groups, long atNanos) {}
 
@@ -26,11 +26,11 @@ final class FullGroups {
   }
 
   void set(List<Integer> groups) {
-    last = new Report(groups, nanoTime.getAsLong());
+    lastReport = new Report(groups, nanoTime.getAsLong());
   }
 
   boolean contains(int group) {
-    Report report = last;
+    Report report = lastReport;
     return report.groups().contains(group)
         && nanoTime.getAsLong() - report.atNanos() < REPORT_LIFETIME.toNanos();
   }

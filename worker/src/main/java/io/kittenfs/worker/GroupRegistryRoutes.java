@@ -26,8 +26,8 @@ final class GroupRegistryRoutes {
   private final LongSupplier nanoTime;
 
   // Guarded by this.
-  private String holder;
-  private long renewedAt;
+  private String leaseHolderUrl;
+  private long leaseRenewedAtNanos;
 
   GroupRegistryRoutes(Replicas replicas, LongSupplier nanoTime) {
     this.replicas = replicas;
@@ -64,20 +64,23 @@ final class GroupRegistryRoutes {
         .with(
             store -> {
               long version = store.registry().knownVersion();
-              Endpoints.LEASE_REGISTRY.reply(exchange, new RegistryLease(grant(master), version));
+              Endpoints.LEASE_REGISTRY.reply(
+                  exchange, new RegistryLease(grantLeaseAndGetHolder(master), version));
             });
   }
 
   /**
    * Grants the lease to this master if it is free, expired or already its own. Returns the holder.
    */
-  private synchronized String grant(String master) {
+  private synchronized String grantLeaseAndGetHolder(String masterUrl) {
     long now = nanoTime.getAsLong();
-    if (holder == null || holder.equals(master) || now - renewedAt >= LEASE.toNanos()) {
-      holder = master;
-      renewedAt = now;
+    if (leaseHolderUrl == null
+        || leaseHolderUrl.equals(masterUrl)
+        || now - leaseRenewedAtNanos >= LEASE.toNanos()) {
+      leaseHolderUrl = masterUrl;
+      leaseRenewedAtNanos = now;
     }
-    return holder;
+    return leaseHolderUrl;
   }
 
   /**

@@ -41,7 +41,7 @@ final class GroupScrubRoutes {
     Endpoints.CONTENTS.reply(
         exchange,
         replicaManager
-            .retired(group)
+            .groupOfRetiredCopy(group)
             .map(former -> new ReplicaContents(former.uuid(), null, true))
             .orElseGet(
                 () -> ReplicaReports.contents(replicas.ofReplicated(group, ErrorCode.NOT_FOUND))));

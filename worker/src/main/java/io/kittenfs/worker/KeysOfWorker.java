@@ -62,7 +62,7 @@ record KeysOfWorker(
     implements LocalWorker {
   @Override
   public boolean answersFor(int slot) {
-    return replicas.answerFor(slot);
+    return replicas.anyAnswersFor(slot);
   }
 
   @Override
@@ -151,7 +151,7 @@ record KeysOfWorker(
     return replica.call(
         store -> {
           Optional<Metadata> metadata =
-              isShared && group.isPresent() ? store.copyOf(key) : store.metadata(key);
+              isShared && group.isPresent() ? store.metadataInThisCopy(key) : store.metadata(key);
           LogStatus log = store.logStatus();
           return new KeyReplica(
               identity.index().orElseThrow(),
@@ -164,7 +164,7 @@ record KeysOfWorker(
               null,
               store
                   .blobs()
-                  .has(key)
+                  .hasFileOf(key)
                   .filter(there -> isShared)
                   .map(there -> there ? KeyReplica.Blob.PRESENT : KeyReplica.Blob.MISSING)
                   .orElse(null));
@@ -190,36 +190,37 @@ record KeysOfWorker(
   }
 
   @Override
-  public ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
+  public ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long maxBytes)
       throws IOException {
     return replicas
         .ofGroup(OptionalInt.of(group))
-        .call(store -> page(store, scope, after, limit, bytes));
+        .call(store -> page(store, scope, after, limit, maxBytes));
   }
 
   /** A page of the keys of a store, in the form that other nodes receive. */
   static ListingPage page(
-      Store store, ListScope scope, Optional<Key> after, int limit, long bytes) {
+      Store store, ListScope scope, Optional<Key> after, int limit, long maxBytes) {
     if (scope.coversHistory()) {
-      return store.listHistory(scope, after, limit, bytes);
+      return store.listHistory(scope, after, limit, maxBytes);
     }
-    Listing listing = store.list(scope, after, limit, bytes);
+    Listing listing = store.list(scope, after, limit, maxBytes);
     return new ListingPage(
-        inOrder(store, listing, scope.deleted()),
+        sortedListedKeys(store, listing, scope.listsKeptValues()),
         listing.next().map(Key::text).orElse(null),
         listing.slots());
   }
 
-  private static List<ListedKey> inOrder(Store store, Listing listing, boolean isOfDeleted) {
+  private static List<ListedKey> sortedListedKeys(
+      Store store, Listing listing, boolean listsDeletedKeys) {
     Stream<ListedKey> keys =
         Stream.concat(
             listing.entries().stream()
                 .map(
                     found ->
-                        isOfDeleted
+                        listsDeletedKeys
                             ? ListedKey.ofFormer(found, listing.held().contains(found.key()))
                             : ListedKey.of(found, store.hasVersions(found.key()))),
-            listing.unread().stream().map(ListedKey::ofName));
+            listing.unread().stream().map(ListedKey::withoutEntry));
     return listing.prefixes().isEmpty()
         ? keys.toList()
         : Stream.concat(keys, listing.prefixes().stream().map(ListedKey::ofPrefix))
@@ -228,10 +229,10 @@ record KeysOfWorker(
   }
 
   @Override
-  public UsagePage usage(int group, String from, int limit) throws IOException {
+  public UsagePage usage(int group, String firstBucket, int limit) throws IOException {
     return replicas
         .ofGroup(OptionalInt.of(group))
-        .call(store -> store.buckets().usage(from, limit));
+        .call(store -> store.buckets().usage(firstBucket, limit));
   }
 
   @Override
@@ -250,7 +251,7 @@ record KeysOfWorker(
   }
 
   @Override
-  public CompletableFuture<ChangeHints> hints(int group, long after) throws IOException {
-    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.feed().hints(after));
+  public CompletableFuture<ChangeHints> hints(int group, long afterLogIndex) throws IOException {
+    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.feed().hints(afterLogIndex));
   }
 }

@@ -85,7 +85,7 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    ClassArchiveWarmUp.ifRequested();
+    ClassArchiveWarmUp.runIfRequested();
     Logger logger = LoggerFactory.getLogger(Main.class);
     WorkerSettings settings = settings();
     logger.info(options.protection().describe(settings.http().host()));

@@ -28,7 +28,7 @@ record MovingGroups(
     MapCache maps,
     NodeHttp http,
     CancellableCalls running)
-    implements SlotMover.Groups {
+    implements SlotMover.GroupDirectory {
   @Override
   public SortedMap<Integer, StoreAccess> led() {
     SortedMap<Integer, StoreAccess> led = new TreeMap<>();

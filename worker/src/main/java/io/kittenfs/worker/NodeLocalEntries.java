@@ -31,17 +31,17 @@ final class NodeLocalEntries {
   /**
    * Adds the sizes of one store of cluster keys to the usage statistics of a worker.
    *
-   * @param leads whether the worker leads the group of these keys; otherwise only the leader counts
-   *     them
+   * @param leadsGroup whether the worker leads the group of these keys; otherwise only the leader
+   *     counts them
    */
-  static UsageStats withCluster(UsageStats figures, Store cluster, boolean leads) {
-    StoreStats stats = cluster.stats();
+  static UsageStats plusClusterStore(UsageStats usage, Store clusterStore, boolean leadsGroup) {
+    StoreStats stats = clusterStore.stats();
     return new UsageStats(
-        figures.keys(),
-        figures.bytes(),
-        figures.workerSize() + stats.diskBytes(),
-        figures.clusterKeys() + (leads ? stats.keys() : 0),
-        figures.clusterBytes() + (leads ? stats.bytes() : 0));
+        usage.keys(),
+        usage.bytes(),
+        usage.workerSize() + stats.diskBytes(),
+        usage.clusterKeys() + (leadsGroup ? stats.keys() : 0),
+        usage.clusterBytes() + (leadsGroup ? stats.bytes() : 0));
   }
 
   /** The maximum number of keys that a request asks for. */

@@ -41,15 +41,24 @@ final class PeerDirectory {
    */
   NodeAddress find(int index) {
     if (identity.hasIndex(index)) {
-      throw invalid("This worker itself has index " + index + ". Other workers: " + others() + ".");
+      throw invalid(
+          "This worker itself has index "
+              + index
+              + ". Other workers: "
+              + describeOtherWorkers()
+              + ".");
     }
     return askMaster(index)
-        .or(() -> remembered(index))
+        .or(() -> addressInLastView(index))
         .orElseThrow(
             () ->
                 new KittenException(
                     ErrorCode.NOT_FOUND,
-                    "No worker has index " + index + ". Other workers: " + others() + "."));
+                    "No worker has index "
+                        + index
+                        + ". Other workers: "
+                        + describeOtherWorkers()
+                        + "."));
   }
 
   private Optional<NodeAddress> askMaster(int index) {
@@ -64,11 +73,11 @@ final class PeerDirectory {
     }
   }
 
-  private Optional<NodeAddress> remembered(int index) {
+  private Optional<NodeAddress> addressInLastView(int index) {
     return identity.view().member(index).filter(member -> !member.removed()).map(Member::address);
   }
 
-  private String others() {
+  private String describeOtherWorkers() {
     ClusterView view = identity.view();
     String others =
         view.members().stream()

@@ -69,11 +69,15 @@ import org.slf4j.LoggerFactory;
  * default the worker's solo group; without a copy of that group they are a 503.
  */
 final class PeerRoutes {
-  private static final int MAX_PAGE = 1000;
+  private static final int MAX_PAGE_ENTRIES = 1000;
   private static final long MAX_PAGE_BYTES = 128 << 10;
   private static final List<String> PUT_PARAMETERS =
       ImmutableList.<String>builder()
-          .add("ttl", KvProtocol.MODIFIED_AT, KvProtocol.EXPIRES_AT, KvProtocol.HOLD_PARAMETER)
+          .add(
+              "ttl",
+              KvProtocol.MODIFIED_AT_PARAMETER,
+              KvProtocol.EXPIRES_AT_PARAMETER,
+              KvProtocol.HOLD_PARAMETER)
           .addAll(GivenVersion.PARAMETERS)
           .build();
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
@@ -83,7 +87,7 @@ final class PeerRoutes {
   private final MapCache maps;
   private final LocalWorkers local;
   private final Function<Exchange, ProgressReports> reports;
-  private final Bulkhead pageRequestLimit = Bulkhead.forPages();
+  private final Bulkhead pageRequestLimit = Bulkhead.forListingPages();
 
   PeerRoutes(
       KeysOfWorker keys,
@@ -111,17 +115,18 @@ final class PeerRoutes {
             "/local/kv",
             this::tryPut,
             withPeerErrorHandling(this::put),
-            ObjectArrays.concat(KvProtocol.JOINED_PARAMETER, PUT_PARAMETERS.toArray(String[]::new)))
+            ObjectArrays.concat(
+                KvProtocol.JOIN_PARTS_PARAMETER, PUT_PARAMETERS.toArray(String[]::new)))
         .putKey(
             KvProtocol.COPIES_ROUTE,
             withPeerErrorHandling(this::copy),
             PUT_PARAMETERS.toArray(String[]::new))
-        .getKey(KvProtocol.LOCAL_VERSIONS, withPeerErrorHandling(this::get))
+        .getKey(KvProtocol.LOCAL_VERSIONS_ROUTE, withPeerErrorHandling(this::get))
         .get(KvProtocol.HISTORIES_ROUTE, exchange -> answer(exchange, this::listHistories))
         .getKey(
             KvProtocol.HELD_VALUES_ROUTE,
             withPeerErrorHandling(
-                (exchange, key) -> values(key).get(exchange, key, ReadSource.HELD)))
+                (exchange, key) -> valueHandler(key).get(exchange, key, ReadSource.HELD)))
         .post(KvProtocol.MANY_VALUES_ROUTE, exchange -> answer(exchange, this::runAll), "key")
         .get(KvProtocol.UPLOADS_ROUTE, exchange -> answer(exchange, this::listUploads))
         .serve(Endpoints.USAGE, exchange -> answer(exchange, this::usage))
@@ -129,12 +134,12 @@ final class PeerRoutes {
         .getKey("/local/explain", withPeerErrorHandling(this::explain))
         .serve(Endpoints.CHANGES, exchange -> answer(exchange, this::changes))
         .serve(Endpoints.EVENTS, exchange -> answer(exchange, this::events))
-        .getAsync("/local/hints", this::hints)
+        .getAsync("/local/hints", this::changeHints)
         .serve(Endpoints.SLOTS, exchange -> answer(exchange, this::slots));
     new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::withPeerErrorHandling);
   }
 
-  private ValueHandler values(Key key) {
+  private ValueHandler valueHandler(Key key) {
     return new ValueHandler(keys.keys(key.slot()));
   }
 
@@ -143,7 +148,7 @@ final class PeerRoutes {
   }
 
   private void answer(Exchange exchange, Route route) throws IOException {
-    exchange.header(NodeIdentity.CLUSTER, cluster(identity));
+    exchange.header(NodeIdentity.CLUSTER_HEADER, clusterHeaderValue(identity));
     try {
       route.handle(exchange);
     } catch (KittenException e) {
@@ -163,7 +168,7 @@ final class PeerRoutes {
     }
   }
 
-  private static String cluster(WorkerIdentity identity) {
+  private static String clusterHeaderValue(WorkerIdentity identity) {
     return identity.cluster().map(UUID::toString).orElse("-");
   }
 
@@ -193,33 +198,34 @@ final class PeerRoutes {
     return isReplicated ? named.with("group", next.group()) : named;
   }
 
-  private static Problem withRedirect(Problem problem, String who, NodeAddress address) {
-    Problem named = problem.with(who + "_url", address.url().toString());
-    return address.worker().map(id -> named.with(who + "_uuid", id)).orElse(named);
+  private static Problem withRedirect(Problem problem, String fieldPrefix, NodeAddress address) {
+    Problem named = problem.with(fieldPrefix + "_url", address.url().toString());
+    return address.worker().map(id -> named.with(fieldPrefix + "_uuid", id)).orElse(named);
   }
 
   private CompletableFuture<Boolean> tryGet(Exchange exchange, Key key) {
-    exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).tryGet(exchange, key, source(exchange));
+    exchange.header(NodeIdentity.CLUSTER_HEADER, clusterHeaderValue(identity));
+    return valueHandler(key).tryGet(exchange, key, source(exchange));
   }
 
   private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
-    if (exchange.query().flag(KvProtocol.JOINED_PARAMETER)) {
+    if (exchange.query().flag(KvProtocol.JOIN_PARTS_PARAMETER)) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
-    exchange.header(NodeIdentity.CLUSTER, cluster(identity));
-    return values(key).tryPut(exchange, key, body);
+    exchange.header(NodeIdentity.CLUSTER_HEADER, clusterHeaderValue(identity));
+    return valueHandler(key).tryPut(exchange, key, body);
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
-    boolean omitsLarge = exchange.header(KvProtocol.OMIT_LARGE).isPresent();
-    values(key).get(exchange, key, omitsLarge ? ReadSource.Current.UNLESS_LARGE : source(exchange));
+    boolean omitsLarge = exchange.header(KvProtocol.OMIT_LARGE_VALUE_HEADER).isPresent();
+    valueHandler(key)
+        .get(exchange, key, omitsLarge ? ReadSource.Current.UNLESS_LARGE : source(exchange));
   }
 
   private static ReadSource source(Exchange exchange) {
-    return exchange.query().get(KvProtocol.UNDO).isPresent()
+    return exchange.query().get(KvProtocol.UNDO_PARAMETER).isPresent()
         ? new ReadSource.Version(
-            ValueHandler.version(exchange), exchange.query().flag(KvProtocol.UNDO))
+            ValueHandler.version(exchange), exchange.query().flag(KvProtocol.UNDO_PARAMETER))
         : ReadConsistency.of(exchange);
   }
 
@@ -276,7 +282,7 @@ final class PeerRoutes {
   }
 
   private void list(Exchange exchange, ListQuery query, ListScope scope) throws IOException {
-    int limit = Math.min(MAX_PAGE, query.limit(MAX_PAGE));
+    int limit = Math.min(MAX_PAGE_ENTRIES, query.limit(MAX_PAGE_ENTRIES));
     long bytes = pageBytes(exchange);
     StoreAccess copy = keys.replicas().ofGroup(NamedIds.group(exchange));
     pageRequestLimit.run(
@@ -291,7 +297,7 @@ final class PeerRoutes {
 
   private static long pageBytes(Exchange exchange) {
     return exchange
-        .header(KvProtocol.PAGE_BYTES)
+        .header(KvProtocol.PAGE_BYTES_HEADER)
         .filter(text -> text.matches("[0-9]{1,9}"))
         .map(Long::parseLong)
         .filter(bytes -> bytes < MAX_PAGE_BYTES)
@@ -344,7 +350,7 @@ final class PeerRoutes {
         () -> Endpoints.EVENTS.reply(exchange, keys.events(group(exchange), request)));
   }
 
-  private CompletableFuture<?> hints(AsyncExchange exchange) throws IOException {
+  private CompletableFuture<?> changeHints(AsyncExchange exchange) throws IOException {
     long after = exchange.query().wholeNumber("after").orElse(-1L);
     try {
       return keys.hints(group(exchange), after)

@@ -20,25 +20,25 @@ import org.slf4j.LoggerFactory;
  */
 public final class PurgeOrders implements Closeable {
   /** The file with a {@link TokenPurge.Order}. */
-  public static final String ORDER = "purge-order";
+  public static final String ORDER_FILE = "purge-order";
 
   /** The name of the order's file while the worker runs it. */
-  public static final String RUNNING = "purge-running";
+  public static final String RUNNING_FILE = "purge-running";
 
   /** The file with the {@link TokenPurge.Result}. */
-  public static final String RESULT = "purge-result";
+  public static final String RESULT_FILE = "purge-result";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(PurgeOrders.class);
-  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  private final Path data;
+  private final Path dataDirectory;
   private final TokenPurge purge;
   private final Job job;
 
-  PurgeOrders(Path data, TokenPurge purge, Scheduler scheduler) {
-    this.data = data;
+  PurgeOrders(Path dataDirectory, TokenPurge purge, Scheduler scheduler) {
+    this.dataDirectory = dataDirectory;
     this.purge = purge;
-    this.job = new TaskQueue(scheduler, "purge-orders").job(PAUSE, this::run);
+    this.job = new TaskQueue(scheduler, "purge-orders").newJob(POLL_INTERVAL, this::run);
   }
 
   /**
@@ -46,17 +46,20 @@ public final class PurgeOrders implements Closeable {
    * kittenfs purge-token} process that wrote it may have ended long ago.
    */
   void start() throws IOException {
-    Files.deleteIfExists(data.resolve(ORDER));
-    Files.deleteIfExists(data.resolve(RUNNING));
-    job.start(PAUSE);
+    Files.deleteIfExists(dataDirectory.resolve(ORDER_FILE));
+    Files.deleteIfExists(dataDirectory.resolve(RUNNING_FILE));
+    job.start(POLL_INTERVAL);
   }
 
   private Duration run() throws IOException {
-    if (!Files.exists(data.resolve(ORDER))) {
-      return PAUSE;
+    if (!Files.exists(dataDirectory.resolve(ORDER_FILE))) {
+      return POLL_INTERVAL;
     }
     Path running =
-        Files.move(data.resolve(ORDER), data.resolve(RUNNING), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(
+            dataDirectory.resolve(ORDER_FILE),
+            dataDirectory.resolve(RUNNING_FILE),
+            StandardCopyOption.ATOMIC_MOVE);
     try {
       TokenPurge.Order order = WireJson.read(Files.readAllBytes(running), TokenPurge.Order.class);
       TokenPurge.Result result = purge.run(order, job::isClosed);
@@ -66,11 +69,11 @@ public final class PurgeOrders implements Closeable {
             order.since(),
             WireJson.text(result));
       }
-      SyncedFile.replace(data.resolve(RESULT), WireJson.write(result));
+      SyncedFile.replace(dataDirectory.resolve(RESULT_FILE), WireJson.write(result));
     } finally {
       Files.deleteIfExists(running);
     }
-    return PAUSE;
+    return POLL_INTERVAL;
   }
 
   @Override

@@ -21,24 +21,24 @@ import java.util.function.UnaryOperator;
  * cluster. Standby masters of 1.2.0 never know the format. This release sends nothing here.
  */
 record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
-  void addTo(Routes routes, UnaryOperator<KeyRoute> answering) {
+  void addTo(Routes routes, UnaryOperator<KeyRoute> withErrorHandling) {
     routes
         .patchKey(
             KvProtocol.VALUES_ROUTE,
-            answering.apply(this::change),
+            withErrorHandling.apply(this::change),
             "ttl",
-            KvProtocol.UNDO,
-            KvProtocol.TAGS,
-            KvProtocol.LOCK,
+            KvProtocol.UNDO_PARAMETER,
+            KvProtocol.TAGS_PARAMETER,
+            KvProtocol.LOCK_PARAMETER,
             KvProtocol.BYPASS_GOVERNANCE_PARAMETER,
-            KvProtocol.VERSION)
+            KvProtocol.VERSION_PARAMETER)
         .deleteKey(
             KvProtocol.VALUES_ROUTE,
-            answering.apply(this::delete),
-            KvProtocol.FOREVER,
+            withErrorHandling.apply(this::delete),
+            KvProtocol.DELETE_FOREVER_PARAMETER,
             KvProtocol.HOLD_PARAMETER,
             KvProtocol.HELD_PARAMETER,
-            KvProtocol.REMOVAL);
+            KvProtocol.REMOVAL_HEADER);
   }
 
   private void delete(Exchange exchange, Key key) {
@@ -46,14 +46,14 @@ record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
     Optional<Removal> named =
         exchange
             .query()
-            .get(KvProtocol.REMOVAL)
-            .or(() -> exchange.header(KvProtocol.REMOVAL))
+            .get(KvProtocol.REMOVAL_HEADER)
+            .or(() -> exchange.header(KvProtocol.REMOVAL_HEADER))
             .map(Removal::parse);
     if (named.filter(removal -> removal.kind() == Removal.Kind.PURGE).isPresent()) {
       control.requireSecretIfLocksExist(exchange);
     }
     if (named.isPresent() || exchange.query().flag(KvProtocol.HELD_PARAMETER)) {
-      values.remove(exchange, key, named.orElse(Removal.HELD));
+      values.remove(exchange, key, named.orElse(Removal.OF_HELD_VALUES));
     } else {
       values.delete(exchange, key);
     }
@@ -61,13 +61,14 @@ record RoutesOfFormat5(KeysOfWorker keys, AccessControl control) {
 
   private void change(Exchange exchange, Key key) throws IOException {
     ValueHandler values = new ValueHandler(keys.keys(key.slot()));
-    if (exchange.query().flag(KvProtocol.UNDO)) {
+    if (exchange.query().flag(KvProtocol.UNDO_PARAMETER)) {
       values.undo(exchange, key);
-    } else if (exchange.query().flag(KvProtocol.TAGS)) {
+    } else if (exchange.query().flag(KvProtocol.TAGS_PARAMETER)) {
       String tags = exchange.header(RepresentationFields.TAGS).orElse("");
       values.change(exchange, new KeyCall.Tag(key, ValueHandler.version(exchange), tags));
-    } else if (exchange.query().get(KvProtocol.LOCK).isPresent()) {
-      ObjectLock lock = ObjectLock.parse(exchange.query().get(KvProtocol.LOCK).orElseThrow());
+    } else if (exchange.query().get(KvProtocol.LOCK_PARAMETER).isPresent()) {
+      ObjectLock lock =
+          ObjectLock.parse(exchange.query().get(KvProtocol.LOCK_PARAMETER).orElseThrow());
       Optional<VersionId> id = ValueHandler.version(exchange);
       values.change(
           exchange,

@@ -16,7 +16,7 @@ final class SlotEvents {
   /** The slots as last logged; null before the first line. */
   private BitSet loggedSlots;
 
-  private BitSet seen;
+  private BitSet slotsAtLastHeartbeat;
 
   /** Compares the slots that are here with the last ones; called with each heartbeat. */
   synchronized void observe(List<SlotRange> owned) {
@@ -25,7 +25,7 @@ final class SlotEvents {
     if (loggedSlots == null) {
       LOGGER.info("This worker owns {} slots", now.cardinality());
       loggedSlots = now;
-    } else if (now.equals(seen) && !now.equals(loggedSlots)) {
+    } else if (now.equals(slotsAtLastHeartbeat) && !now.equals(loggedSlots)) {
       BitSet taken = (BitSet) now.clone();
       taken.andNot(loggedSlots);
       BitSet given = (BitSet) loggedSlots.clone();
@@ -37,6 +37,6 @@ final class SlotEvents {
           now.cardinality());
       loggedSlots = now;
     }
-    seen = now;
+    slotsAtLastHeartbeat = now;
   }
 }

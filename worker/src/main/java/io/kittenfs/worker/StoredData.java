@@ -73,8 +73,8 @@ final class StoredData {
   }
 
   /** Whether a store without other copies refuses writes, because its disk failed. */
-  boolean hasFailed(OpenableStore own) {
-    return own.hasFailed()
+  boolean hasFailed(OpenableStore nodeLocalStore) {
+    return nodeLocalStore.hasFailed()
         || replicas.solo().filter(solo -> solo.state() == ReplicaState.STOPPED).isPresent();
   }
 
@@ -83,14 +83,17 @@ final class StoredData {
    *
    * @throws KittenException UNAVAILABLE while its store of node-local keys is closed
    */
-  UsageStats usageStats(OpenableStore own) {
+  UsageStats usageStats(OpenableStore nodeLocalStore) {
     UsageStats figures =
-        own.applyIfOpen(NodeLocalEntries::usageStats).orElseThrow(OpenableStore::closed);
+        nodeLocalStore
+            .applyIfOpen(NodeLocalEntries::usageStats)
+            .orElseThrow(OpenableStore::closedException);
     for (Replica replica : replicas.all()) {
       UsageStats before = figures;
       figures =
           replica
-              .ask(store -> NodeLocalEntries.withCluster(before, store, replica.leads()))
+              .applyIfOpen(
+                  store -> NodeLocalEntries.plusClusterStore(before, store, replica.leads()))
               .orElse(before);
     }
     return figures;
@@ -101,10 +104,10 @@ final class StoredData {
   }
 
   /** What takes the space on the disk. */
-  SpaceUse spaceUse(OpenableStore own) {
-    SpaceUse use = own.applyIfOpen(Store::spaceUse).orElse(SpaceUse.NONE);
+  SpaceUse spaceUse(OpenableStore nodeLocalStore) {
+    SpaceUse use = nodeLocalStore.applyIfOpen(Store::spaceUse).orElse(SpaceUse.NONE);
     for (Replica replica : replicas.all()) {
-      use = use.plus(replica.ask(Store::spaceUse).orElse(SpaceUse.NONE));
+      use = use.plus(replica.applyIfOpen(Store::spaceUse).orElse(SpaceUse.NONE));
     }
     for (Replica replica : replicas.replicated()) {
       use = use.plus(SpaceUse.ofLogs(manager.logBytes(replica.group().id())));
@@ -113,54 +116,56 @@ final class StoredData {
   }
 
   /** How many values on the disk are damaged and have no other copy. */
-  long corruptValueCount(OpenableStore own) {
-    return own.applyIfOpen(Store::damagedValues).orElse(0L)
-        + replicas.solo().flatMap(solo -> solo.ask(Store::damagedValues)).orElse(0L)
-        + replicas.all().stream().mapToLong(copy -> copy.ask(Store::lostValues).orElse(0L)).sum();
+  long corruptValueCount(OpenableStore nodeLocalStore) {
+    return nodeLocalStore.applyIfOpen(Store::damagedValues).orElse(0L)
+        + replicas.solo().flatMap(solo -> solo.applyIfOpen(Store::damagedValues)).orElse(0L)
+        + replicas.all().stream()
+            .mapToLong(copy -> copy.applyIfOpen(Store::lostValues).orElse(0L))
+            .sum();
   }
 
   /** The part of a heartbeat that describes the disk. */
-  DiskReport diskSpace(
-      OpenableStore own,
+  DiskReport diskReport(
+      OpenableStore nodeLocalStore,
       boolean isFull,
       boolean hasStalled,
       boolean isEncrypted,
       List<DiskFault> faults) {
-    SpaceUse use = spaceUse(own);
+    SpaceUse use = spaceUse(nodeLocalStore);
     return new DiskReport(
-        disk.free(),
-        disk.size(),
-        disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.backlogBytes()),
-        corruptValueCount(own),
+        disk.freeBytes(),
+        disk.sizeBytes(),
+        disk.checkNearlyFull(guard.keptBytes() + guard.deadBytes(), guard.compactionBacklogBytes()),
+        corruptValueCount(nodeLocalStore),
         isFull,
-        hasFailed(own) || disk.hasFailed(),
+        hasFailed(nodeLocalStore) || disk.hasFailed(),
         use,
-        disk.minFree(),
+        disk.minFreeBytes(),
         hasStalled,
         cache.stats(),
         isEncrypted,
-        cautiousClock.behind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
+        cautiousClock.lagBehind(clock.instant()).truncatedTo(ChronoUnit.MINUTES).toMillis(),
         load(use),
         faults,
-        housekeeping(own));
+        housekeeping(nodeLocalStore));
   }
 
   /**
    * Combines the state of background maintenance of all stores with the recent jumps of the clock,
    * for a heartbeat. A store that is closed counts as not verified.
    */
-  private Housekeeping housekeeping(OpenableStore own) {
+  private Housekeeping housekeeping(OpenableStore nodeLocalStore) {
     Instant old = clock.instant().minus(CLOCK_JUMP_REPORT_PERIOD);
     Housekeeping all =
         replicas.all().stream()
-            .map(replica -> replica.ask(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
+            .map(replica -> replica.applyIfOpen(Store::housekeeping).orElse(Housekeeping.UNKNOWN))
             .reduce(
-                own.applyIfOpen(Store::housekeeping).orElse(Housekeeping.UNKNOWN),
+                nodeLocalStore.applyIfOpen(Store::housekeeping).orElse(Housekeeping.UNKNOWN),
                 Housekeeping::plus)
             .with(earlyRemovals.get())
             .withoutJumpBefore(cautiousClock.confirmedAt().filter(old::isBefore).orElse(old));
     return cautiousClock
-        .farJump()
+        .implausibleForwardJump()
         .map(jump -> all.withJumpAhead(jump, clock.instant()))
         .orElse(all);
   }
@@ -169,12 +174,15 @@ final class StoredData {
     Map<Integer, Long> slots = new HashMap<>();
     int count = 0;
     for (Replica replica : replicas.all()) {
-      replica.run(
+      replica.runIfOpen(
           store ->
               store.bytesBySlot().forEach((slot, bytes) -> slots.merge(slot, bytes, Long::sum)));
-      count += identity.view().slots().count(replica.group().id());
+      count += identity.view().slots().slotCountOf(replica.group().id());
     }
     return disk.load(
-        slots, count, guard.room(), guard.keptBytes() + use.reclaiming() + cache.stats().bytes());
+        slots,
+        count,
+        guard.writableBytes(),
+        guard.keptBytes() + use.reclaiming() + cache.stats().bytes());
   }
 }

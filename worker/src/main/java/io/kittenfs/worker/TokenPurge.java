@@ -63,10 +63,10 @@ public record TokenPurge(ClusterKeys keys) {
         }
         VersionEntry entry = item.get().entry().orElseThrow();
         VersionDetails details = item.get().details().orElse(VersionDetails.NONE);
-        Origin.Added sent =
+        Origin.BackupRestore sent =
             details.added() != null
                 ? details.added()
-                : new Origin.Added(
+                : new Origin.BackupRestore(
                     Strings.nullToEmpty(entry.storedBy()), details.storedAt(entry).toEpochMilli());
         if (isCoveredByOrder(order, sent, item.get())) {
           tokens.add(sent.by());
@@ -96,7 +96,7 @@ public record TokenPurge(ClusterKeys keys) {
    * covered.
    */
   private static boolean isCoveredByOrder(
-      Order order, Origin.Added sent, VersionListing.Item item) {
+      Order order, Origin.BackupRestore storedByAndAt, VersionListing.Item item) {
     long since = order.since().toEpochMilli();
     boolean wasThere =
         item.details()
@@ -107,16 +107,18 @@ public record TokenPurge(ClusterKeys keys) {
                     origin.spans().stream()
                         .anyMatch(span -> !span.isEmpty() && span.from() < since))
             .isPresent();
-    return sent.at() >= since && !wasThere && RequestNotes.Sender.isNamed(sent.by(), order.token());
+    return storedByAndAt.at() >= since
+        && !wasThere
+        && RequestNotes.Sender.isNamed(storedByAndAt.by(), order.token());
   }
 
   /**
    * Removes the oldest entries first, so that none of them becomes the present version meanwhile.
    */
-  private void remove(Order order, List<KeyCall> step) {
+  private void remove(Order order, List<KeyCall> deletions) {
     if (!order.dryRun()) {
-      keys.runAll(Lists.reverse(step)).forEach(KeyOutcome::orThrow);
+      keys.runAll(Lists.reverse(deletions)).forEach(KeyOutcome::orThrow);
     }
-    step.clear();
+    deletions.clear();
   }
 }

@@ -39,29 +39,30 @@ record WorkerFacts(
   }
 
   /** The answer to {@code GET /stats}. */
-  WorkerStats stats(OpenableStore own, ClusterParts cluster) {
+  WorkerStats stats(OpenableStore nodeLocalStore, ClusterParts cluster) {
     return new WorkerStats(
         identity.index().orElse(null),
-        own.isOpen() ? "open" : "closed",
-        url.last().toString(),
+        nodeLocalStore.isOpen() ? "open" : "closed",
+        url.lastFoundUrl().toString(),
         registration.map(it -> WireName.of(it.status().state())).orElse(null),
         NodeVersion.text(),
         stores.engine().name(),
         WireName.of(stores.fsync()),
         startedAt,
         Duration.between(startedAt, stores.clock().instant()).toSeconds(),
-        disk.free(),
-        disk.size(),
-        cluster.stored().spaceUse(own),
-        cluster.stored().cacheStats(),
-        cluster.stored().corruptValueCount(own),
-        own.uses(),
-        own.applyIfOpen(store -> WorkerStats.NodeLocal.of(store.stats()))
+        disk.freeBytes(),
+        disk.sizeBytes(),
+        cluster.storedData().spaceUse(nodeLocalStore),
+        cluster.storedData().cacheStats(),
+        cluster.storedData().corruptValueCount(nodeLocalStore),
+        nodeLocalStore.activeUses(),
+        nodeLocalStore
+            .applyIfOpen(store -> WorkerStats.NodeLocal.of(store.stats()))
             .orElse(WorkerStats.NodeLocal.CLOSED),
         cluster
             .replicas()
             .solo()
-            .flatMap(solo -> solo.ask(store -> WorkerStats.Cluster.of(store.slots().all())))
+            .flatMap(solo -> solo.applyIfOpen(store -> WorkerStats.Cluster.of(store.slots().all())))
             .orElse(WorkerStats.Cluster.CLOSED),
         identity.view().copies(),
         stores.clock().skew().map(ClockSkew::millis).orElse(null),
@@ -80,7 +81,7 @@ record WorkerFacts(
     UsageStats held = page.figures();
     return new WorkerEntries(
         identity.index().orElse(null),
-        url.last().toString(),
+        url.lastFoundUrl().toString(),
         MemberState.UP,
         held.keys(),
         held.bytes(),

@@ -25,10 +25,10 @@ import picocli.CommandLine.ParameterException;
 
 /** The flags of a worker. Not changed after parsing. */
 final class WorkerOptions {
-  private static final long MIN_MOVE_RATE = 1000;
-  private static final long MIN_LOG_KEPT = 16_000_000;
+  private static final long MIN_MOVE_BYTES_PER_SECOND = 1000;
+  private static final long MIN_LOG_KEPT_BYTES = 16_000_000;
   private static final int MAX_PORT = 65_535;
-  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
   @Mixin private NodeOptions node = new NodeOptions();
 
@@ -164,33 +164,33 @@ final class WorkerOptions {
    */
   WorkerSettings settings(Path home) {
     node.check();
-    if (moveRate < MIN_MOVE_RATE) {
+    if (moveRate < MIN_MOVE_BYTES_PER_SECOND) {
       throw node.flagError(
           "--move-rate",
           "must be at least 1kB, such as 64MB. To stop moves, use DELETE /rebalance.");
     }
-    if (capacity != null && capacity / 2 <= node.minFree()) {
+    if (capacity != null && capacity / 2 <= node.minFreeBytes()) {
       throw node.flagError("--capacity", "must be more than twice --min-free, such as 500GB.");
     }
     if (raftPort < 0 || raftPort > MAX_PORT) {
       throw node.flagError("--raft-port", "must be a number from 0 to " + MAX_PORT + ".");
     }
-    if (logKept < MIN_LOG_KEPT) {
+    if (logKept < MIN_LOG_KEPT_BYTES) {
       throw node.flagError("--log-kept", "must be at least 16MB, such as 8GiB.");
     }
     if (zone != null && !zone.matches("[A-Za-z0-9._-]{1,253}")) {
       throw node.flagError(
           "--zone", "must consist of letters, digits, dots, - and _, such as rack-1.");
     }
-    Optional<NodeUrl> advertise = node.advertise();
+    Optional<NodeUrl> advertise = node.advertisedUrl();
     return new WorkerSettings(
         node.http(advertise.map(NodeUrl::host)),
-        dataPlace(),
+        dataDirectory(),
         masters.stream().map(url -> node.url("--master", url.strip())).toList(),
         advertise,
         node.engine(),
         node.fsync(),
-        node.minFree(),
+        node.minFreeBytes(),
         capacity == null ? OptionalLong.empty() : OptionalLong.of(capacity),
         BodyRules.withImports(
             maxValue == null ? Long.MAX_VALUE : maxValue,
@@ -203,7 +203,7 @@ final class WorkerOptions {
         cacheSize,
         startWithoutMaster,
         node.protection().trustsNetwork(),
-        HEARTBEAT,
+        HEARTBEAT_INTERVAL,
         Optional.ofNullable(zone).map(Ascii::toLowerCase));
   }
 
@@ -211,9 +211,9 @@ final class WorkerOptions {
     return node.protection();
   }
 
-  private DataDirectory dataPlace() {
+  private DataDirectory dataDirectory() {
     if (dataPool == null) {
-      return new DataDirectory.OneDirectory(node.data());
+      return new DataDirectory.OneDirectory(node.dataDirectory());
     }
     if (node.isGiven("--data")) {
       throw node.flagError(

@@ -80,7 +80,7 @@ final class WorkerParts {
       // The worker need not wait until a master has compared its clock with the others. Without a
       // master, that never happens. Without an index, the worker has no slots, and gets its first
       // ones only from a master that has made the comparison.
-      clock.stopWaiting();
+      clock.stopWaitingForComparison();
     }
     client =
         opened.register(
@@ -104,21 +104,22 @@ final class WorkerParts {
     SpaceGuard space =
         new SpaceGuard(
             onDisk.equals(data)
-                ? disk::free
-                : () -> Math.min(disk.free(), machine.fileSystems().free(data)),
+                ? disk::freeBytes
+                : () -> Math.min(disk.freeBytes(), machine.fileSystems().freeBytes(data)),
             settings.minFree());
     space.setHealthCheck(supervision.health());
     stores = storeOpener(data, engine, cautious, space);
   }
 
   private void warnIfCertificateLacksHost() {
-    if (!tls.isFor(url.last().host()) && !settings.http().tls().takesOwnUnchecked()) {
+    if (!tls.isValidForHost(url.lastFoundUrl().host())
+        && !settings.http().tls().takesOwnUnchecked()) {
       LoggerFactory.getLogger(WorkerServer.class)
           .warn(
               "The certificate does not name {}, where other nodes reach this worker, so they"
                   + " will refuse to connect. Create one that does, or set --advertise to a name"
                   + " that it has",
-              url.last().host());
+              url.lastFoundUrl().host());
     }
   }
 

@@ -61,15 +61,15 @@ final class WorkerRoutes {
     routes
         .openTo(Access.NODES)
         .delete("/clear", this::clear)
-        .changingGet("/close", this::close)
+        .mutatingGetAndPost("/close", this::close)
         .post("/heartbeat", this::refuseHeartbeat);
     routes
         .postWithoutBody("/worker/{index}", this::open)
-        .changingGet("/clone/{index}", clones::cloneFrom, "replace")
+        .mutatingGetAndPost("/clone/{index}", clones::cloneFrom, "replace")
         .get("/export", clones::export)
         .get("/entries", exchange -> nodeLocal.with(store -> entries(exchange, store)))
-        .delete("/entries/{hash}", this::deleteHash)
-        .get("/gets", this::gets);
+        .delete("/entries/{hash}", this::deleteKeyByHash)
+        .get("/gets", this::listAllWorkersEntries);
     routes
         .openTo(Access.PER_UNCOUNTED_KEY)
         .putKey(
@@ -77,8 +77,8 @@ final class WorkerRoutes {
             values::tryPut,
             values::put,
             "ttl",
-            KvProtocol.MODIFIED_AT,
-            KvProtocol.EXPIRES_AT);
+            KvProtocol.MODIFIED_AT_PARAMETER,
+            KvProtocol.EXPIRES_AT_PARAMETER);
     routes
         .openTo(Access.PER_KEY)
         .getValue(
@@ -89,7 +89,7 @@ final class WorkerRoutes {
     routes
         .openTo(Access.READERS)
         .getOrRedirectToPage(
-            "/", this::self, () -> facts.master().map(url -> url + "/").orElse("/kv/"))
+            "/", this::describeWorker, () -> facts.master().map(url -> url + "/").orElse("/kv/"))
         .get("/getindex", exchange -> answer(exchange, identity.index().orElse(null)))
         .get("/map", exchange -> answer(exchange, ClusterMap.of(identity.view())))
         .get("/stats", exchange -> answer(exchange, facts.stats(nodeLocal, cluster)))
@@ -98,7 +98,7 @@ final class WorkerRoutes {
         .openTo(Access.EVERYBODY)
         .getHealth(exchange -> answer(exchange, identity.health()))
         .getReady(this::ready)
-        .getReadyHere(this::requireServing);
+        .getLocalReadiness(this::requireServing);
   }
 
   private void answer(Exchange exchange, Object document) throws IOException {
@@ -123,7 +123,7 @@ final class WorkerRoutes {
   private void requireServing() {
     requireReady();
     if (facts.master().isPresent()) {
-      cluster.serving().requireServing();
+      cluster.servingCheck().requireServing();
     }
   }
 
@@ -131,7 +131,7 @@ final class WorkerRoutes {
     if (!nodeLocal.isOpen()) {
       return "This worker's store is closed. Open it with POST /worker/INDEX on this worker.";
     }
-    if (cluster.stored().hasFailed(nodeLocal) || facts.disk().hasFailed()) {
+    if (cluster.storedData().hasFailed(nodeLocal) || facts.disk().hasFailed()) {
       return "This worker's disk failed, so it refuses writes. See its log for the cause, repair"
           + " the disk, then restart the worker.";
     }
@@ -146,7 +146,7 @@ final class WorkerRoutes {
       return "This worker's store of cluster keys is not open. If this lasts, see the worker's log"
           + " for the cause.";
     }
-    if (identity.view().slots().count(SlotTable.NOBODY) > 0) {
+    if (identity.view().slots().slotCountOf(SlotTable.NO_OWNER) > 0) {
       return "Some slots of the cluster have no owner yet.";
     }
     return whyReplicasNotReady();
@@ -184,7 +184,7 @@ final class WorkerRoutes {
   }
 
   /** Describes this worker. */
-  private void self(Exchange exchange) throws IOException {
+  private void describeWorker(Exchange exchange) throws IOException {
 
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("node", "worker");
@@ -206,7 +206,7 @@ final class WorkerRoutes {
   }
 
   private void open(Exchange exchange) throws IOException {
-    identity.claim(NamedIds.workerInPath(exchange));
+    identity.claimIndex(NamedIds.workerInPath(exchange));
     nodeLocal.open();
     cluster.manager().open();
     Map<String, Object> document = new LinkedHashMap<>();
@@ -236,7 +236,7 @@ final class WorkerRoutes {
     answer(exchange, NodeLocalEntries.page(store, exchange));
   }
 
-  private void deleteHash(Exchange exchange) throws IOException {
+  private void deleteKeyByHash(Exchange exchange) throws IOException {
     String hash = exchange.pathParameter("hash");
     nodeLocal.with(
         store -> {
@@ -245,7 +245,7 @@ final class WorkerRoutes {
         });
   }
 
-  private void gets(Exchange exchange) throws IOException {
+  private void listAllWorkersEntries(Exchange exchange) throws IOException {
     int limit = NodeLocalEntries.limit(exchange);
     Optional<NodeAddress> master = facts.master().map(NodeAddress::ofMaster);
     if (master.isPresent()) {

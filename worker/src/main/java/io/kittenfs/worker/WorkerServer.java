@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /** A running worker: its parts wired together. Safe for use by many threads. */
 public final class WorkerServer implements Closeable {
-  private final Closer opened;
+  private final Closer openedResources;
   private final WorkerParts parts;
   private final OpenableStore nodeLocal;
   private final ClusterParts cluster;
@@ -45,54 +45,55 @@ public final class WorkerServer implements Closeable {
   /** Empty for a worker without a master, and during the start. */
   private volatile Optional<Registration> registration = Optional.empty();
 
-  private WorkerServer(Closer opened, WorkerParts parts, Consumer<String> mustStop)
+  private WorkerServer(Closer openedResources, WorkerParts parts, Consumer<String> mustStop)
       throws IOException {
-    this.opened = opened;
+    this.openedResources = openedResources;
     this.parts = parts;
-    nodeLocal = opened.register(new OpenableStore(parts.stores::openNodeLocal, parts.scheduler));
+    nodeLocal =
+        openedResources.register(new OpenableStore(parts.stores::openNodeLocal, parts.scheduler));
     nodeLocal.open();
     cluster =
-        opened.register(
+        openedResources.register(
             new ClusterParts(parts, () -> registration.ifPresent(Registration::heartbeatSoon)));
     parts.keys = cluster.client();
     cluster.manager().open();
-    StoredData stored = cluster.stored();
-    opened.register(
+    StoredData stored = cluster.storedData();
+    openedResources.register(
         parts.disk.startMeasuringUse(
             () -> WorkerDisk.totalBytes(stored.spaceUse(nodeLocal)) + stored.cacheStats().bytes(),
             parts.scheduler));
-    opened.register(parts.machine.local().add(cluster.keys()));
+    openedResources.register(parts.machine.local().add(cluster.keys()));
     registration = newRegistration(mustStop);
-    http = opened.register(serve());
+    http = openedResources.register(serve());
     // Registered after the server, so it runs before the server closes: other workers take over
     // the leadership while the requests in flight finish.
-    opened.register(cluster::resignAll);
+    openedResources.register(cluster::handOverAllLeaderships);
     LoggerFactory.getLogger(WorkerServer.class)
         .info(
             "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",
             NodeVersion.withJava(),
-            parts.url.last(),
+            parts.url.lastFoundUrl(),
             parts.identity.index().map(index -> "index " + index).orElse("no index yet"),
             parts.stores.data(),
             parts.stores.engine().name(),
             WireName.of(parts.settings.fsync()));
-    registration.map(opened::register).ifPresent(Registration::start);
-    opened.register(parts.stores.limitWaitForClock()::cancel);
+    registration.map(openedResources::register).ifPresent(Registration::start);
+    openedResources.register(parts.stores.limitWaitForClock()::cancel);
     cluster.start();
     TokenPurge purge = new TokenPurge(new RoutedKeys(cluster.client()));
-    opened.register(new PurgeOrders(parts.stores.data(), purge, parts.scheduler)).start();
+    openedResources.register(new PurgeOrders(parts.stores.data(), purge, parts.scheduler)).start();
   }
 
-  private Optional<Registration> newRegistration(Consumer<String> mustStop) {
+  private Optional<Registration> newRegistration(Consumer<String> onMustStop) {
     RegistrationHooks hooks =
         new RegistrationHooks(
             parts.url::findAgain,
-            () -> cluster.stored().usageStats(nodeLocal),
+            () -> cluster.storedData().usageStats(nodeLocal),
             () -> cluster.report(nodeLocal),
             cluster::onHeartbeatReply,
-            mustStop);
-    Registration.Pace pace =
-        Registration.Pace.every(
+            onMustStop);
+    Registration.HeartbeatTiming pace =
+        Registration.HeartbeatTiming.every(
             parts.settings.heartbeat(), new Jitter(parts.machine.base().random()));
     return cluster
         .masters()
@@ -119,7 +120,7 @@ public final class WorkerServer implements Closeable {
             parts.disk,
             parts.clock.instant());
     TokenUses uses =
-        opened.register(
+        openedResources.register(
             new TokenUses(
                 report ->
                     cluster
@@ -155,21 +156,22 @@ public final class WorkerServer implements Closeable {
   /**
    * Binds the port, opens the stores, starts to answer requests and, with a master, to register.
    *
-   * @param mustStop called on its own thread, with a message for the operator, when the master says
-   *     that this worker must stop
+   * @param onMustStop called on its own thread, with a message for the operator, when the master
+   *     says that this worker must stop
    * @throws IOException when the data directory cannot be used
    * @throws KittenException when another process uses the directory or the port
    */
   public static WorkerServer start(
-      WorkerSettings settings, InstantSource clock, Consumer<String> mustStop) throws IOException {
-    return start(settings, clock, mustStop, WorkerMachine.ofSystem());
+      WorkerSettings settings, InstantSource clock, Consumer<String> onMustStop)
+      throws IOException {
+    return start(settings, clock, onMustStop, WorkerMachine.ofSystem());
   }
 
   /** Starts a worker on the given machine, whose other nodes use the worker's stores directly. */
   public static WorkerServer start(
       WorkerSettings settings,
       InstantSource clock,
-      Consumer<String> mustStop,
+      Consumer<String> onMustStop,
       WorkerMachine machine)
       throws IOException {
     DiskHealth unchecked =
@@ -177,7 +179,7 @@ public final class WorkerServer implements Closeable {
     return start(
         settings,
         clock,
-        mustStop,
+        onMustStop,
         machine,
         new Supervision(unchecked, Optional.empty(), true, directory -> {}));
   }
@@ -195,14 +197,14 @@ public final class WorkerServer implements Closeable {
   static WorkerServer start(
       WorkerSettings settings,
       InstantSource clock,
-      Consumer<String> mustStop,
+      Consumer<String> onMustStop,
       WorkerMachine machine,
       Supervision supervision)
       throws IOException {
     Closer opened = Closer.create();
     try {
       return new WorkerServer(
-          opened, new WorkerParts(settings, clock, machine, supervision, opened), mustStop);
+          opened, new WorkerParts(settings, clock, machine, supervision, opened), onMustStop);
     } catch (IOException | RuntimeException e) {
       try (opened) {
         throw e;
@@ -217,8 +219,8 @@ public final class WorkerServer implements Closeable {
    * @throws KittenException CONFLICT, with the ways to upgrade
    */
   public static void requireSupportedPeers(
-      WorkerSettings settings, Path data, WorkerMachine machine) throws IOException {
-    Optional<ClusterView> view = ReleaseCheck.viewToCheck(data);
+      WorkerSettings settings, Path dataDirectory, WorkerMachine machine) throws IOException {
+    Optional<ClusterView> view = ReleaseCheck.viewToCheck(dataDirectory);
     if (view.isEmpty()) {
       return;
     }
@@ -240,7 +242,7 @@ public final class WorkerServer implements Closeable {
 
   /** The URL under which other nodes reach this worker. */
   public String url() {
-    return parts.url.last().toString();
+    return parts.url.lastFoundUrl().toString();
   }
 
   /** This worker's view of its cluster. */
@@ -257,7 +259,7 @@ public final class WorkerServer implements Closeable {
    * StoredData#hasFailed}).
    */
   boolean hasFailed() {
-    return cluster.stored().hasFailed(nodeLocal);
+    return cluster.storedData().hasFailed(nodeLocal);
   }
 
   /** This worker's stores of cluster keys. */
@@ -289,6 +291,6 @@ public final class WorkerServer implements Closeable {
    */
   @Override
   public void close() throws IOException {
-    opened.close();
+    openedResources.close();
   }
 }

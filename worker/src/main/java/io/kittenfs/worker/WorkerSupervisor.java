@@ -44,10 +44,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class WorkerSupervisor implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(WorkerSupervisor.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
   private static final int RETRY_ROUNDS = 60;
-  private static final Backoff BACKOFF = new Backoff(INTERVAL, Duration.ofSeconds(16));
-  private static final Duration SLOW_START = Duration.ofSeconds(10);
+  private static final Backoff BACKOFF = new Backoff(CHECK_INTERVAL, Duration.ofSeconds(16));
+  private static final Duration SLOW_START_THRESHOLD = Duration.ofSeconds(10);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final WorkerSettings settings;
@@ -68,20 +68,20 @@ public final class WorkerSupervisor implements Closeable {
   private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
 
   /** The worker's directory; null until a pool has chosen one. */
-  private volatile Path data;
+  private volatile Path dataDirectory;
 
   private volatile Optional<Integer> index = Optional.empty();
   private volatile Optional<Overlay> overlay = Optional.empty();
-  private volatile OptionalLong openingSince = OptionalLong.empty();
-  private volatile OptionalLong stoppingSince = OptionalLong.empty();
+  private volatile OptionalLong openingSinceNanos = OptionalLong.empty();
+  private volatile OptionalLong stoppingSinceNanos = OptionalLong.empty();
   private volatile boolean isRemoved;
 
   // After the first start, only the queue uses these fields.
   private PinnedDirectory pinned;
   private UUID uuid;
-  private Optional<DiskFault> reported = Optional.empty();
-  private Duration pause = INTERVAL;
-  private boolean isRefused;
+  private Optional<DiskFault> reportedFault = Optional.empty();
+  private Duration pause = CHECK_INTERVAL;
+  private boolean isRefusedByMaster;
 
   /**
    * Whether the disk has had a fault since the worker started. If so, that fault explains a failed
@@ -97,7 +97,7 @@ public final class WorkerSupervisor implements Closeable {
   private long roundsUntilRestart = RETRY_ROUNDS;
 
   private long failedRounds;
-  private long roundsUntilMerge;
+  private long roundsUntilOverlayMerge;
 
   /** Receives what happens to the worker, on any thread. */
   public interface Listener {
@@ -131,30 +131,34 @@ public final class WorkerSupervisor implements Closeable {
     this.clock = clock;
     this.machine = machine;
     this.listener = listener;
-    this.data = settings.data() instanceof DataDirectory.OneDirectory one ? one.path() : null;
+    this.dataDirectory =
+        settings.data() instanceof DataDirectory.OneDirectory one ? one.path() : null;
     this.trialWriteBytes =
         (int)
             Longs.constrainToRange(
-                settings.minFree() / 2, 2L * DiskHealth.MIN_BYTES, DiskHealth.OPENING_BYTES);
+                settings.minFree() / 2,
+                2L * DiskHealth.MIN_FREE_BYTES,
+                DiskHealth.FREE_BYTES_TO_OPEN_DATABASES);
     this.queue = new TaskQueue(machine.base().scheduler(), "disk-watch");
-    this.job = queue.job(INTERVAL, this::step);
-    this.health = new DiskHealth(machine.fileSystems(), this::now, job::wake);
+    this.job = queue.newJob(CHECK_INTERVAL, this::superviseOnce);
+    this.health = new DiskHealth(machine.fileSystems(), this::nowNanos, job::wake);
     machine.local().addDisk(() -> fault().stream().toList());
   }
 
-  private long now() {
+  private long nowNanos() {
     return machine.base().scheduler().nanoTime();
   }
 
   /**
    * Starts the only worker of a process, and throws as {@link WorkerServer#start} does.
    *
-   * @param checksPeers false if the caller has called {@link WorkerServer#requireSupportedPeers}
+   * @param checksPeerReleases false if the caller has called {@link
+   *     WorkerServer#requireSupportedPeers}
    */
-  public void start(boolean checksPeers) throws IOException {
-    open(settings, checksPeers);
+  public void start(boolean checksPeerReleases) throws IOException {
+    startWorker(settings, checksPeerReleases);
     firstStart.complete(null);
-    job.start(INTERVAL);
+    job.start(CHECK_INTERVAL);
   }
 
   /**
@@ -184,16 +188,16 @@ public final class WorkerSupervisor implements Closeable {
 
   /** The present fault of the worker's disk. Does not wait. */
   public Optional<DiskFault> fault() {
-    if (data == null || isRemoved) {
+    if (dataDirectory == null || isRemoved) {
       return Optional.empty();
     }
-    boolean isSlow = hasLastedLongerThan(openingSince, SLOW_START);
+    boolean isSlow = hasLastedLongerThan(openingSinceNanos, SLOW_START_THRESHOLD);
     String served =
         overlay
             .filter(any -> running().isPresent())
             .map(it -> " Its objects can be read, with the help of " + it.path() + ".")
             .orElse(
-                hasLastedLongerThan(stoppingSince, CLOSE_TIMEOUT)
+                hasLastedLongerThan(stoppingSinceNanos, CLOSE_TIMEOUT)
                     ? " Its worker does not stop, so restart KittenFS afterwards."
                     : "");
     return health
@@ -202,27 +206,27 @@ public final class WorkerSupervisor implements Closeable {
         .map(
             found ->
                 new DiskFault(
-                    worker().orElse(null),
+                    workerIndex().orElse(null),
                     directory().toString(),
                     found.cause(),
                     (found.detail() + served).strip(),
                     disk.isPresent()));
   }
 
-  private boolean hasLastedLongerThan(OptionalLong since, Duration limit) {
-    return since.isPresent() && now() - since.getAsLong() > limit.toNanos();
+  private boolean hasLastedLongerThan(OptionalLong sinceNanos, Duration limit) {
+    return sinceNanos.isPresent() && nowNanos() - sinceNanos.getAsLong() > limit.toNanos();
   }
 
-  private Optional<Integer> worker() {
-    return disk.isPresent() ? disk.get().worker() : index;
+  private Optional<Integer> workerIndex() {
+    return disk.isPresent() ? disk.get().workerIndex() : index;
   }
 
   private Path directory() {
-    return disk.map(ServerDisk::path).orElseGet(() -> data.toAbsolutePath().normalize());
+    return disk.map(ServerDisk::path).orElseGet(() -> dataDirectory.toAbsolutePath().normalize());
   }
 
-  private Duration step() throws IOException {
-    if (isRefused) {
+  private Duration superviseOnce() throws IOException {
+    if (isRefusedByMaster) {
       return Job.UNTIL_WOKEN;
     }
     WorkerServer worker = running.get();
@@ -231,9 +235,12 @@ public final class WorkerSupervisor implements Closeable {
     }
     Optional<Exception> failure =
         running().isPresent() || queue.isStopped() ? Optional.empty() : tryToStart();
-    pause = failure.isPresent() && health.hasFault(Cause.REFUSED) ? BACKOFF.after(pause) : INTERVAL;
+    pause =
+        failure.isPresent() && health.hasFault(Cause.REFUSED)
+            ? BACKOFF.pauseAfter(pause)
+            : CHECK_INTERVAL;
     updateDisk();
-    report();
+    reportFaultIfChanged();
     failure.ifPresentOrElse(firstStart::completeExceptionally, () -> firstStart.complete(null));
     return pause;
   }
@@ -244,15 +251,15 @@ public final class WorkerSupervisor implements Closeable {
       return true;
     }
     if (overlay.isPresent()) {
-      return roundsUntilMerge-- <= 0
+      return roundsUntilOverlayMerge-- <= 0
           && overlay.get().hasRoomToMerge(trialWriteBytes)
-          && health.tryWrite(data, trialWriteBytes).isEmpty();
+          && health.tryWrite(dataDirectory, trialWriteBytes).isEmpty();
     }
     boolean hasFailed = worker.hasFailed();
     if (hasFailed) {
       health.requestTrialWrite();
     }
-    Optional<Finding> fault = health.poll(data, trialWriteBytes);
+    Optional<Finding> fault = health.poll(dataDirectory, trialWriteBytes);
     hadFault |= health.fault().isPresent();
     if (fault.isPresent()) {
       return needsOverlay(worker.view());
@@ -266,15 +273,16 @@ public final class WorkerSupervisor implements Closeable {
 
   private boolean needsOverlay(ClusterView view) {
     return !health.hasFault(Cause.MISSING, Cause.REFUSED)
-        && !overlays().isEmpty()
-        && (view.copies() == 1 || view.slots().count(worker().orElseThrow()) > 0);
+        && !candidateOverlays().isEmpty()
+        && (view.copies() == 1 || view.slots().slotCountOf(workerIndex().orElseThrow()) > 0);
   }
 
   /** The places for an overlay, the best first. */
-  private List<Overlay> overlays() {
+  private List<Overlay> candidateOverlays() {
     return disk.stream()
-        .flatMap(own -> own.others().stream())
-        .flatMap(other -> worker().map(number -> Overlay.on(other, number, data)).stream())
+        .flatMap(own -> own.otherMountedDisks().stream())
+        .flatMap(
+            other -> workerIndex().map(number -> Overlay.on(other, number, dataDirectory)).stream())
         .toList();
   }
 
@@ -284,14 +292,14 @@ public final class WorkerSupervisor implements Closeable {
       if (!health.runWatchingForFreeze(this::isMounted)) {
         health.set(new Finding(Cause.MISSING));
       } else if (prepareDirectory()) {
-        open(settings.withData(overlay.map(Overlay::path).orElse(data)), false);
+        startWorker(settings.withData(overlay.map(Overlay::path).orElse(dataDirectory)), false);
         return Optional.empty();
       }
       DiskFault fault = fault().orElseThrow();
       return Optional.of(
           new KittenException(ErrorCode.UNAVAILABLE, fault.text() + " " + fault.remedy()));
     } catch (IOException | RuntimeException e) {
-      LOGGER.debug("The worker of {} has not started", data, e);
+      LOGGER.debug("The worker of {} has not started", dataDirectory, e);
       boolean isReadError = Throwables.getCausalChain(e).toString().contains("Input/output error");
       String message =
           e instanceof FileSystemException || e.getMessage() == null
@@ -309,33 +317,35 @@ public final class WorkerSupervisor implements Closeable {
     if (disk.isPresent()) {
       return disk.get().isMounted();
     }
-    return uuid == null || WorkerIdentity.uuidIn(data).equals(Optional.of(uuid));
+    return uuid == null || WorkerIdentity.uuidIn(dataDirectory).equals(Optional.of(uuid));
   }
 
   /** Creates or merges the overlay, as the disk demands. Returns whether the worker can run. */
   private boolean prepareDirectory() throws IOException {
-    Optional<WorkerIdentity.Saved> saved = WorkerIdentity.saved(data);
+    Optional<WorkerIdentity.SavedIndexAndView> saved = WorkerIdentity.readSaved(dataDirectory);
     if (saved.isEmpty()) {
-      Directories.create(data);
+      Directories.create(dataDirectory);
     }
     overlay = findOverlay();
     if (overlay.isPresent()) {
-      overlay.get().attach();
+      overlay.get().linkToWorkerDirectory();
     }
-    StartCheck.check(overlay.map(Overlay::path).orElse(data));
+    StartCheck.check(overlay.map(Overlay::path).orElse(dataDirectory));
     boolean isWritable =
-        health.runWatchingForFreeze(() -> health.tryWrite(data, trialWriteBytes)).isEmpty();
+        health
+            .runWatchingForFreeze(() -> health.tryWrite(dataDirectory, trialWriteBytes))
+            .isEmpty();
     if (overlay.isPresent() && isWritable) {
       merge(overlay.get());
     } else if (overlay.isEmpty()
         && !isWritable
         && saved.filter(it -> needsOverlay(it.view())).isPresent()) {
-      Overlay created = overlays().get(0);
+      Overlay created = candidateOverlays().get(0);
       created.create();
-      created.attach();
+      created.linkToWorkerDirectory();
       overlay = Optional.of(created);
     }
-    disk.ifPresent(own -> own.setOverlayHost(overlay.map(it -> it.path().getParent())));
+    disk.ifPresent(own -> own.setDiskWithOverlay(overlay.map(it -> it.path().getParent())));
     return isWritable || overlay.isPresent();
   }
 
@@ -344,14 +354,14 @@ public final class WorkerSupervisor implements Closeable {
    * directory alone is outdated.
    */
   private Optional<Overlay> findOverlay() throws IOException {
-    Optional<Path> host = disk.flatMap(ServerDisk::overlayHost);
-    if (host.isPresent() && !disk.orElseThrow().others().contains(host.get())) {
+    Optional<Path> host = disk.flatMap(ServerDisk::diskWithOverlay);
+    if (host.isPresent() && !disk.orElseThrow().otherMountedDisks().contains(host.get())) {
       throw new IOException(
           "Its latest changes are on "
               + host.get()
               + ". Mount that disk; or replace it, which gives those changes up");
     }
-    return overlays().stream().filter(Overlay::exists).findFirst();
+    return candidateOverlays().stream().filter(Overlay::exists).findFirst();
   }
 
   /**
@@ -364,57 +374,58 @@ public final class WorkerSupervisor implements Closeable {
     } catch (IOException e) {
       health.set(
           DiskHealth.explain(TrialWrite.isOutOfSpace(e) ? new TrialWrite.FullException(e) : e));
-      roundsUntilMerge = RETRY_ROUNDS;
+      roundsUntilOverlayMerge = RETRY_ROUNDS;
     }
     overlay = overlay.filter(Overlay::exists);
   }
 
-  private void open(WorkerSettings there, boolean checksPeers) throws IOException {
-    openingSince = OptionalLong.of(now());
+  private void startWorker(WorkerSettings workerSettings, boolean checksPeerReleases)
+      throws IOException {
+    openingSinceNanos = OptionalLong.of(nowNanos());
     try {
       WorkerServer started =
           WorkerServer.start(
-              there,
+              workerSettings,
               clock,
               reason -> queue.execute(() -> onRefusedByMaster(reason)),
               machine,
               new WorkerServer.Supervision(
-                  health, overlay.map(Overlay::data), checksPeers, this::onDirectoryLocked));
+                  health, overlay.map(Overlay::data), checksPeerReleases, this::onDirectoryLocked));
       uuid = started.identity().uuid();
       index = started.identity().index();
       running.set(started);
     } finally {
-      openingSince = OptionalLong.empty();
+      openingSinceNanos = OptionalLong.empty();
     }
     hadFault = false;
     if (queue.isStopped()) {
       stop();
     } else if (overlay.isEmpty()) {
-      health.takeSpareInodes(data);
+      health.takeSpareInodes(dataDirectory);
     }
   }
 
   private void onDirectoryLocked(Path directory) throws IOException {
     pinned = new PinnedDirectory(directory);
-    data = directory;
+    dataDirectory = directory;
   }
 
   private void stop() {
-    stoppingSince = OptionalLong.of(now());
+    stoppingSinceNanos = OptionalLong.of(nowNanos());
     try (WorkerServer worker = running.getAndSet(null)) {
       if (worker != null) {
         worker.deregister();
       }
     } catch (IOException | RuntimeException e) {
-      LOGGER.info("The worker of {} did not stop cleanly: {}", data, e.toString());
+      LOGGER.info("The worker of {} did not stop cleanly: {}", dataDirectory, e.toString());
     } finally {
-      stoppingSince = OptionalLong.empty();
+      stoppingSinceNanos = OptionalLong.empty();
     }
   }
 
   private void onRefusedByMaster(String reason) {
-    isRefused = true;
-    isRemoved = WorkerIdentity.wasRemoved(overlay.map(Overlay::path).orElse(data));
+    isRefusedByMaster = true;
+    isRemoved = WorkerIdentity.wasRemoved(overlay.map(Overlay::path).orElse(dataDirectory));
     health.set(new Finding(Cause.REFUSED, reason));
     // On another thread, because the listener may close this supervisor.
     machine.base().scheduler().threads("refused").execute(() -> listener.mustStop(reason));
@@ -431,7 +442,7 @@ public final class WorkerSupervisor implements Closeable {
         boolean unused =
             health.runWatchingForFreeze(
                 () -> {
-                  disk.get().update(index);
+                  disk.get().updateServerFiles(index);
                   return true;
                 });
       } catch (IOException e) {
@@ -441,12 +452,12 @@ public final class WorkerSupervisor implements Closeable {
     }
   }
 
-  private void report() {
+  private void reportFaultIfChanged() {
     Optional<DiskFault> fault = fault();
-    if (!fault.map(DiskFault::cause).equals(reported.map(DiskFault::cause))) {
+    if (!fault.map(DiskFault::cause).equals(reportedFault.map(DiskFault::cause))) {
       listener.changed(directory(), fault);
     }
-    reported = fault;
+    reportedFault = fault;
   }
 
   /**

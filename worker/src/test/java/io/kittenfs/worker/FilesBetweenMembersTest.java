@@ -177,7 +177,7 @@ class FilesBetweenMembersTest {
 
   @Test
   void whenTooMuchIsSentAlreadyItWaitsForItsTurn() throws IOException {
-    while (places.tryTake(true)) {
+    while (places.tryTakePermit(true)) {
       // Other files take all places.
     }
     AtomicBoolean hasWaited = new AtomicBoolean();

@@ -83,7 +83,8 @@ final class GroupMember implements AutoCloseable {
   static void replicate(BlobPeers peers, BlobContent blob, byte[] bytes) {
     peers
         .replicate(
-            new OutgoingBlob.Whole(blob, Optional.empty(), () -> new ByteArrayInputStream(bytes)))
+            new OutgoingBlob.CompleteBlob(
+                blob, Optional.empty(), () -> new ByteArrayInputStream(bytes)))
         .awaitMajority();
   }
 

@@ -61,7 +61,7 @@ final class SmallMaster implements AutoCloseable {
    * Assigns the slots between two neighbouring borders to each worker, the upper border excluded.
    */
   synchronized void assign(int... borders) {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     for (int worker = 0; worker < borders.length - 1; worker++) {
       for (int slot = borders[worker]; slot < borders[worker + 1]; slot++) {
         table.set(slot, worker, 1);
@@ -73,7 +73,7 @@ final class SmallMaster implements AutoCloseable {
 
   /** Reports a worker as the owner of this slot. */
   synchronized void give(int slot, int worker, long epoch) {
-    slots = slots.change().set(slot, worker, epoch).build();
+    slots = slots.toBuilder().set(slot, worker, epoch).build();
     version++;
   }
 

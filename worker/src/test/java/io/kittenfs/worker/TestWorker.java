@@ -123,7 +123,11 @@ final class TestWorker implements AutoCloseable {
 
   /** How many slots its solo group owns; 0 until it is open. */
   long ownedSlots() {
-    return server.replicas().solo().flatMap(solo -> solo.ask(store -> store.slots().all())).stream()
+    return server
+        .replicas()
+        .solo()
+        .flatMap(solo -> solo.applyIfOpen(store -> store.slots().all()))
+        .stream()
         .flatMap(List::stream)
         .filter(slot -> slot.role() == SlotRole.OWNED)
         .count();

@@ -8,7 +8,7 @@ import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
 import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.NodeProtection;
-import io.kittenfs.cli.NodeProtection.Fact;
+import io.kittenfs.cli.NodeProtection.StartupFact;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
@@ -62,7 +62,8 @@ public final class Background {
     this.timeout = timeout;
     this.environment = environment;
     this.out = out;
-    for (Path directory : List.of(home.pidDirectory(), home.logs(), home.imports(), home.data())) {
+    for (Path directory :
+        List.of(home.pidDirectory(), home.logs(), home.importDirectory(), home.data())) {
       Files.createDirectories(directory);
     }
   }
@@ -89,7 +90,7 @@ public final class Background {
   }
 
   /** URL of the master in this home, if the worker has joined a cluster before. */
-  public Optional<String> earlierMaster(BackgroundNode worker) throws IOException {
+  public Optional<String> earlierMasterUrl(BackgroundNode worker) throws IOException {
 
     List<Home.Node> masters = home.masters(0);
     boolean hasMaster = masters.size() == 1 && masters.get(0).port() > 0;
@@ -109,11 +110,11 @@ public final class Background {
   }
 
   /** A shell command that runs this program for this home. */
-  String command(String words) throws IOException {
+  String shellCommand(String subcommand) throws IOException {
     Path usual = Home.defaultDirectory(environment);
     boolean isUsual = Files.exists(usual) && Files.isSameFile(usual, home.directory());
     String place = isUsual ? "" : " --home " + ThisProgram.quoted(home.directory());
-    return ThisProgram.name() + " " + words + place;
+    return ThisProgram.name() + " " + subcommand + place;
   }
 
   /**
@@ -136,9 +137,9 @@ public final class Background {
    */
   @CanIgnoreReturnValue
   public NodeProtection requireProtection() throws IOException {
-    Set<Fact> facts = NodeProtection.factsOf(environment);
+    Set<StartupFact> facts = NodeProtection.factsOf(environment);
     facts.addAll(home.protectionFacts());
-    facts.add(Fact.SINGLE_NODE);
+    facts.add(StartupFact.SINGLE_NODE);
     NodeProtection protection = NodeProtection.decide(facts);
     if (protection.hasTokens() && !Files.exists(home.secret())) {
       throw new CommandFailure(
@@ -157,11 +158,11 @@ public final class Background {
    * Fails if any node is running. Call this before adding a protection (a secret or certificates),
    * because nodes that run without it could not communicate with new nodes.
    */
-  void refuseRunningNodes(String protection) throws IOException {
+  void refuseRunningNodes(String missingProtection) throws IOException {
     if (!running().isEmpty()) {
       throw new CommandFailure(
           "The nodes in %s run without %s. Stop them first: %s"
-              .formatted(home.directory(), protection, command("down")));
+              .formatted(home.directory(), missingProtection, shellCommand("down")));
     }
   }
 
@@ -176,7 +177,7 @@ public final class Background {
         Stop it, or choose another port (for kittenfs up: KITTEN_BASE_PORT=%d)."""
             .formatted(
                 node.port(),
-                node.homeOnItsPort()
+                node.homeOfNodeUsingPort()
                     .map(other -> "a node of another cluster, KITTEN_HOME=" + other)
                     .orElse("another program"),
                 node.role(),
@@ -209,7 +210,7 @@ public final class Background {
       Files.move(node.log(), earlier, StandardCopyOption.REPLACE_EXISTING);
     }
     Process process =
-        ThisProgram.inBackground(environment, node.markerOption(), arguments(node, flags))
+        ThisProgram.inBackground(environment, node.identifyingJvmOption(), arguments(node, flags))
             .redirectErrorStream(true)
             .redirectOutput(node.log().toFile())
             .start();
@@ -221,12 +222,12 @@ public final class Background {
   public String[] arguments(BackgroundNode node, String... flags) {
     List<String> own = new ArrayList<>(Arrays.asList(flags));
     if (node.role().equals("worker")) {
-      own.add("--import-dir=" + home.imports());
+      own.add("--import-dir=" + home.importDirectory());
     }
     List<String> all = new ArrayList<>(List.of(node.role()));
     all.addAll(
         Arrays.asList(
-            NodeFlags.plain(home, HOST)
+            NodeFlags.withoutAdvertisedAddress(home, HOST)
                 .argumentsFor(
                     new Home.Node(node.data(), node.port()), own.toArray(String[]::new))));
     return all.toArray(String[]::new);
@@ -235,19 +236,19 @@ public final class Background {
   /**
    * Waits until a node answers.
    *
-   * @param joins whether the node also needs an index from its master
+   * @param joinsCluster whether the node also needs an index from its master
    */
-  public void awaitReady(BackgroundNode node, boolean joins) throws IOException {
+  public void awaitReady(BackgroundNode node, boolean joinsCluster) throws IOException {
     RemoteKeys client = client(url(node.port()));
     Stopwatch waited = Stopwatch.createStarted();
-    while (!isReady(client, joins)) {
+    while (!isReady(client, joinsCluster)) {
       if (isGone(node)) {
         throw endedBeforeReady(node);
       }
       if (waited.elapsed().compareTo(timeout) >= 0) {
         throw new CommandFailure(
             "The %s was not ready after %d seconds.%s"
-                .formatted(node, timeout.toSeconds(), lastLines(node)));
+                .formatted(node, timeout.toSeconds(), lastLogLines(node)));
       }
       Uninterruptibles.sleepUninterruptibly(POLL_INTERVAL);
     }
@@ -261,11 +262,11 @@ public final class Background {
   }
 
   /** Whether a node answers and, if it joins a cluster, has its index. */
-  private static boolean isReady(RemoteKeys client, boolean joins) throws IOException {
+  private static boolean isReady(RemoteKeys client, boolean joinsCluster) throws IOException {
     try {
       client.ask(Call.of("GET", "/health"));
       // A worker that has no index yet answers null, for which ask throws a CommandFailure.
-      return !joins || client.ask("/getindex", Integer.class) >= 0;
+      return !joinsCluster || client.ask("/getindex", Integer.class) >= 0;
     } catch (CommandFailure e) {
       return false;
     }
@@ -285,10 +286,10 @@ public final class Background {
 
   private static CommandFailure endedBeforeReady(BackgroundNode node) throws IOException {
     Files.deleteIfExists(node.pidFile());
-    return new CommandFailure("The " + node + " ended before it was ready." + lastLines(node));
+    return new CommandFailure("The " + node + " ended before it was ready." + lastLogLines(node));
   }
 
-  private static String lastLines(BackgroundNode node) {
+  private static String lastLogLines(BackgroundNode node) {
     try {
       List<String> lines = TextFile.read(node.log()).lines().toList();
       return "\nThe last lines of "

@@ -36,7 +36,7 @@ public record BackgroundNode(Home home, String role, int port) {
   }
 
   /** The JVM option by which the process of this node is recognized. */
-  String markerOption() {
+  String identifyingJvmOption() {
     return "-Dkittenfs.node=" + data();
   }
 
@@ -71,15 +71,20 @@ public record BackgroundNode(Home home, String role, int port) {
    * Whether a process started no later than the PID file was written. A process that reuses the ID
    * starts later. For Windows, where command lines are invisible.
    */
-  private static boolean startedNoLaterThan(Instant pidFile, ProcessHandle process) {
-    return process.info().startInstant().filter(start -> !start.isAfter(pidFile)).isPresent();
+  private static boolean startedNoLaterThan(Instant pidFileWrittenAt, ProcessHandle process) {
+    return process
+        .info()
+        .startInstant()
+        .filter(start -> !start.isAfter(pidFileWrittenAt))
+        .isPresent();
   }
 
   /** Process IDs are reused, so the command line must also be that of this node. */
   private boolean isThisNode(ProcessHandle process) {
     String line = process.info().commandLine().orElse("") + " ";
     // The start scripts of earlier versions passed only --data, without the marking JVM option.
-    return line.contains(" " + markerOption() + " ") || line.contains(" --data " + data() + " ");
+    return line.contains(" " + identifyingJvmOption() + " ")
+        || line.contains(" --data " + data() + " ");
   }
 
   /**
@@ -105,7 +110,7 @@ public record BackgroundNode(Home home, String role, int port) {
   }
 
   /** The {@code KITTEN_HOME} of another node that uses the port. */
-  Optional<String> homeOnItsPort() {
+  Optional<String> homeOfNodeUsingPort() {
     Pattern other =
         Pattern.compile(" (?:-Dkittenfs.node=|--data )(.*?)/data/(?:master|worker)-" + port + " ");
     return ProcessHandle.allProcesses()

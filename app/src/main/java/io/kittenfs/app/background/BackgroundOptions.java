@@ -29,14 +29,14 @@ public final class BackgroundOptions {
       description =
           "File with the secret of the cluster: cluster-secret in the home by default."
               + " [KITTEN_CLUSTER_SECRET_FILE]")
-  private Path secret;
+  private Path secretFile;
 
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
       defaultValue = "60",
       description = "How long a node may take to start or stop: 60 by default. [KITTEN_PATIENCE]")
-  private int timeout;
+  private int timeoutSeconds;
 
   /** Fails unless the number of copies is 1 or 3. Null is accepted, and lets the master choose. */
   public void checkReplicas(Integer replicas) {
@@ -56,8 +56,8 @@ public final class BackgroundOptions {
     Path path =
         Files.createDirectories(directory == null ? Home.defaultDirectory(environment) : directory)
             .toRealPath();
-    Home home = secret == null ? new Home(path) : new Home(path, secret.toAbsolutePath());
+    Home home = secretFile == null ? new Home(path) : new Home(path, secretFile.toAbsolutePath());
     return new Background(
-        home, Duration.ofSeconds(timeout), environment, command.commandLine().getOut());
+        home, Duration.ofSeconds(timeoutSeconds), environment, command.commandLine().getOut());
   }
 }

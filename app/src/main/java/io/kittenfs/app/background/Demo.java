@@ -75,7 +75,7 @@ public final class Demo implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> killAndCleanUp(directory), "shutdown"));
     PrintWriter out = command.commandLine().getOut();
     Background background = new Background(new Home(directory), TIMEOUT, environment, out);
-    int base = freePorts(background);
+    int base = firstFreeBasePort(background);
     String master = background.url(base);
     List<BackgroundNode> workers =
         IntStream.rangeClosed(base + 1, base + COPIES)
@@ -84,7 +84,7 @@ public final class Demo implements Callable<Integer> {
     background.start(background.node("master", base), "--new-cluster=true", "--replicas=" + COPIES);
     LocalCluster cluster = new LocalCluster(background, master);
     cluster.start(workers.stream().map(BackgroundNode::port).toList());
-    cluster.awaitKeys();
+    cluster.awaitAllKeysAvailable();
     WriteLoad load =
         new WriteLoad(
             workers.stream().map(worker -> background.url(worker.port())).toList(),
@@ -103,7 +103,7 @@ public final class Demo implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static int freePorts(Background background) {
+  private static int firstFreeBasePort(Background background) {
     return IntStream.iterate(FIRST_PORT, base -> base + 10)
         .filter(
             base ->
@@ -119,7 +119,7 @@ public final class Demo implements Callable<Integer> {
    * @param console the address of the console
    * @param workers whether each worker runs, by its port
    */
-  record Shown(String console, WriteLoad.Counts writes, List<Worker> workers) {}
+  record PageState(String console, WriteLoad.Counts writes, List<Worker> workers) {}
 
   /** A worker and whether it runs. */
   record Worker(int port, boolean running) {}
@@ -127,7 +127,7 @@ public final class Demo implements Callable<Integer> {
   private void addTo(
       Routes routes,
       Background background,
-      String master,
+      String masterUrl,
       List<BackgroundNode> workers,
       WriteLoad load) {
     Console.addTo(routes, InstantSource.system());
@@ -136,11 +136,13 @@ public final class Demo implements Callable<Integer> {
         "/state",
         exchange ->
             Json.write(
-                exchange, 200, new Shown(master + Console.PATH, load.counts(), states(workers))));
+                exchange,
+                200,
+                new PageState(masterUrl + Console.PATH, load.counts(), states(workers))));
     routes.postWithoutBody(
         "/kill/{port}",
         exchange -> {
-          kill(exchange, background, master, workers);
+          kill(exchange, background, masterUrl, workers);
           Json.write(exchange, 200, states(workers));
         });
   }
@@ -158,7 +160,7 @@ public final class Demo implements Callable<Integer> {
   }
 
   private synchronized void kill(
-      Exchange exchange, Background background, String master, List<BackgroundNode> workers)
+      Exchange exchange, Background background, String masterUrl, List<BackgroundNode> workers)
       throws IOException {
     String port = exchange.pathParameter("port");
     BackgroundNode worker =
@@ -176,7 +178,7 @@ public final class Demo implements Callable<Integer> {
     worker.process().ifPresent(Demo::kill);
     Future<?> unused =
         restarts.schedule(
-            () -> restart(background, master, worker),
+            () -> restart(background, masterUrl, worker),
             RESTART_DELAY.toMillis(),
             TimeUnit.MILLISECONDS);
   }
@@ -187,9 +189,9 @@ public final class Demo implements Callable<Integer> {
     process.onExit().join();
   }
 
-  private static void restart(Background background, String master, BackgroundNode worker) {
+  private static void restart(Background background, String masterUrl, BackgroundNode worker) {
     try {
-      background.launch(worker, "--master=" + master);
+      background.launch(worker, "--master=" + masterUrl);
     } catch (IOException e) {
       background.out().println("The " + worker + " does not start again: " + e.getMessage());
     }

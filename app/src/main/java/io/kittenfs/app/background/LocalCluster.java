@@ -28,16 +28,16 @@ final class LocalCluster {
   private static final Duration FIRST_PROGRESS_REPORT = Duration.ofSeconds(2);
 
   private final Background background;
-  private final String master;
+  private final String masterUrl;
   private final RemoteKeys cluster;
 
   /**
-   * @param master URL of a running master
+   * @param masterUrl URL of a running master
    */
-  LocalCluster(Background background, String master) throws IOException {
+  LocalCluster(Background background, String masterUrl) throws IOException {
     this.background = background;
-    this.master = master;
-    this.cluster = background.client(master);
+    this.masterUrl = masterUrl;
+    this.cluster = background.client(masterUrl);
   }
 
   /** Ports of the cluster's workers on this machine, except those that run in the foreground. */
@@ -60,7 +60,7 @@ final class LocalCluster {
   void start(List<Integer> ports) throws IOException {
     Set<String> known =
         cluster.workers().stream().map(WorkerStatus::url).collect(Collectors.toSet());
-    String flag = "--master=" + master;
+    String flag = "--master=" + masterUrl;
     List<BackgroundNode> nodes =
         ports.stream().map(port -> background.node("worker", port)).toList();
     for (BackgroundNode node : nodes) {
@@ -90,7 +90,7 @@ final class LocalCluster {
    * Waits until all keys can be read and written, or until only workers that were not started are
    * missing.
    */
-  void awaitKeys() throws IOException {
+  void awaitAllKeysAvailable() throws IOException {
     Duration timeout = background.timeout();
     Stopwatch waited = Stopwatch.createStarted();
     Duration report = FIRST_PROGRESS_REPORT;
@@ -103,7 +103,7 @@ final class LocalCluster {
             .out()
             .printf(
                 "Warning: %s%nThese keys may be on workers that were not started: %s/workers%n",
-                problem.get(), master);
+                problem.get(), masterUrl);
         return;
       }
       if (elapsed.compareTo(timeout) >= 0) {

@@ -85,7 +85,7 @@ public final class Up implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
-    check();
+    checkFlags();
     Background background = options.background(environment);
     boolean isNew = background.home().isNew();
     List<Integer> ports = ports(workers == null ? DEFAULT_WORKERS : workers);
@@ -96,7 +96,7 @@ public final class Up implements Callable<Integer> {
         background.refuseTakenPort(background.node("worker", port));
       }
     }
-    protect(background);
+    setUpSecretAndCertificates(background);
     List<String> flags = new ArrayList<>(List.of("--new-cluster=" + isNew));
     if (replicas != null) {
       flags.add("--replicas=" + replicas);
@@ -107,7 +107,7 @@ public final class Up implements Callable<Integer> {
     List<Integer> wanted = known.isEmpty() ? ports : known;
     if (!wanted.isEmpty()) {
       cluster.start(wanted);
-      cluster.awaitKeys();
+      cluster.awaitAllKeysAvailable();
       if (replicas != null && replicas > 1) {
         background.out().println(cluster.describeCopies());
       }
@@ -116,7 +116,7 @@ public final class Up implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void check() {
+  private void checkFlags() {
     int most = workers == null ? DEFAULT_WORKERS : workers;
     if (most < 0 || most > MAX_WORKERS) {
       throw usageError("The number of workers must be 0 to " + MAX_WORKERS + ", not " + most + ".");
@@ -136,7 +136,8 @@ public final class Up implements Callable<Integer> {
     return IntStream.rangeClosed(basePort + 1, basePort + count).boxed().toList();
   }
 
-  private void protect(Background background) throws IOException, GeneralSecurityException {
+  private void setUpSecretAndCertificates(Background background)
+      throws IOException, GeneralSecurityException {
     Home home = background.home();
     background.saveSecretFromEnvironment();
     if (isSecure && !Files.exists(home.secret())) {
@@ -156,8 +157,10 @@ public final class Up implements Callable<Integer> {
     String url = background.url(basePort);
     String curl =
         home.hasCertificate()
-            ? ThisProgram.curl() + " --cacert " + ThisProgram.quoted(home.tls().resolve("ca.pem"))
-            : ThisProgram.curl();
+            ? ThisProgram.curlCommand()
+                + " --cacert "
+                + ThisProgram.quoted(home.tlsDirectory().resolve("ca.pem"))
+            : ThisProgram.curlCommand();
     out.printf("%nKittenFS is ready: %s/%n%n", url);
     if (Files.exists(home.secret())) {
       out.println("Requests need a token. This command creates one:");
@@ -170,7 +173,9 @@ public final class Up implements Callable<Integer> {
       out.println("these variables, or from the same lines in ~/.config/kittenfs/config:");
       out.printf("  export KITTEN_URL=%s KITTEN_TOKEN=TOKEN%n", url);
       if (home.hasCertificate()) {
-        out.printf("  export KITTEN_TLS_CA=%s%n", ThisProgram.quoted(home.tls().resolve("ca.pem")));
+        out.printf(
+            "  export KITTEN_TLS_CA=%s%n",
+            ThisProgram.quoted(home.tlsDirectory().resolve("ca.pem")));
       }
       out.println("With curl:");
       curl += " -u 'me:TOKEN'";
@@ -181,7 +186,7 @@ public final class Up implements Callable<Integer> {
     out.printf("  %s -T cat.jpg %s/kv/photos/cat.jpg   stores a file%n", curl, url);
     out.printf("  %s -O %s/kv/photos/cat.jpg           gets it back%n%n", curl, url);
     out.printf("Data and logs are in %s.%n", home.directory());
-    out.printf("Stop everything: %s%n", background.command("down"));
+    out.printf("Stop everything: %s%n", background.shellCommand("down"));
   }
 
   private ParameterException usageError(String message) {

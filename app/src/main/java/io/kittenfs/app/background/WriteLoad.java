@@ -42,10 +42,10 @@ final class WriteLoad implements Closeable {
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   /** The time between a write and its comparison. */
-  private static final Duration COMPARISON_DELAY = Duration.ofSeconds(3);
+  private static final Duration READ_BACK_DELAY = Duration.ofSeconds(3);
 
   /** The TTL of each key, so that the keys do not fill the disk. */
-  private static final String LIFETIME = "10m";
+  private static final String KEY_TTL = "10m";
 
   /** The time limit of a request. A worker that starts accepts connections before it answers. */
   private static final Duration DEADLINE = Duration.ofSeconds(2);
@@ -58,14 +58,14 @@ final class WriteLoad implements Closeable {
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
   // Only the writing thread uses these three fields.
-  private final Queue<Write> uncompared = new ArrayDeque<>();
-  private long requests;
-  private long keys;
+  private final Queue<Write> writesToReadBack = new ArrayDeque<>();
+  private long requestCount;
+  private long nextKeyNumber;
 
   /** This field and {@code lastAcknowledged} are guarded by this object. */
   private Counts counts = new Counts(0, 0, 0, 0);
 
-  private Optional<Long> lastAcknowledged = Optional.empty();
+  private Optional<Long> lastAcknowledgedNanos = Optional.empty();
 
   /**
    * @param nodes URLs of nodes of the cluster
@@ -81,19 +81,20 @@ final class WriteLoad implements Closeable {
   /** Starts to write; call once. */
   void start() {
     Future<?> unused =
-        thread.scheduleWithFixedDelay(this::step, 0, PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+            this::writeAndReadBack, 0, PAUSE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** The counts so far; a pause that has not ended is included. */
   synchronized Counts counts() {
-    return counts(0, 0, 0);
+    return countsPlus(0, 0, 0);
   }
 
-  private Counts counts(int acknowledged, int compared, int lost) {
+  private Counts countsPlus(int acknowledged, int compared, int lost) {
     // The wait for the first write does not count as a pause, because it includes the warm-up of
     // the code.
     long pause =
-        lastAcknowledged
+        lastAcknowledgedNanos
             .map(then -> Duration.ofNanos(nanoTime.getAsLong() - then).toMillis())
             .orElse(0L);
     return new Counts(
@@ -104,29 +105,30 @@ final class WriteLoad implements Closeable {
   }
 
   private synchronized void countAcknowledged() {
-    counts = counts(1, 0, 0);
-    lastAcknowledged = Optional.of(nanoTime.getAsLong());
+    counts = countsPlus(1, 0, 0);
+    lastAcknowledgedNanos = Optional.of(nanoTime.getAsLong());
   }
 
-  private synchronized void countCompared(boolean isLost) {
-    counts = counts(0, 1, isLost ? 1 : 0);
+  private synchronized void countReadBack(boolean isLost) {
+    counts = countsPlus(0, 1, isLost ? 1 : 0);
   }
 
-  private void step() {
+  private void writeAndReadBack() {
     Write next =
-        new Write("demo/" + keys++, Long.toHexString(random.nextLong()), nanoTime.getAsLong());
+        new Write(
+            "demo/" + nextKeyNumber++, Long.toHexString(random.nextLong()), nanoTime.getAsLong());
     // An unanswered write may or may not be stored. Its key is not used again.
     if (send("PUT", next, RequestBody.create(next.value().getBytes(UTF_8))).isPresent()) {
       countAcknowledged();
-      uncompared.add(next);
+      writesToReadBack.add(next);
     }
-    Write oldest = uncompared.peek();
-    if (oldest != null && nanoTime.getAsLong() - oldest.begun() > COMPARISON_DELAY.toNanos()) {
+    Write oldest = writesToReadBack.peek();
+    if (oldest != null && nanoTime.getAsLong() - oldest.begun() > READ_BACK_DELAY.toNanos()) {
       send("GET", oldest, null)
           .ifPresent(
               found -> {
-                uncompared.remove();
-                countCompared(!found.equals(oldest.value()));
+                writesToReadBack.remove();
+                countReadBack(!found.equals(oldest.value()));
               });
     }
   }
@@ -135,12 +137,12 @@ final class WriteLoad implements Closeable {
   private Optional<String> send(String method, Write write, RequestBody body) {
     HttpUrl.Builder url =
         nodes
-            .get((int) (requests++ % nodes.size()))
+            .get((int) (requestCount++ % nodes.size()))
             .newBuilder()
             .encodedPath("/kv")
             .addQueryParameter("key", write.key());
     if (body != null) {
-      url.addQueryParameter("ttl", LIFETIME);
+      url.addQueryParameter("ttl", KEY_TTL);
     }
     Request request = new Request.Builder().url(url.build()).method(method, body).build();
     try (Response answer = http.newCall(request).execute()) {

@@ -66,7 +66,7 @@ public final class ConfirmTime implements Callable<Integer> {
       return ExitCode.SOFTWARE;
     }
     for (Path data : workers) {
-      WorkerFiles.write(data.resolve(CautiousClock.CONFIRMED), now + "\n");
+      WorkerFiles.write(data.resolve(CautiousClock.CONFIRMED_TIME_FILE), now + "\n");
     }
     command
         .commandLine()

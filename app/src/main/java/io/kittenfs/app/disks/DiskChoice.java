@@ -50,7 +50,8 @@ record DiskChoice(
     List<FoundDisk> unknown = new ArrayList<>();
     for (FoundDisk disk : found) {
       Optional<DiskList.Entry> known = missing.stream().filter(disk::matches).findAny();
-      if (found.size() > 1 && (disk.isRemoved() || isRemoved(disk.index().orElse(null), found))) {
+      if (found.size() > 1
+          && (disk.isRemoved() || isRemoved(disk.workerIndex().orElse(null), found))) {
         warnings.add(
             disk.path()
                 + " was removed from the store, and is not used. Take it out of the command, or"
@@ -105,7 +106,8 @@ record DiskChoice(
         disk -> disk.list().map(DiskList::server),
         "are disks of different servers. To move one here, delete its " + DiskList.FILE + ".");
     requireDifferent(found, FoundDisk::id, "are copies of one disk. Name only the newer one.");
-    requireDifferent(found, FoundDisk::index, "are copies of one disk. Name only the newer one.");
+    requireDifferent(
+        found, FoundDisk::workerIndex, "are copies of one disk. Name only the newer one.");
     if (found.stream().allMatch(disk -> disk.list().isEmpty())) {
       requireDifferent(
           found,
@@ -119,47 +121,50 @@ record DiskChoice(
    * disk is used only if it was declared new.
    */
   private static void addNewDisks(
-      List<FoundDisk> unknown,
-      List<DiskList.Entry> used,
-      List<DiskList.Entry> missing,
+      List<FoundDisk> unlistedDisks,
+      List<DiskList.Entry> usedDisks,
+      List<DiskList.Entry> missingDisks,
       Supplier<UUID> newId) {
     // A directory that was the only disk of a server gets its number first, so that it keeps its
     // ports.
-    unknown.sort(
+    unlistedDisks.sort(
         Comparator.comparing((FoundDisk disk) -> !disk.hasMaster())
             .thenComparing(FoundDisk::isEmpty)
             .thenComparing(disk -> !disk.hasSecret()));
-    for (FoundDisk disk : unknown) {
+    for (FoundDisk disk : unlistedDisks) {
       Optional<DiskList.Entry> former =
-          missing.stream()
+          missingDisks.stream()
               .filter(entry -> disk.isEmpty() && Path.of(entry.path()).equals(disk.path()))
               .findAny();
       if (former.isEmpty()) {
-        used.add(entry(newId.get(), freeNumber(used, missing), disk));
+        usedDisks.add(entry(newId.get(), freeDiskNumber(usedDisks, missingDisks), disk));
       } else if (disk.isReplacement()) {
-        missing.remove(former.get());
-        used.add(entry(newId.get(), former.get().number(), disk));
+        missingDisks.remove(former.get());
+        usedDisks.add(entry(newId.get(), former.get().number(), disk));
       }
     }
   }
 
-  private static DiskList.Entry entry(UUID id, int number, FoundDisk disk) {
-    return new DiskList.Entry(id, number, disk.path().toString(), disk.index().orElse(null), null);
+  private static DiskList.Entry entry(UUID id, int diskNumber, FoundDisk disk) {
+    return new DiskList.Entry(
+        id, diskNumber, disk.path().toString(), disk.workerIndex().orElse(null), null);
   }
 
-  private static boolean isRemoved(Integer worker, List<FoundDisk> found) {
-    return worker != null
+  private static boolean isRemoved(Integer workerIndex, List<FoundDisk> found) {
+    return workerIndex != null
         && found.stream()
             .anyMatch(
                 disk ->
-                    disk.knowsOfRemoval(worker)
-                        || (disk.isRemoved() && disk.index().equals(Optional.of(worker))));
+                    disk.knowsOfRemoval(workerIndex)
+                        || (disk.isRemoved()
+                            && disk.workerIndex().equals(Optional.of(workerIndex))));
   }
 
-  private static int freeNumber(List<DiskList.Entry> used, List<DiskList.Entry> missing) {
+  private static int freeDiskNumber(
+      List<DiskList.Entry> usedDisks, List<DiskList.Entry> missingDisks) {
     return IntStream.iterate(0, number -> number + 1)
-        .filter(number -> used.stream().noneMatch(entry -> entry.number() == number))
-        .filter(number -> missing.stream().noneMatch(entry -> entry.number() == number))
+        .filter(number -> usedDisks.stream().noneMatch(entry -> entry.number() == number))
+        .filter(number -> missingDisks.stream().noneMatch(entry -> entry.number() == number))
         .findFirst()
         .orElseThrow();
   }

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
  * The disks of a running server that has several, and which of them has the master's data. It keeps
  * their {@link DiskList}s up to date. Thread-safe.
  */
-public final class DiskSet implements FailoverDatabase.Places {
+public final class DiskSet implements FailoverDatabase.DiskLocations {
   private static final Logger LOGGER = LoggerFactory.getLogger(DiskSet.class);
 
-  private final UUID server;
+  private final UUID serverId;
   private final Supplier<UUID> newId;
   private final SharedFiles shared;
 
@@ -39,9 +39,9 @@ public final class DiskSet implements FailoverDatabase.Places {
   private final List<Disk> disks;
 
   /** The disks that have data, but are missing from the command line of {@code kittenfs serve}. */
-  private final List<DiskList.Entry> unnamed;
+  private final List<DiskList.Entry> disksNotOnCommandLine;
 
-  private final List<DiskList.Entry> replaced;
+  private final List<DiskList.Entry> replacedDisks;
 
   private volatile Disk home;
 
@@ -49,18 +49,19 @@ public final class DiskSet implements FailoverDatabase.Places {
    * The version number of the list of disks. It is incremented with each change of the list, under
    * the lock of this object.
    */
-  private final AtomicLong generation;
+  private final AtomicLong listGeneration;
 
   DiskSet(DiskChoice choice, List<DiskList.Entry> named, SharedFiles shared, Supplier<UUID> newId) {
-    this.server = choice.server();
+    this.serverId = choice.server();
     this.newId = newId;
     this.shared = shared;
     this.disks =
         named.stream().map(entry -> new Disk(entry, choice.used().contains(entry))).toList();
-    this.unnamed = choice.missing().stream().filter(entry -> !named.contains(entry)).toList();
-    this.replaced = new CopyOnWriteArrayList<>(choice.replaced());
+    this.disksNotOnCommandLine =
+        choice.missing().stream().filter(entry -> !named.contains(entry)).toList();
+    this.replacedDisks = new CopyOnWriteArrayList<>(choice.replaced());
     this.home = at(Path.of(choice.home().path()));
-    this.generation = new AtomicLong(choice.generation() + 1);
+    this.listGeneration = new AtomicLong(choice.generation() + 1);
   }
 
   /** The disk with this directory. */
@@ -74,15 +75,15 @@ public final class DiskSet implements FailoverDatabase.Places {
    */
   public List<DiskFault> faultsOfAbsentDisks() {
     return Stream.concat(
-            unnamed.stream().map(DiskSet::faultOfUnnamedDisk),
-            replaced.stream()
+            disksNotOnCommandLine.stream().map(DiskSet::faultOfDiskNotOnCommandLine),
+            replacedDisks.stream()
                 .map(
                     entry -> new DiskFault(entry.worker(), entry.path(), Cause.REPLACED, "", true)))
         .filter(fault -> fault.worker() != null)
         .toList();
   }
 
-  static DiskFault faultOfUnnamedDisk(DiskList.Entry entry) {
+  static DiskFault faultOfDiskNotOnCommandLine(DiskList.Entry entry) {
     return new DiskFault(
         entry.worker(),
         entry.path(),
@@ -100,7 +101,7 @@ public final class DiskSet implements FailoverDatabase.Places {
     private volatile boolean wasMounted;
 
     /** The generation of the list on this disk; 0 before this process has written one. */
-    private volatile long written;
+    private volatile long writtenListGeneration;
 
     private Disk(DiskList.Entry entry, boolean wasMounted) {
       this.entry = entry;
@@ -108,8 +109,8 @@ public final class DiskSet implements FailoverDatabase.Places {
     }
 
     /** Sets the supervisor of this disk's worker, which knows the faults of the disk. */
-    public void watchWith(WorkerSupervisor own) {
-      supervisor = Optional.of(own);
+    public void setSupervisor(WorkerSupervisor workerSupervisor) {
+      supervisor = Optional.of(workerSupervisor);
     }
 
     private Optional<Cause> fault() {
@@ -135,7 +136,7 @@ public final class DiskSet implements FailoverDatabase.Places {
     }
 
     @Override
-    public Optional<Integer> worker() {
+    public Optional<Integer> workerIndex() {
       return Optional.ofNullable(entry.worker());
     }
 
@@ -144,31 +145,33 @@ public final class DiskSet implements FailoverDatabase.Places {
       FoundDisk found = FoundDisk.at(path());
       if (found.isEmpty() && found.isReplacement() && (entry.worker() != null || !wasMounted)) {
         shared.copyTo(path());
-        replaced.add(entry);
-        change(new DiskList.Entry(newId.get(), entry.number(), entry.path(), null, null));
-        written = 0;
+        replacedDisks.add(entry);
+        updateEntry(new DiskList.Entry(newId.get(), entry.number(), entry.path(), null, null));
+        writtenListGeneration = 0;
         wasMounted = true;
       } else if (found.matches(entry) && found.isEmpty() && entry.worker() != null) {
         throw new IOException("Its folder worker is missing or empty");
       } else {
-        wasMounted = found.matches(entry) || (wasMounted && entry.worker() == null && written == 0);
+        wasMounted =
+            found.matches(entry)
+                || (wasMounted && entry.worker() == null && writtenListGeneration == 0);
       }
       return wasMounted;
     }
 
-    private void change(DiskList.Entry next) {
+    private void updateEntry(DiskList.Entry next) {
       synchronized (DiskSet.this) {
         entry = next;
-        generation.incrementAndGet();
+        listGeneration.incrementAndGet();
       }
     }
 
     @Override
-    public void update(Optional<Integer> worker) throws IOException {
+    public void updateServerFiles(Optional<Integer> worker) throws IOException {
       if (worker.isPresent() && entry.worker() == null) {
-        change(entry.withWorker(worker.get()));
+        updateEntry(entry.withWorker(worker.get()));
       }
-      if (written != generation.get() && isMounted()) {
+      if (writtenListGeneration != listGeneration.get() && isMounted()) {
         write(listFor(this));
       }
     }
@@ -177,18 +180,18 @@ public final class DiskSet implements FailoverDatabase.Places {
      * Writes the list if it is newer. Locks only this disk, so that a slow disk delays no other.
      */
     private synchronized void write(DiskList list) throws IOException {
-      if (list.generation() > written) {
-        if (written == 0) {
+      if (list.generation() > writtenListGeneration) {
+        if (writtenListGeneration == 0) {
           shared.copyTo(path());
         }
         list.write(path());
         Files.deleteIfExists(path().resolve(ReplaceDisk.MARKER));
-        written = list.generation();
+        writtenListGeneration = list.generation();
       }
     }
 
     @Override
-    public Optional<Path> overlayHost() {
+    public Optional<Path> diskWithOverlay() {
       return entries()
           .filter(other -> other.id().equals(entry.overlayOn()))
           .map(other -> Path.of(other.path()))
@@ -196,14 +199,14 @@ public final class DiskSet implements FailoverDatabase.Places {
     }
 
     @Override
-    public void setOverlayHost(Optional<Path> host) {
-      if (!host.equals(overlayHost())) {
-        change(entry.withOverlayOn(host.map(path -> at(path).entry.id()).orElse(null)));
+    public void setDiskWithOverlay(Optional<Path> host) {
+      if (!host.equals(diskWithOverlay())) {
+        updateEntry(entry.withOverlayOn(host.map(path -> at(path).entry.id()).orElse(null)));
       }
     }
 
     @Override
-    public List<Path> others() {
+    public List<Path> otherMountedDisks() {
       return disks.stream()
           .filter(
               other ->
@@ -221,11 +224,11 @@ public final class DiskSet implements FailoverDatabase.Places {
 
   private synchronized DiskList listFor(Disk disk) {
     return new DiskList(
-        server, disk.entry.id(), generation.get(), home.entry.id(), entries().toList());
+        serverId, disk.entry.id(), listGeneration.get(), home.entry.id(), entries().toList());
   }
 
   private Stream<DiskList.Entry> entries() {
-    return Stream.concat(disks.stream().map(each -> each.entry), unnamed.stream());
+    return Stream.concat(disks.stream().map(each -> each.entry), disksNotOnCommandLine.stream());
   }
 
   /** Records where the master's data are. Call it after the master has locked its data. */
@@ -250,8 +253,8 @@ public final class DiskSet implements FailoverDatabase.Places {
     for (Disk disk : disks) {
       try {
         if (!disk.equals(before) && disk.isUsable() && disk.isMounted()) {
-          TrialWrite.run(disk.path(), DiskHealth.MIN_BYTES);
-          setMasterAside(disk.path());
+          TrialWrite.run(disk.path(), DiskHealth.MIN_FREE_BYTES);
+          moveMasterDirectoryAside(disk.path());
           Path master = disk.path().resolve("master");
           Directories.create(master);
           PrivateDirectory.restrict(master);
@@ -271,14 +274,14 @@ public final class DiskSet implements FailoverDatabase.Places {
 
   private synchronized void setHome(Disk disk) {
     home = disk;
-    generation.incrementAndGet();
+    listGeneration.incrementAndGet();
   }
 
   /**
    * Moves the master's directory on a disk out of use, because outdated data would bring deleted
    * tokens back.
    */
-  static void setMasterAside(Path disk) throws IOException {
+  static void moveMasterDirectoryAside(Path disk) throws IOException {
     if (Files.exists(disk.resolve("master"))) {
       Files.move(
           disk.resolve("master"),

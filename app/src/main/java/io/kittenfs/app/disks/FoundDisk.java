@@ -20,13 +20,13 @@ import java.util.UUID;
  * @param isReplacement whether {@code kittenfs replace-disk} has marked it as the replacement of a
  *     lost disk
  * @param isWritable whether a master could run there
- * @param fileSystem the name of its file system, as {@link FileSystems#name} returns it
+ * @param fileSystem the name of its file system, as {@link FileSystems#fileSystemName} returns it
  */
 @RecordBuilder
 record FoundDisk(
     Path path,
     Optional<DiskList> list,
-    Optional<WorkerIdentity.Saved> worker,
+    Optional<WorkerIdentity.SavedIndexAndView> worker,
     boolean hasMaster,
     boolean hasSecret,
     boolean isRemoved,
@@ -44,13 +44,13 @@ record FoundDisk(
     return new FoundDisk(
         path,
         DiskList.read(path),
-        WorkerIdentity.saved(worker),
+        WorkerIdentity.readSaved(worker),
         Files.exists(path.resolve("master")),
         !home.protectionFacts().isEmpty(),
         WorkerIdentity.wasRemoved(worker),
         Files.exists(path.resolve(ReplaceDisk.MARKER)),
         Files.isWritable(nearestExistingPath(path)),
-        FileSystems.OF_SYSTEM.name(nearestExistingPath(path)));
+        FileSystems.OF_SYSTEM.fileSystemName(nearestExistingPath(path)));
   }
 
   FoundDisk unwritable() {
@@ -64,7 +64,7 @@ record FoundDisk(
   boolean matches(DiskList.Entry entry) {
     return id().isPresent()
         ? id().get().equals(entry.id())
-        : index().isPresent() && index().get().equals(entry.worker());
+        : workerIndex().isPresent() && workerIndex().get().equals(entry.worker());
   }
 
   /** The path, or the nearest directory above it that exists. */
@@ -89,15 +89,15 @@ record FoundDisk(
     return worker.map(saved -> saved.view().cluster());
   }
 
-  Optional<Integer> index() {
-    return worker.map(WorkerIdentity.Saved::index);
+  Optional<Integer> workerIndex() {
+    return worker.map(WorkerIdentity.SavedIndexAndView::index);
   }
 
   /** Whether the worker of this directory knows that the worker with this index was removed. */
-  boolean knowsOfRemoval(int index) {
+  boolean knowsOfRemoval(int removedWorkerIndex) {
     return worker.stream()
         .flatMap(saved -> saved.view().members().stream())
         .filter(Member::removed)
-        .anyMatch(member -> member.index() == index);
+        .anyMatch(member -> member.index() == removedWorkerIndex);
   }
 }

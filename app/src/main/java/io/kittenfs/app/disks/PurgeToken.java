@@ -89,9 +89,10 @@ public final class PurgeToken implements Callable<Integer> {
     }
   }
 
-  private void purge(Path worker, PrintWriter messages) throws IOException {
+  private void purge(Path workerDirectory, PrintWriter messages) throws IOException {
     Instant start = since.time(context.clock());
-    TokenPurge.Result found = sendOrderAndWait(worker, new TokenPurge.Order(token, start, true));
+    TokenPurge.Result found =
+        sendOrderAndWait(workerDirectory, new TokenPurge.Order(token, start, true));
     if (found.entries() == 0) {
       throw new CommandFailure(
           "The store has nothing that a token " + token + " has stored since " + start + ".",
@@ -110,7 +111,7 @@ public final class PurgeToken implements Callable<Integer> {
     }
     messages.println(
         "Destroyed "
-            + describe(sendOrderAndWait(worker, new TokenPurge.Order(token, start, false)))
+            + describe(sendOrderAndWait(workerDirectory, new TokenPurge.Order(token, start, false)))
             + ".");
   }
 
@@ -123,11 +124,11 @@ public final class PurgeToken implements Callable<Integer> {
             result.present());
   }
 
-  private TokenPurge.Result sendOrderAndWait(Path worker, TokenPurge.Order order)
+  private TokenPurge.Result sendOrderAndWait(Path workerDirectory, TokenPurge.Order order)
       throws IOException {
-    Path waiting = worker.resolve(PurgeOrders.ORDER);
-    Path running = worker.resolve(PurgeOrders.RUNNING);
-    Path answer = worker.resolve(PurgeOrders.RESULT);
+    Path waiting = workerDirectory.resolve(PurgeOrders.ORDER_FILE);
+    Path running = workerDirectory.resolve(PurgeOrders.RUNNING_FILE);
+    Path answer = workerDirectory.resolve(PurgeOrders.RESULT_FILE);
     if (Files.exists(running)) {
       throw CommandFailure.unavailable(
           "Another purge is running, or its worker has crashed. Wait, or start the worker.");
@@ -137,7 +138,9 @@ public final class PurgeToken implements Callable<Integer> {
     for (long polls = 0; Files.exists(waiting) || Files.exists(running); polls++) {
       if (polls == START_TIMEOUT.dividedBy(POLL_INTERVAL) && Files.deleteIfExists(waiting)) {
         throw CommandFailure.unavailable(
-            "No worker runs in " + worker + ". Start it, and repeat this. Nothing was deleted.");
+            "No worker runs in "
+                + workerDirectory
+                + ". Start it, and repeat this. Nothing was deleted.");
       }
       context.pause().accept(POLL_INTERVAL);
     }
@@ -157,6 +160,6 @@ public final class PurgeToken implements Callable<Integer> {
     return order.dryRun()
         ? CommandFailure.unavailable(why + " Nothing was deleted.")
         : new CommandFailure(
-            why + " A part may be destroyed already; repeat this.", CommandFailure.UNKNOWN);
+            why + " A part may be destroyed already; repeat this.", CommandFailure.OUTCOME_UNKNOWN);
   }
 }

@@ -52,7 +52,7 @@ public final class ServerDisks {
    * The disks on the command line that once had data, but did not respond or are not mounted. Their
    * workers start when they return.
    */
-  private final List<DiskList.Entry> awaited = new ArrayList<>();
+  private final List<DiskList.Entry> absentDisks = new ArrayList<>();
 
   private Optional<DiskSet> diskSet = Optional.empty();
 
@@ -63,9 +63,9 @@ public final class ServerDisks {
   private final Optional<DiskChoice> choice;
 
   /** The directories that are used, by the number of their disk. */
-  private final NavigableMap<Integer, Path> used = new TreeMap<>();
+  private final NavigableMap<Integer, Path> usedDirectoriesByNumber = new TreeMap<>();
 
-  private interface Task<T> {
+  private interface DiskTask<T> {
     T at(Path directory) throws IOException;
   }
 
@@ -85,7 +85,7 @@ public final class ServerDisks {
     if (paths.size() == 1 && !Files.exists(paths.get(0).resolve(DiskList.FILE))) {
       this.choice = Optional.empty();
       this.home = given.get(0);
-      used.put(0, home);
+      usedDirectoriesByNumber.put(0, home);
       NetworkFileSystems.warning(paths.get(0)).ifPresent(warnings);
       this.found = List.of();
       if (Files.isDirectory(home.resolve("worker"))) {
@@ -101,22 +101,25 @@ public final class ServerDisks {
     }
     DiskChoice chosen = DiskChoice.of(found, newId);
     chosen.warnings().forEach(warnings);
-    chosen.used().forEach(entry -> used.put(entry.number(), Path.of(entry.path())));
+    chosen
+        .used()
+        .forEach(entry -> usedDirectoriesByNumber.put(entry.number(), Path.of(entry.path())));
     this.choice = Optional.of(chosen);
     this.home = Path.of(chosen.home().path());
     requireWritable(home);
     for (DiskList.Entry entry : chosen.missing()) {
-      if (paths.contains(Path.of(entry.path())) && !used.containsValue(Path.of(entry.path()))) {
-        awaited.add(entry);
+      if (paths.contains(Path.of(entry.path()))
+          && !usedDirectoriesByNumber.containsValue(Path.of(entry.path()))) {
+        absentDisks.add(entry);
       } else {
-        warnings.accept(DiskSet.faultOfUnnamedDisk(entry).text());
+        warnings.accept(DiskSet.faultOfDiskNotOnCommandLine(entry).text());
       }
     }
     warnOfSharedFileSystems();
   }
 
   /** The disks that the list in a directory names. Empty if it cannot be read. */
-  public static List<Path> listedIn(Path directory) {
+  public static List<Path> disksListedIn(Path directory) {
     try {
       return DiskList.read(directory).stream()
           .flatMap(list -> list.disks().stream())
@@ -140,7 +143,7 @@ public final class ServerDisks {
 
   private void requireWritable(Path directory) throws IOException {
     Optional<DiskFault> fault =
-        tryWrite(directory, DiskHealth.MIN_BYTES)
+        tryWrite(directory, DiskHealth.MIN_FREE_BYTES)
             .filter(it -> it.cause() != DiskFault.Cause.REFUSED);
     if (fault.isPresent()) {
       throw new IOException(
@@ -172,14 +175,18 @@ public final class ServerDisks {
     }
     NetworkFileSystems.warning(directory).ifPresent(warnings);
     FoundDisk disk = FoundDisk.at(directory);
-    return tryWrite(directory, DiskHealth.OPENING_BYTES).isPresent() ? disk.unwritable() : disk;
+    return tryWrite(directory, DiskHealth.FREE_BYTES_TO_OPEN_DATABASES).isPresent()
+        ? disk.unwritable()
+        : disk;
   }
 
   private void warnOfSharedFileSystems() {
     Map<String, Path> seen = new HashMap<>();
     for (FoundDisk disk : found) {
       Path other =
-          used.containsValue(disk.path()) ? seen.put(disk.fileSystem(), disk.path()) : null;
+          usedDirectoriesByNumber.containsValue(disk.path())
+              ? seen.put(disk.fileSystem(), disk.path())
+              : null;
       if (other != null) {
         warnings.accept(
             "%s and %s are on one file system, so they fill and fail together. Is a disk not mounted?"
@@ -198,8 +205,8 @@ public final class ServerDisks {
    * whose disk is expected to return.
    */
   public SortedMap<Integer, Path> directoriesForWorkers() {
-    SortedMap<Integer, Path> all = used();
-    awaited.forEach(entry -> all.put(entry.number(), Path.of(entry.path())));
+    SortedMap<Integer, Path> all = usedDirectoriesByNumber();
+    absentDisks.forEach(entry -> all.put(entry.number(), Path.of(entry.path())));
     return all;
   }
 
@@ -216,8 +223,8 @@ public final class ServerDisks {
   }
 
   /** The directories that are there now, by the number of their disk, which never changes. */
-  public SortedMap<Integer, Path> used() {
-    return new TreeMap<>(used);
+  public SortedMap<Integer, Path> usedDirectoriesByNumber() {
+    return new TreeMap<>(usedDirectoriesByNumber);
   }
 
   /** Whether the server has, or had, more than one directory. */
@@ -237,7 +244,7 @@ public final class ServerDisks {
         found.stream()
             .filter(FoundDisk::hasSecret)
             .map(FoundDisk::path)
-            .filter(used::containsValue)
+            .filter(usedDirectoriesByNumber::containsValue)
             .toList();
     Map<Path, SharedFiles> files =
         runOnEachDisk(others, "has a secret that cannot be read", SharedFiles::new);
@@ -262,14 +269,14 @@ public final class ServerDisks {
       return;
     }
     if (choice.get().isHomeNew()) {
-      DiskSet.setMasterAside(home);
+      DiskSet.moveMasterDirectoryAside(home);
     }
     SharedFiles shared = new SharedFiles(home);
     List<Path> fresh =
         found.stream()
             .filter(FoundDisk::isEmpty)
             .map(FoundDisk::path)
-            .filter(used::containsValue)
+            .filter(usedDirectoriesByNumber::containsValue)
             .toList();
     Map<Path, Boolean> ready =
         runOnEachDisk(
@@ -279,7 +286,8 @@ public final class ServerDisks {
               shared.copyTo(directory);
               return true;
             });
-    used.values()
+    usedDirectoriesByNumber
+        .values()
         .removeIf(path -> fresh.contains(path) && !ready.containsKey(path) && !path.equals(home));
     diskSet =
         Optional.of(
@@ -287,8 +295,8 @@ public final class ServerDisks {
                 choice.get(),
                 Stream.concat(
                         choice.get().used().stream()
-                            .filter(entry -> used.containsKey(entry.number())),
-                        awaited.stream())
+                            .filter(entry -> usedDirectoriesByNumber.containsKey(entry.number())),
+                        absentDisks.stream())
                     .toList(),
                 shared,
                 newId));
@@ -314,7 +322,8 @@ public final class ServerDisks {
    * Runs a task for all directories at once, and warns of each directory for which it fails or
    * hangs.
    */
-  private <T> Map<Path, T> runOnEachDisk(List<Path> directories, String effect, Task<T> task) {
+  private <T> Map<Path, T> runOnEachDisk(
+      List<Path> directories, String effectOfFailure, DiskTask<T> task) {
     Map<Path, CompletableFuture<T>> running =
         Maps.toMap(
             directories,
@@ -332,7 +341,7 @@ public final class ServerDisks {
             if (result.isDone()) {
               results.put(directory, result.join());
             } else {
-              warnings.accept(directory + " " + effect + ": its disk does not answer.");
+              warnings.accept(directory + " " + effectOfFailure + ": its disk does not answer.");
             }
           } catch (CompletionException e) {
             if (!(e.getCause() instanceof UncheckedIOException failure)) {
@@ -340,7 +349,12 @@ public final class ServerDisks {
               throw e;
             }
             warnings.accept(
-                directory + " " + effect + ": " + describeFailure(failure.getCause()) + ".");
+                directory
+                    + " "
+                    + effectOfFailure
+                    + ": "
+                    + describeFailure(failure.getCause())
+                    + ".");
           }
         });
     return results;
@@ -352,7 +366,7 @@ public final class ServerDisks {
         : failure.getMessage();
   }
 
-  private static <T> T run(Task<T> task, Path directory) {
+  private static <T> T run(DiskTask<T> task, Path directory) {
     try {
       return task.at(directory);
     } catch (IOException e) {

@@ -26,8 +26,8 @@ final class SharedFiles {
   SharedFiles(Path disk) throws IOException {
     Home from = new Home(disk);
     List<Path> files = new ArrayList<>(List.of(from.secret(), from.tokensRequiredMarker()));
-    if (Files.isDirectory(from.tls())) {
-      try (Stream<Path> certificates = Files.list(from.tls())) {
+    if (Files.isDirectory(from.tlsDirectory())) {
+      try (Stream<Path> certificates = Files.list(from.tlsDirectory())) {
         certificates.filter(Files::isRegularFile).forEach(files::add);
       }
     }

@@ -61,10 +61,10 @@ final class Authority {
 
   private static final String ALIAS = "authority";
   private static final String CURVE = "secp256r1";
-  private static final X500Name NAME = new X500Name("CN=KittenFS authority");
-  private static final Set<ASN1ObjectIdentifier> CRITICAL =
+  private static final X500Name AUTHORITY_SUBJECT = new X500Name("CN=KittenFS authority");
+  private static final Set<ASN1ObjectIdentifier> CRITICAL_EXTENSIONS =
       Set.of(Extension.basicConstraints, Extension.keyUsage);
-  private static final X500Name NODE = new X500Name("CN=KittenFS node");
+  private static final X500Name NODE_SUBJECT = new X500Name("CN=KittenFS node");
 
   /** The longest validity that all clients accept. */
   private static final Duration NODE_VALIDITY = Duration.ofDays(825);
@@ -73,7 +73,7 @@ final class Authority {
   private static final Duration BACKDATING = Duration.ofDays(1);
 
   private static final Instant AUTHORITY_VALID_FROM = Instant.parse("2025-01-01T00:00:00Z");
-  private static final Duration VALIDITY = Duration.ofDays(36_500);
+  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(36_500);
 
   private final PrivateKey key;
   private final X509Certificate certificate;
@@ -141,11 +141,11 @@ final class Authority {
         keys.getPrivate(),
         sign(
             new JcaX509v3CertificateBuilder(
-                NAME,
+                AUTHORITY_SUBJECT,
                 BigInteger.ONE,
                 Date.from(AUTHORITY_VALID_FROM),
-                Date.from(AUTHORITY_VALID_FROM.plus(VALIDITY)),
-                NAME,
+                Date.from(AUTHORITY_VALID_FROM.plus(AUTHORITY_VALIDITY)),
+                AUTHORITY_SUBJECT,
                 keys.getPublic()),
             Map.of(
                 Extension.basicConstraints, new BasicConstraints(0),
@@ -165,15 +165,15 @@ final class Authority {
    * Signs a new certificate, and writes {@code cert.pem}, {@code key.pem} and, with the certificate
    * of this authority, {@code ca.pem}.
    *
-   * @param names host names and IP addresses of the node
+   * @param hostNames host names and IP addresses of the node
    */
-  void issue(Path directory, Collection<String> names)
+  void issueCertificate(Path directory, Collection<String> hostNames)
       throws IOException, GeneralSecurityException {
-    issue(directory, names, Instant.now());
+    issueCertificate(directory, hostNames, Instant.now());
   }
 
   /** Signs and writes a new certificate as of this time. */
-  void issue(Path directory, Collection<String> names, Instant now)
+  void issueCertificate(Path directory, Collection<String> hostNames, Instant now)
       throws IOException, GeneralSecurityException {
     KeyPair node = newKeys(random);
     Instant begin = now.minus(BACKDATING);
@@ -184,12 +184,12 @@ final class Authority {
                 new BigInteger(Long.SIZE, random),
                 Date.from(begin),
                 Date.from(begin.plus(NODE_VALIDITY)),
-                NODE,
+                NODE_SUBJECT,
                 node.getPublic()),
             Map.of(
                 Extension.subjectAlternativeName,
                 new GeneralNames(
-                    names.stream().map(Authority::generalName).toArray(GeneralName[]::new)),
+                    hostNames.stream().map(Authority::generalName).toArray(GeneralName[]::new)),
                 Extension.extendedKeyUsage,
                 new ExtendedKeyUsage(
                     new KeyPurposeId[] {
@@ -216,7 +216,7 @@ final class Authority {
       throws GeneralSecurityException {
     try {
       for (var extension : extensions.entrySet()) {
-        boolean isCritical = CRITICAL.contains(extension.getKey());
+        boolean isCritical = CRITICAL_EXTENSIONS.contains(extension.getKey());
         certificate.addExtension(extension.getKey(), isCritical, extension.getValue());
       }
       JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();

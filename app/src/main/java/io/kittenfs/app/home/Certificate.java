@@ -60,9 +60,9 @@ public final class Certificate implements Callable<Integer> {
             command.commandLine(), "\"" + name + "\" is neither a host name nor an IP address.");
       }
     }
-    Path target = directory == null ? home.tls() : directory;
+    Path target = directory == null ? home.tlsDirectory() : directory;
     List<String> all = names.isEmpty() ? namesOfThisMachine() : names;
-    Protection.authority(home).issue(target, all);
+    Protection.authority(home).issueCertificate(target, all);
     command
         .commandLine()
         .getOut()

@@ -52,11 +52,11 @@ public final class CertificateRenewal {
   public static void start(Home home, InstantSource clock, Scheduler scheduler)
       throws IOException, GeneralSecurityException {
     CertificateRenewal renewal = new CertificateRenewal(home, clock);
-    new TaskQueue(scheduler, "certificate-renewal").every(INTERVAL, renewal::poll);
+    new TaskQueue(scheduler, "certificate-renewal").runEvery(INTERVAL, renewal::poll);
   }
 
   private X509Certificate read() throws IOException, GeneralSecurityException {
-    try (InputStream text = Files.newInputStream(home.tls().resolve("cert.pem"))) {
+    try (InputStream text = Files.newInputStream(home.tlsDirectory().resolve("cert.pem"))) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(text);
     }
   }
@@ -74,7 +74,7 @@ public final class CertificateRenewal {
           currentCertificate.getSubjectAlternativeNames().stream()
               .map(name -> (String) name.get(1))
               .toList();
-      authority.issue(home.tls(), names, now);
+      authority.issueCertificate(home.tlsDirectory(), names, now);
       currentCertificate = read();
       hasFailed = false;
       LOGGER.warn(
@@ -84,7 +84,8 @@ public final class CertificateRenewal {
           now);
     } catch (IOException | GeneralSecurityException e) {
       if (!hasFailed) {
-        LOGGER.error("The certificate in {} cannot be renewed yet: {}", home.tls(), e.toString());
+        LOGGER.error(
+            "The certificate in {} cannot be renewed yet: {}", home.tlsDirectory(), e.toString());
       }
       hasFailed = true;
     }

@@ -1,6 +1,6 @@
 package io.kittenfs.app.home;
 
-import io.kittenfs.cli.NodeProtection.Fact;
+import io.kittenfs.cli.NodeProtection.StartupFact;
 import io.kittenfs.cli.UserHome;
 import io.kittenfs.commands.NodeDirectories;
 import io.kittenfs.commands.RemoteKeys;
@@ -61,26 +61,26 @@ public record Home(Path directory, Path secret) {
    * Returns which secret and certificate files this home has, as input for the decision whether the
    * nodes require tokens and use TLS.
    */
-  public Set<Fact> protectionFacts() {
-    Set<Fact> facts = EnumSet.noneOf(Fact.class);
+  public Set<StartupFact> protectionFacts() {
+    Set<StartupFact> facts = EnumSet.noneOf(StartupFact.class);
     if (!hasOwnSecretFile()) {
-      facts.add(Fact.SECRET_FILE);
+      facts.add(StartupFact.SECRET_FILE);
     } else if (Files.exists(secret) || Files.exists(tokensRequiredMarker())) {
-      facts.add(Fact.STORED_SECRET);
+      facts.add(StartupFact.STORED_SECRET);
     }
     if (hasCertificate()) {
-      facts.add(Fact.STORED_CERTIFICATE);
+      facts.add(StartupFact.STORED_CERTIFICATE);
     }
     return facts;
   }
 
   /** The directory with the certificates of this machine, if it has any. */
-  public Path tls() {
+  public Path tlsDirectory() {
     return directory.resolve("tls");
   }
 
   public boolean hasCertificate() {
-    return Files.exists(tls().resolve("cert.pem"));
+    return Files.exists(tlsDirectory().resolve("cert.pem"));
   }
 
   /** The URL of a node, by a name or an address of this machine. */
@@ -95,7 +95,7 @@ public record Home(Path directory, Path secret) {
       access.put("KITTEN_TOKEN", TextFile.read(secret).strip());
     }
     if (hasCertificate()) {
-      access.put("KITTEN_TLS_CA", tls().resolve("ca.pem").toString());
+      access.put("KITTEN_TLS_CA", tlsDirectory().resolve("ca.pem").toString());
     }
     return new RemoteKeys(access);
   }
@@ -111,7 +111,7 @@ public record Home(Path directory, Path secret) {
   }
 
   /** The directory from which clients may import files, if it exists. */
-  public Path imports() {
+  public Path importDirectory() {
     return directory.resolve("import");
   }
 
@@ -123,19 +123,19 @@ public record Home(Path directory, Path secret) {
   /**
    * The masters that have data here, or a new one if there are none.
    *
-   * @param port the port of a new master
+   * @param portIfNew the port of a new master
    */
-  public List<Node> masters(int port) throws IOException {
-    return nodes("master", port);
+  public List<Node> masters(int portIfNew) throws IOException {
+    return nodes("master", portIfNew);
   }
 
   /**
    * The workers that have data here, or a new one if there are none.
    *
-   * @param port the port of a new worker
+   * @param portIfNew the port of a new worker
    */
-  public List<Node> workers(int port) throws IOException {
-    return nodes("worker", port);
+  public List<Node> workers(int portIfNew) throws IOException {
+    return nodes("worker", portIfNew);
   }
 
   /**
@@ -159,7 +159,7 @@ public record Home(Path directory, Path secret) {
     return false;
   }
 
-  private List<Node> nodes(String role, int port) throws IOException {
+  private List<Node> nodes(String role, int portIfNew) throws IOException {
     List<Node> nodes = new ArrayList<>();
     if (Files.isDirectory(data())) {
       try (Stream<Path> found = Files.list(data())) {
@@ -172,6 +172,6 @@ public record Home(Path directory, Path secret) {
       }
       nodes.sort(Comparator.comparingInt(Node::port));
     }
-    return nodes.isEmpty() ? List.of(new Node(directory.resolve(role), port)) : nodes;
+    return nodes.isEmpty() ? List.of(new Node(directory.resolve(role), portIfNew)) : nodes;
   }
 }

@@ -21,7 +21,7 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
    * Returns flags without an advertised address, and creates no certificate. For nodes that only
    * this machine reaches, or whose security is set by other flags.
    */
-  public static NodeFlags plain(Home home, String host) {
+  public static NodeFlags withoutAdvertisedAddress(Home home, String host) {
     return new NodeFlags(home, host, null, false);
   }
 
@@ -29,16 +29,17 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
    * Flags of nodes that other machines reach. Creates a certificate signed by the authority of the
    * cluster.
    *
-   * @param host address to listen on
-   * @param address at which other machines reach this one
+   * @param listenHost address to listen on
+   * @param advertisedAddress at which other machines reach this one
    */
-  public static NodeFlags open(Home home, String host, String address, List<String> furtherNames)
+  public static NodeFlags forOtherMachines(
+      Home home, String listenHost, String advertisedAddress, List<String> extraCertificateNames)
       throws IOException, GeneralSecurityException {
     Set<String> names = new LinkedHashSet<>(Certificate.namesOfThisMachine());
-    names.add(address);
-    names.addAll(furtherNames);
+    names.add(advertisedAddress);
+    names.addAll(extraCertificateNames);
     Protection.addCertificate(home, names);
-    return new NodeFlags(home, host, address, false);
+    return new NodeFlags(home, listenHost, advertisedAddress, false);
   }
 
   public boolean isOpen() {
@@ -59,8 +60,8 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
   }
 
   /** The arguments of one node: its own flags, and the shared ones. */
-  public String[] argumentsFor(Home.Node node, String... own) {
-    List<String> flags = new ArrayList<>(List.of(own));
+  public String[] argumentsFor(Home.Node node, String... extraFlags) {
+    List<String> flags = new ArrayList<>(List.of(extraFlags));
     flags.add("--host=" + host);
     flags.add("--port=" + node.port());
     flags.add("--data=" + node.data());
@@ -71,9 +72,9 @@ public record NodeFlags(Home home, String host, String address, boolean hasOwnCe
       flags.add("--cluster-secret-file=" + home.secret());
     }
     if (home.hasCertificate()) {
-      flags.add("--tls-cert=" + home.tls().resolve("cert.pem"));
-      flags.add("--tls-key=" + home.tls().resolve("key.pem"));
-      flags.add("--tls-ca=" + home.tls().resolve("ca.pem"));
+      flags.add("--tls-cert=" + home.tlsDirectory().resolve("cert.pem"));
+      flags.add("--tls-key=" + home.tlsDirectory().resolve("key.pem"));
+      flags.add("--tls-ca=" + home.tlsDirectory().resolve("ca.pem"));
     }
     return flags.toArray(new String[0]);
   }

@@ -51,13 +51,13 @@ public final class Protection {
    */
   public static void addCertificate(Home home, Collection<String> names)
       throws IOException, GeneralSecurityException {
-    authority(home).issue(home.tls(), names);
+    authority(home).issueCertificate(home.tlsDirectory(), names);
   }
 
   /** The authority of the home, which is created if missing. */
   static Authority authority(Home home) throws IOException, GeneralSecurityException {
     SecureRandom random = new SecureRandom();
-    Path known = home.tls().resolve(Authority.FILE);
+    Path known = home.tlsDirectory().resolve(Authority.FILE);
     return Files.exists(known) || !Files.exists(home.secret())
         ? Authority.loadOrCreate(known, random)
         : Authority.of(TextFile.read(home.secret()).strip(), random);

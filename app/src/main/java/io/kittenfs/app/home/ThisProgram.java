@@ -19,7 +19,8 @@ public final class ThisProgram {
   public static final boolean IS_ON_WINDOWS = File.separatorChar == '\\';
 
   /** A regular expression for paths that need no quotes in any shell. */
-  private static final String PLAIN_WORD = "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
+  private static final String UNQUOTED_PATH_REGEX =
+      "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
 
   private static final String CLASS_ARCHIVE_OPTIONS =
       "-XX:(SharedArchiveFile|AOTCache)=.*|-Xshare:auto|-Xlog:(cds|aot).*";
@@ -47,7 +48,7 @@ public final class ThisProgram {
     if (command == null) {
       return "java -jar " + quoted(jar());
     }
-    return command.matches(PLAIN_WORD)
+    return command.matches(UNQUOTED_PATH_REGEX)
         ? command
         : (IS_ON_WINDOWS ? "& " : "") + quoted(Path.of(command));
   }
@@ -56,7 +57,7 @@ public final class ThisProgram {
    * The command that runs curl. In Windows PowerShell, the name without its extension runs another
    * program.
    */
-  public static String curl() {
+  public static String curlCommand() {
     return IS_ON_WINDOWS ? "curl.exe" : "curl";
   }
 
@@ -69,10 +70,10 @@ public final class ThisProgram {
    * This program as a process that outlives the terminal.
    *
    * @param environment {@code JAVA_OPTS} replaces the options of this Java
-   * @param mark the first option of Java, by which the process is recognized
+   * @param identifyingJvmOption the first option of Java, by which the process is recognized
    */
   public static ProcessBuilder inBackground(
-      Map<String, String> environment, String mark, String... arguments) {
+      Map<String, String> environment, String identifyingJvmOption, String... arguments) {
     List<String> line = new ArrayList<>();
     if (!IS_ON_WINDOWS) {
       line.addAll(List.of("sh", "-c", "trap '' HUP INT QUIT; exec \"$@\"", "kittenfs"));
@@ -80,19 +81,19 @@ public final class ThisProgram {
     // On Windows, java would end with its terminal, and javaw has none.
     String java = IS_ON_WINDOWS ? "javaw" : "java";
     line.add(Path.of(System.getProperty("java.home"), "bin", java).toString());
-    line.add(mark);
-    line.addAll(options(environment));
+    line.add(identifyingJvmOption);
+    line.addAll(jvmOptions(environment));
     line.addAll(List.of("-jar", jar().toString()));
     line.addAll(Arrays.asList(arguments));
     ProcessBuilder builder = new ProcessBuilder(line);
     // The options in these variables are already among the options of this JVM.
     builder.environment().keySet().removeAll(JVM_VARIABLES);
     // A node gets the secret of its home as a file.
-    builder.environment().remove(NodeProtection.SECRET);
+    builder.environment().remove(NodeProtection.SECRET_VARIABLE);
     return builder;
   }
 
-  private static List<String> options(Map<String, String> environment) {
+  private static List<String> jvmOptions(Map<String, String> environment) {
     List<String> own = ManagementFactory.getRuntimeMXBean().getInputArguments();
     String wanted = environment.get("JAVA_OPTS");
     return wanted == null

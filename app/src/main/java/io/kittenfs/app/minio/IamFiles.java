@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /** The documents in which MinIO keeps users, groups and policies. Some may be unreadable. */
 public final class IamFiles {
-  private static final String FOLDER = MinioDrives.SYSTEM + "/config/iam/";
+  private static final String FOLDER = MinioDrives.SYSTEM_DIRECTORY + "/config/iam/";
 
   /** The documents by their paths below the folder; empty for one that cannot be read. */
   private final NavigableMap<String, Optional<JsonNode>> documents = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class IamFiles {
     try {
       documents.put(
           path, Optional.of(WireJson.read(MinioDrives.contentOf(versions), JsonNode.class)));
-    } catch (Loss.Found e) {
+    } catch (Loss.LossException e) {
       markUnreadable(key, e);
     } catch (IOException e) {
       markUnreadable(key, Loss.ENCRYPTED.because("only MinIO can decrypt it."));
@@ -51,7 +51,7 @@ public final class IamFiles {
    * Reports a loss, and marks its document as unreadable. The key may name a directory, or a file
    * within a document.
    */
-  private void markUnreadable(String key, Loss.Found loss) {
+  private void markUnreadable(String key, Loss.LossException loss) {
     String path = key.substring(FOLDER.length()).replaceFirst("(\\.json)/.*|/$", "$1");
     // Reported as a loss of users, so that accepting it does not also accept damaged objects.
     findings.reportLoss(
@@ -89,19 +89,19 @@ public final class IamFiles {
   }
 
   /** The names of the policies of a user or group, whose path is such as {@code users/ann}. */
-  List<String> attachedTo(String owner) {
+  List<String> policiesAttachedTo(String userOrGroupPath) {
     return Splitter.on(',')
         .trimResults()
         .omitEmptyStrings()
         .splitToList(
             documents
-                .getOrDefault(mappingOf(owner), Optional.empty())
+                .getOrDefault(policyMappingPath(userOrGroupPath), Optional.empty())
                 .map(it -> it.path("policy").asText())
                 .orElse(""));
   }
 
-  static String mappingOf(String owner) {
-    return "policydb/" + owner + ".json";
+  static String policyMappingPath(String userOrGroupPath) {
+    return "policydb/" + userOrGroupPath + ".json";
   }
 
   /** Reports the policies of users of LDAP and OpenID, which are not imported. */

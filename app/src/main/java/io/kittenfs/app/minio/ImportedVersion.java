@@ -48,14 +48,14 @@ public record ImportedVersion(
     Optional<Instant> ended = Optional.empty();
     for (MinioVersion version : versions) {
       long nanos = version.facts().nanos();
-      long millis = version.millis();
+      long millis = version.modifiedAtMillis();
       try {
         if (millis < 1 || millis > now.toEpochMilli()) {
           throw Loss.UNSUPPORTED.because(
               "it is from " + Instant.ofEpochMilli(millis) + ". Check the clock.");
         }
         id = Math.min(id - 1, millis * Metadata.VERSIONS_PER_MILLI + nanos % NANOS_PER_MILLI);
-        if (!Key.fits(key)) {
+        if (!Key.isWithinMaxLength(key)) {
           throw Loss.UNSUPPORTED.because("its key is too long.");
         }
         version.requireReadable();
@@ -75,7 +75,7 @@ public record ImportedVersion(
           next.noteIfBecomesCurrent(findings);
         }
         all.add(all.isEmpty() ? next.asNewest() : next);
-      } catch (Loss.Found e) {
+      } catch (Loss.LossException e) {
         findings.reportLoss(version.name(key), e);
       }
       ended = Optional.of(Instant.ofEpochMilli(Math.max(0, Math.min(millis, now.toEpochMilli()))));
@@ -117,7 +117,7 @@ public record ImportedVersion(
     if (source.size() > SMALL_BYTES) {
       Optional<String> there = storedDigest(keys, hasVersions);
       if (there.isPresent()) {
-        return requireSame(there);
+        return requireSameBytes(there);
       }
     }
     Map<String, String> headers =
@@ -134,7 +134,7 @@ public record ImportedVersion(
     ProvedBody body = new ProvedBody(source);
     try {
       keys.put(
-          Call.of("PUT", hasVersions ? KvProtocol.VERSIONS : "/kv")
+          Call.of("PUT", hasVersions ? KvProtocol.VERSIONS_ROUTE : "/kv")
               .with("key", key)
               .withHeaders(headers),
           source.size() > SMALL_BYTES ? body : body.inMemory(),
@@ -149,7 +149,7 @@ public record ImportedVersion(
       if (!e.hasStatusOf(ErrorCode.PRECONDITION_FAILED)) {
         throw e;
       }
-      return requireSame(storedDigest(keys, hasVersions));
+      return requireSameBytes(storedDigest(keys, hasVersions));
     }
   }
 
@@ -157,7 +157,7 @@ public record ImportedVersion(
    * Fails unless the store has the same bytes. An equal ETag is not enough, because the store does
    * not verify the ETag of an upload in parts.
    */
-  private Proof requireSame(Optional<String> storedDigest) throws IOException {
+  private Proof requireSameBytes(Optional<String> storedDigest) throws IOException {
     ProvedBody body = new ProvedBody(source);
     if (!storedDigest.equals(Optional.of(Metadata.reprDigestOf(body.readSha256())))) {
       throw new CommandFailure("the store has another object with this key, which stays.");

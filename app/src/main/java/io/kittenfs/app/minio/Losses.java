@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 final class Losses implements Findings {
   private final Set<Loss> accepted;
   private final PrintWriter messages;
-  private final Multiset<Loss> found = ConcurrentHashMultiset.create();
-  private final Multiset<String> counted = HashMultiset.create();
+  private final Multiset<Loss> reportedLosses = ConcurrentHashMultiset.create();
+  private final Multiset<String> groupedNoteCounts = HashMultiset.create();
   private final Map<String, String> firstNameByText = new LinkedHashMap<>();
 
   Losses(Set<Loss> accepted, PrintWriter messages) {
@@ -28,35 +28,35 @@ final class Losses implements Findings {
   }
 
   @Override
-  public void reportLoss(String name, Loss.Found loss) {
-    found.add(loss.kind);
-    print(loss.kind.wireName(), name, loss.getMessage());
+  public void reportLoss(String subject, Loss.LossException loss) {
+    reportedLosses.add(loss.kind);
+    print(loss.kind.wireName(), subject, loss.getMessage());
   }
 
   @Override
-  public void note(String name, String text) {
-    print("note", name, text);
+  public void note(String subject, String text) {
+    print("note", subject, text);
   }
 
   @Override
-  public synchronized void noteGrouped(String name, String text) {
-    counted.add(text);
-    firstNameByText.putIfAbsent(text, name);
+  public synchronized void noteGrouped(String subject, String text) {
+    groupedNoteCounts.add(text);
+    firstNameByText.putIfAbsent(text, subject);
   }
 
   /** Prints one note for each text that was counted. */
   synchronized void printCounts() {
     firstNameByText.forEach(
         (text, first) -> {
-          int others = counted.count(text) - 1;
+          int others = groupedNoteCounts.count(text) - 1;
           note(others == 0 ? first : "%s and %,d more".formatted(first, others), text);
         });
     firstNameByText.clear();
-    counted.clear();
+    groupedNoteCounts.clear();
   }
 
-  private void print(String kind, String name, String text) {
-    messages.println(ClientCommand.printable(kind + ": " + name + ": " + text));
+  private void print(String kind, String subject, String text) {
+    messages.println(ClientCommand.printable(kind + ": " + subject + ": " + text));
   }
 
   boolean accepts(Loss kind) {
@@ -68,21 +68,21 @@ final class Losses implements Findings {
    * string if there are none.
    */
   String summary() {
-    return found.elementSet().stream()
+    return reportedLosses.elementSet().stream()
         .sorted()
-        .map(kind -> "%,d %s".formatted(found.count(kind), kind.wireName()))
+        .map(kind -> "%,d %s".formatted(reportedLosses.count(kind), kind.wireName()))
         .collect(Collectors.joining(", "));
   }
 
-  void requireAccepted(String outcome) throws CommandFailure {
-    if (!found.elementSet().stream().allMatch(this::accepts)) {
+  void requireAccepted(String outcomeMessage) throws CommandFailure {
+    if (!reportedLosses.elementSet().stream().allMatch(this::accepts)) {
       throw new CommandFailure(
           "Not all can come along: %s. %s To go on without them, add %s %s. A running MinIO may still give such objects to mc mirror."
               .formatted(
                   summary(),
-                  outcome,
+                  outcomeMessage,
                   Loss.FLAG,
-                  Loss.names(Sets.union(accepted, found.elementSet()))));
+                  Loss.names(Sets.union(accepted, reportedLosses.elementSet()))));
     }
   }
 }

@@ -44,22 +44,24 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
       throws IOException {
     try {
       return new MinioBucket(
-              name, drives.readMessage("buckets/" + name + "/.metadata.bin"), findings)
+              name, drives.readMessagePack("buckets/" + name + "/.metadata.bin"), findings)
           .settings();
-    } catch (Loss.Found e) {
+    } catch (Loss.LossException e) {
       findings.reportLoss("the settings of " + name, e);
       return BucketSettings.NONE;
     }
   }
 
   private BucketSettings settings() {
-    reportIf(
+    reportLossIfFieldContains(
         "ReplicationConfigXML",
         "<Rule>",
         Loss.REPLICATION,
         "it has rules. kittenfs mirror does that job.");
-    reportIf("EncryptionConfigXML", "<Rule>", Loss.ENCRYPTED, "it encrypts new objects.");
-    reportIf("VersioningConfigXML", "<Exclude", Loss.SETTINGS, "it excludes keys from versioning.");
+    reportLossIfFieldContains(
+        "EncryptionConfigXML", "<Rule>", Loss.ENCRYPTED, "it encrypts new objects.");
+    reportLossIfFieldContains(
+        "VersioningConfigXML", "<Exclude", Loss.SETTINGS, "it excludes keys from versioning.");
     LockRule lock =
         read(
                 "ObjectLockConfigXML",
@@ -76,7 +78,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
         .with(Setting.LOCK, lock)
         .with(
             Setting.EVENTS,
-            rules(
+            supportedRules(
                 "NotificationConfigXML",
                 "NotificationConfiguration",
                 "\\w+(?<!Notification)Configuration",
@@ -85,7 +87,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
         .with(
             read("PolicyConfigJSON", Loss.POLICIES, this::publicPrefixes)
                 .orElse(PublicPrefixes.NONE),
-            rules(
+            supportedRules(
                 "LifecycleConfigXML",
                 "LifecycleConfiguration",
                 "Rule",
@@ -104,30 +106,37 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
    * Reads those rules of a document that are supported. MinIO wrote the document itself, so a
    * pattern is enough to find them.
    *
-   * @param element matches the names of the rules' elements
+   * @param ruleElementRegex matches the names of the rules' elements
    */
-  private <T> List<T> rules(
-      String field, String root, String element, Loss kind, Function<byte[], List<T>> parser) {
+  private <T> List<T> supportedRules(
+      String field,
+      String rootElement,
+      String ruleElementRegex,
+      Loss kind,
+      Function<byte[], List<T>> parser) {
     Function<String, List<T>> parse =
         rules ->
             parser.apply(
-                "<%s>%s</%1$s>".formatted(root, rules).getBytes(StandardCharsets.ISO_8859_1));
+                "<%s>%s</%1$s>"
+                    .formatted(rootElement, rules)
+                    .getBytes(StandardCharsets.ISO_8859_1));
     StringBuilder supported = new StringBuilder();
     Matcher rule =
-        Pattern.compile("(?s)<(" + element + ")>.*?</\\1>").matcher(stored.path(field).asText());
+        Pattern.compile("(?s)<(" + ruleElementRegex + ")>.*?</\\1>")
+            .matcher(stored.path(field).asText());
     for (int number = 1; rule.find(); number++) {
       try {
         List<T> unused = parse.apply(rule.group());
         supported.append(rule.group());
       } catch (S3Error | KittenException e) {
         Matcher id = RULE_ID.matcher(rule.group());
-        lose("rule " + (id.find() ? id.group(1) : number), kind, e);
+        reportLostSetting("rule " + (id.find() ? id.group(1) : number), kind, e);
       }
     }
     try {
       return supported.isEmpty() ? List.of() : parse.apply(supported.toString());
     } catch (S3Error | KittenException e) {
-      lose("all rules of its " + root, kind, e);
+      reportLostSetting("all rules of its " + rootElement, kind, e);
       return List.of();
     }
   }
@@ -142,10 +151,10 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
       return BucketPolicy.parse(name, document, true);
     } catch (S3Error whole) {
       PolicyDocument policy = PolicyDocument.of(document);
-      List<JsonNode> kept = new ArrayList<>(policy.denials());
+      List<JsonNode> kept = new ArrayList<>(policy.denyStatements());
       PublicPrefixes open = PublicPrefixes.NONE;
       Map<JsonNode, S3Error> refused = new LinkedHashMap<>();
-      List<JsonNode> allowing = policy.allowances();
+      List<JsonNode> allowing = policy.allowStatements();
       // Try each statement twice. One that makes nothing public by itself is refused when it comes
       // first, but may be accepted after another has been kept.
       for (JsonNode statement : Iterables.concat(allowing, allowing)) {
@@ -165,13 +174,14 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
       if (refused.isEmpty() || refused.size() == allowing.size()) {
         throw whole;
       }
-      refused.forEach((statement, e) -> lose("statement " + statement, Loss.POLICIES, e));
+      refused.forEach(
+          (statement, e) -> reportLostSetting("statement " + statement, Loss.POLICIES, e));
       return open;
     }
   }
 
-  private void lose(String part, Loss kind, RuntimeException refusal) {
-    findings.reportLoss("bucket " + name + ", " + part, kind.because(refusal));
+  private void reportLostSetting(String settingName, Loss kind, RuntimeException refusal) {
+    findings.reportLoss("bucket " + name + ", " + settingName, kind.because(refusal));
   }
 
   private static Quota quota(byte[] document) {
@@ -180,7 +190,7 @@ public record MinioBucket(String name, JsonNode stored, Findings findings) {
         null);
   }
 
-  private void reportIf(String field, String text, Loss kind, String why) {
+  private void reportLossIfFieldContains(String field, String text, Loss kind, String why) {
     if (stored.path(field).asText().contains(text)) {
       findings.reportLoss("bucket " + name, kind.because(why));
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Reports what MinIO has stored about the server itself. None of it is imported. */
 record MinioConfig(MinioDrives drives, Findings findings) {
   /** The settings of {@code api} that protect a store, with the values that turn them off. */
-  private static final ImmutableMap<String, String> PROTECTIONS =
+  private static final ImmutableMap<String, String> OFF_VALUES_BY_PROTECTION =
       ImmutableMap.of("cors_allow_origin", "\\*|", "root_access", "on|true|1|");
 
   /** The name of a subsystem's only, or default, target. */
@@ -34,7 +34,7 @@ record MinioConfig(MinioDrives drives, Findings findings) {
     try {
       Optional<byte[]> stored = drives.read("config/config.json");
       if (stored.isPresent()) {
-        reportSettings(WireJson.read(stored.get(), JsonNode.class), history());
+        reportSettings(WireJson.read(stored.get(), JsonNode.class), configChangeLines());
       }
     } catch (IOException e) {
       findings.note(
@@ -48,10 +48,10 @@ record MinioConfig(MinioDrives drives, Findings findings) {
     }
   }
 
-  private void reportIfStored(String key, String name) throws IOException {
+  private void reportIfStored(String key, String settingsName) throws IOException {
     drives.walk(
-        MinioDrives.SYSTEM + "/" + key,
-        (any, versions) -> findings.note(name, "these settings stay behind."),
+        MinioDrives.SYSTEM_DIRECTORY + "/" + key,
+        (any, versions) -> findings.note(settingsName, "these settings stay behind."),
         Findings.IGNORED);
   }
 
@@ -60,17 +60,17 @@ record MinioConfig(MinioDrives drives, Findings findings) {
    * has changed. The stored configuration cannot show that: it also contains every default, and the
    * defaults differ between releases.
    */
-  private List<String> history() throws IOException {
+  private List<String> configChangeLines() throws IOException {
     List<String> lines = new ArrayList<>();
     drives.walk(
-        MinioDrives.SYSTEM + "/config/history",
+        MinioDrives.SYSTEM_DIRECTORY + "/config/history",
         (key, versions) -> {
           try {
             Splitter.on('\n')
                 .trimResults()
                 .split(new String(MinioDrives.contentOf(versions), StandardCharsets.UTF_8))
                 .forEach(lines::add);
-          } catch (Loss.Found e) {
+          } catch (Loss.LossException e) {
             findings.note(key, "a change of the server's configuration cannot be read.");
           }
         },
@@ -90,12 +90,13 @@ record MinioConfig(MinioDrives drives, Findings findings) {
           String key = setting.path("key").asText();
           String value = setting.path("value").asText();
           if (name.equals("api")
-              && !Ascii.toLowerCase(value).matches(PROTECTIONS.getOrDefault(key, "(?s).*"))) {
+              && !Ascii.toLowerCase(value)
+                  .matches(OFF_VALUES_BY_PROTECTION.getOrDefault(key, "(?s).*"))) {
             findings.reportLoss(
                 "the server's setting api " + key,
                 Loss.SETTINGS.because("KittenFS lacks this protection. Get it from a proxy."));
           } else if (!value.isEmpty()
-              && history.stream().anyMatch(line -> sets(line, name, key, value))) {
+              && history.stream().anyMatch(line -> lineSetsValue(line, name, key, value))) {
             changed.add(key);
           }
         }
@@ -107,8 +108,8 @@ record MinioConfig(MinioDrives drives, Findings findings) {
     }
   }
 
-  private static boolean sets(String line, String name, String key, String value) {
-    return line.startsWith(name + " ")
+  private static boolean lineSetsValue(String line, String subsystem, String key, String value) {
+    return line.startsWith(subsystem + " ")
         && line.replaceAll("[\"']", "").contains(" " + key + "=" + value.replaceAll("[\"']", ""));
   }
 }

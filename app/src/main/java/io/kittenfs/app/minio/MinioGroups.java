@@ -11,16 +11,16 @@ import java.util.Set;
 /** The groups of MinIO, and their members. */
 public final class MinioGroups {
   private final Map<String, JsonNode> documents;
-  private final ListMultimap<String, String> byMember =
+  private final ListMultimap<String, String> groupsByMember =
       MultimapBuilder.treeKeys().arrayListValues().build();
-  private final boolean isAnyUnknown;
+  private final boolean isAnyUnreadable;
 
   public MinioGroups(IamFiles files) {
     this.documents = files.documentsBelow("groups");
-    this.isAnyUnknown = files.isUnreadable("groups");
+    this.isAnyUnreadable = files.isUnreadable("groups");
     documents.forEach(
         (group, stored) ->
-            stored.path("members").forEach(member -> byMember.put(member.asText(), group)));
+            stored.path("members").forEach(member -> groupsByMember.put(member.asText(), group)));
   }
 
   Set<String> names() {
@@ -28,11 +28,11 @@ public final class MinioGroups {
   }
 
   public Set<String> members() {
-    return byMember.keySet();
+    return groupsByMember.keySet();
   }
 
   List<String> groupsOf(String member) {
-    return byMember.get(member);
+    return groupsByMember.get(member);
   }
 
   /**
@@ -50,7 +50,7 @@ public final class MinioGroups {
   /**
    * Whether a group cannot be read. Any user may be in it, since only the group lists its members.
    */
-  boolean isAnyUnknown() {
-    return isAnyUnknown;
+  boolean isAnyUnreadable() {
+    return isAnyUnreadable;
   }
 }

@@ -53,7 +53,7 @@ public final class MinioImport {
   private final MinioDrives drives;
   private final PrintWriter messages;
   private final InstantSource clock;
-  private final Instant begun;
+  private final Instant startedAt;
   private final Losses losses;
   private final FailureLog failures;
   private final Survey survey;
@@ -64,7 +64,7 @@ public final class MinioImport {
   private final Set<String> refusedSettings = new HashSet<>();
   private Instant lastReportTime;
 
-  private interface Step {
+  private interface VersionAction {
     Proof apply(ImportedVersion version, BucketSettings bucket) throws IOException;
   }
 
@@ -85,13 +85,13 @@ public final class MinioImport {
     this.drives = drives;
     this.messages = messages;
     this.clock = clock;
-    this.begun = clock.instant();
-    this.lastReportTime = begun;
+    this.startedAt = clock.instant();
+    this.lastReportTime = startedAt;
     this.losses = new Losses(accepted, messages);
     this.failures = new FailureLog(messages);
     drives.reportFailed(losses);
-    this.survey = new Survey(drives, losses, begun);
-    this.users = new MinioUsers(drives, losses, begun, random).read(root);
+    this.survey = new Survey(drives, losses, startedAt);
+    this.users = new MinioUsers(drives, losses, startedAt, random).read(root);
     new MinioConfig(drives, losses).report();
     losses.printCounts();
     messages.printf(
@@ -103,12 +103,13 @@ public final class MinioImport {
    * nothing.
    */
   public void check() throws IOException {
-    forEach(MinioImport::prove);
+    forEach(MinioImport::verifyBytes);
     requireComplete("Nothing was written.");
     messages.println("Checked: " + result());
   }
 
-  private static Proof prove(ImportedVersion version, BucketSettings bucket) throws IOException {
+  private static Proof verifyBytes(ImportedVersion version, BucketSettings bucket)
+      throws IOException {
     return version.source().copyTo(OutputStream.nullOutputStream());
   }
 
@@ -164,7 +165,7 @@ public final class MinioImport {
             ? ""
             : " %,d could not be proved, because MinIO recorded no digest, and these drives have no parity of them."
                 .formatted(unverifiedCount()))
-        + (leftBehind().isEmpty() ? "" : " Left behind: " + leftBehind() + ".");
+        + (lossSummary().isEmpty() ? "" : " Left behind: " + lossSummary() + ".");
   }
 
   /** How many versions have neither a digest nor parity. */
@@ -174,7 +175,7 @@ public final class MinioImport {
 
   private static void createIfMissing(RemoteKeys keys, String bucket) throws IOException {
     try {
-      keys.askWithRetries(Call.of("POST", KvProtocol.BUCKETS + "/" + bucket), Void.class);
+      keys.askWithRetries(Call.of("POST", KvProtocol.BUCKETS_ROUTE + "/" + bucket), Void.class);
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.CONFLICT)) {
         throw e;
@@ -188,7 +189,7 @@ public final class MinioImport {
   }
 
   /** The losses, such as "3 encrypted"; empty text for none. */
-  public String leftBehind() {
+  public String lossSummary() {
     return losses.summary();
   }
 
@@ -197,7 +198,7 @@ public final class MinioImport {
     return "%,d of %,d versions, %s of %s."
         .formatted(
             doneVersions.get(),
-            survey.versions,
+            survey.versionCount,
             Display.size(doneBytes.get()),
             Display.size(survey.bytes));
   }
@@ -206,15 +207,15 @@ public final class MinioImport {
    * Fails if the store is too small. What the store has in MinIO's buckets counts as imported,
    * since an earlier run may have stored it.
    */
-  private void requireRoom(RemoteKeys keys, Long usable, int copies) throws IOException {
-    if (usable != null
-        && survey.neededBytes() > usable
-        && survey.neededBytes() > usable + alreadyImportedBytes(keys)) {
+  private void requireRoom(RemoteKeys keys, Long usableBytes, int copies) throws IOException {
+    if (usableBytes != null
+        && survey.neededBytes() > usableBytes
+        && survey.neededBytes() > usableBytes + alreadyImportedBytes(keys)) {
       throw new CommandFailure(
           "The import needs %s, but the store has room for %s. Nothing was written. For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR%s"
               .formatted(
                   Display.size(survey.neededBytes()),
-                  Display.size(usable),
+                  Display.size(usableBytes),
                   copies > 1
                       ? ". With --replicas 1, a new store keeps one copy instead of three."
                       : ""));
@@ -233,31 +234,31 @@ public final class MinioImport {
     return room.sum();
   }
 
-  private void requireComplete(String outcome) throws IOException {
+  private void requireComplete(String outcomeMessage) throws IOException {
     if (!failures.isStopped() && drives.fingerprint() != survey.fingerprint) {
       throw new CommandFailure(
           "MinIO has written meanwhile. Stop it, and import into an empty store.");
     }
     if (failures.count() > 0) {
       throw new CommandFailure(
-          "%,d keys failed. %s".formatted(failures.count(), outcome), failures.exitCode());
+          "%,d keys failed. %s".formatted(failures.count(), outcomeMessage), failures.exitCode());
     }
-    losses.requireAccepted(outcome);
+    losses.requireAccepted(outcomeMessage);
   }
 
   /**
-   * Sends settings to the store: for each bucket those that {@code part} selects, and the users in
-   * {@code added} unless that is null.
+   * Sends settings to the store: for each bucket those that {@code selectSettings} selects, and the
+   * users in {@code usersToAdd} unless that is null.
    */
   private void sendSettings(
       RemoteKeys keys,
-      UnaryOperator<BucketSettings> part,
-      SavedSettings.Users added,
+      UnaryOperator<BucketSettings> selectSettings,
+      SavedSettings.Users usersToAdd,
       boolean isDryRun)
       throws IOException {
     ClusterSettings rules =
         ClusterSettings.NONE.with(
-            new TreeMap<>(Maps.transformValues(survey.buckets, part::apply)), begun);
+            new TreeMap<>(Maps.transformValues(survey.buckets, selectSettings::apply)), startedAt);
     RestoreReport report =
         keys.askWithRetries(
             Transport.post(
@@ -266,8 +267,8 @@ public final class MinioImport {
                         null,
                         rules.publicPrefixes(),
                         rules.expiries(),
-                        rules.newerSettings(),
-                        added))
+                        rules.settingsUnknownToEarlierReleases(),
+                        usersToAdd))
                 .with("force", true)
                 .with("dry_run", Boolean.toString(isDryRun)),
             RestoreReport.class);
@@ -289,7 +290,7 @@ public final class MinioImport {
         isDryRun ? "Nothing was written." : "The import is not complete; repeat it to continue.");
   }
 
-  private void forEach(Step step) throws IOException {
+  private void forEach(VersionAction step) throws IOException {
     AtomicLong seen = new AtomicLong();
     try (KeyTasks tasks = new KeyTasks()) {
       for (Map.Entry<String, BucketSettings> bucket : survey.buckets.entrySet()) {
@@ -306,7 +307,7 @@ public final class MinioImport {
                       losses.accepts(Loss.ETAGS)
                           ? Lists.transform(found, MinioVersion::withRandomParts)
                           : found,
-                      begun,
+                      startedAt,
                       Findings.IGNORED);
               seen.addAndGet(versions.size());
               tasks.run(found, () -> apply(step, versions, bucket.getValue()));
@@ -315,7 +316,7 @@ public final class MinioImport {
             Findings.IGNORED);
       }
     }
-    if (seen.get() != survey.versions) {
+    if (seen.get() != survey.versionCount) {
       failures.add("MinIO's drives", "they showed other versions than at first.");
     }
   }
@@ -324,9 +325,9 @@ public final class MinioImport {
    * Applies a step to the versions of a key, the newest first. After a failure, the older ones are
    * skipped: if they are locked, no version could be placed above them later.
    */
-  private void apply(Step step, List<ImportedVersion> versions, BucketSettings bucket) {
+  private void apply(VersionAction step, List<ImportedVersion> versions, BucketSettings bucket) {
     boolean hasNewer = false;
-    Step next = step;
+    VersionAction next = step;
     for (ImportedVersion version : versions) {
       try {
         Proof proof = next.apply(hasNewer ? version : version.asNewest(), bucket);
@@ -339,12 +340,12 @@ public final class MinioImport {
         }
         doneVersions.incrementAndGet();
         doneBytes.addAndGet(version.source().size());
-      } catch (Loss.Found e) {
+      } catch (Loss.LossException e) {
         losses.reportLoss(version.name(), e);
         if (!losses.accepts(e.kind)) {
           // Store no older version, but still check each, so that the refusal names all that is
           // lost.
-          next = MinioImport::prove;
+          next = MinioImport::verifyBytes;
         }
       } catch (IOException | RuntimeException | Error e) {
         failures.addFromTask(version.name(), e);

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 /** Translates named policies, and those that are attached to users and groups. */
 final class MinioPolicies {
   /** A policy that is built into MinIO. It only reads metrics and traces. */
-  private static final String DIAGNOSTICS = "diagnostics";
+  private static final String DIAGNOSTICS_POLICY = "diagnostics";
 
   /** Actions that any policy can allow in MinIO, and that need an admin here. */
   private static final ImmutableList<String> ADMIN_ONLY_ACTIONS =
@@ -36,17 +36,18 @@ final class MinioPolicies {
 
   private final IamFiles files;
   private final Findings findings;
-  private final Map<String, String> supported = new TreeMap<>();
+  private final Map<String, String> supportedDocumentsByName = new TreeMap<>();
 
   /** All policies, including those that are built in. */
-  private final Map<String, PolicyDocument> all = new TreeMap<>();
+  private final Map<String, PolicyDocument> policiesByName = new TreeMap<>();
 
   private final Set<String> reportedPolicies = new HashSet<>();
 
   MinioPolicies(IamFiles files, Findings findings) {
     this.files = files;
     this.findings = findings;
-    UserPolicy.all(ClusterSettings.NONE).forEach((name, text) -> all.put(name, parse(text)));
+    UserPolicy.documentsByName(ClusterSettings.NONE)
+        .forEach((name, text) -> policiesByName.put(name, parse(text)));
     files.documentsBelow("policies").forEach(this::add);
   }
 
@@ -56,7 +57,7 @@ final class MinioPolicies {
 
   private void add(String name, JsonNode stored) {
     // Older MinIO releases also store their built-in policies. This one has no use in KittenFS.
-    if (name.equals(DIAGNOSTICS)) {
+    if (name.equals(DIAGNOSTICS_POLICY)) {
       return;
     }
     JsonNode document = stored.has("Policy") ? stored.get("Policy") : stored;
@@ -65,48 +66,50 @@ final class MinioPolicies {
       UserPolicy.check(text);
       // Together with the other policies of a user, the condition of any Deny may matter.
       PolicyDocument.of(document)
-          .denials()
+          .denyStatements()
           .forEach(it -> UserPolicy.checkCondition(new PolicyStatement("", it)));
     } catch (KittenException e) {
       findings.reportLoss(name, Loss.POLICIES.because(e));
       text = PolicyDocument.of(document).enforceable().text();
     }
-    all.put(name, parse(text));
-    supported.put(name, text);
+    policiesByName.put(name, parse(text));
+    supportedDocumentsByName.put(name, text);
   }
 
   /** The documents that can be imported, by name. */
-  Map<String, String> supported() {
-    return supported;
+  Map<String, String> supportedDocumentsByName() {
+    return supportedDocumentsByName;
   }
 
   /**
    * Returns the names of the policies that are attached to a user or a group; empty if the file
    * with these names, or one of the policies, cannot be read.
    *
-   * @param owner such as {@code users/ann}
+   * @param userOrGroupPath such as {@code users/ann}
    */
-  Optional<List<String>> attachedTo(String owner) {
-    List<String> names = List.copyOf(files.attachedTo(owner));
-    if (files.isUnreadable(IamFiles.mappingOf(owner))
+  Optional<List<String>> attachedTo(String userOrGroupPath) {
+    List<String> names = List.copyOf(files.policiesAttachedTo(userOrGroupPath));
+    if (files.isUnreadable(IamFiles.policyMappingPath(userOrGroupPath))
         || names.stream().anyMatch(name -> files.isUnreadable("policies/" + name))) {
       return Optional.empty();
     }
-    if (names.contains(DIAGNOSTICS)) {
-      findings.note(owner.substring(owner.indexOf('/') + 1), "KittenFS has no policy diagnostics.");
+    if (names.contains(DIAGNOSTICS_POLICY)) {
+      findings.note(
+          userOrGroupPath.substring(userOrGroupPath.indexOf('/') + 1),
+          "KittenFS has no policy diagnostics.");
     }
     // MinIO ignores the name of a policy that was deleted.
-    List<String> known = names.stream().filter(all::containsKey).toList();
-    known.forEach(name -> reportLostRights("policy " + name, all.get(name)));
+    List<String> known = names.stream().filter(policiesByName::containsKey).toList();
+    known.forEach(name -> reportLostRights("policy " + name, policiesByName.get(name)));
     return Optional.of(known);
   }
 
   /** Names a user who loses the admin right because of a Deny in one of these policies. */
-  void reportIfNoLongerAdmin(String user, Set<String> names) {
-    List<PolicyDocument> documents = names.stream().map(all::get).toList();
+  void reportIfNoLongerAdmin(String user, Set<String> policyNames) {
+    List<PolicyDocument> documents = policyNames.stream().map(policiesByName::get).toList();
     if (documents.stream()
             .anyMatch(it -> UserPolicy.compile(it.text(), PolicyVariables.NONE).isAdmin())
-        && documents.stream().anyMatch(it -> !it.denials().isEmpty())) {
+        && documents.stream().anyMatch(it -> !it.denyStatements().isEmpty())) {
       findings.note(user, "is no admin here, because one of its policies has a Deny.");
     }
   }
@@ -125,7 +128,7 @@ final class MinioPolicies {
         || UserPolicy.compile(policy.text(), PolicyVariables.NONE).isAdmin()) {
       return;
     }
-    if (policy.allowances().stream()
+    if (policy.allowStatements().stream()
         .anyMatch(it -> it.path("Action").toString().contains("admin:"))) {
       findings.note(
           name,
@@ -146,7 +149,7 @@ final class MinioPolicies {
   }
 
   private static boolean allowsAction(PolicyDocument policy, String action) {
-    return policy.allowances().stream()
+    return policy.allowStatements().stream()
         .flatMap(statement -> new PolicyStatement("", statement).actions().stream())
         .anyMatch(
             pattern -> Wildcards.match(Ascii.toLowerCase(pattern), Ascii.toLowerCase(action)));

@@ -39,10 +39,10 @@ final class MinioUsers {
    * The JWT claims of a service account that MinIO manages itself. Any other claim shows that the
    * account comes from an external identity provider.
    */
-  private static final Set<String> OWN_CLAIMS =
+  private static final Set<String> MINIO_JWT_CLAIMS =
       Set.of("accessKey", "parent", "sa-policy", "sessionPolicy", "exp");
 
-  private final String deployment;
+  private final String deploymentId;
   private final Findings findings;
   private final Instant now;
   private final RandomGenerator random;
@@ -53,7 +53,7 @@ final class MinioUsers {
 
   MinioUsers(MinioDrives drives, Findings findings, Instant now, RandomGenerator random)
       throws IOException {
-    this.deployment = drives.deployment();
+    this.deploymentId = drives.deploymentId();
     this.findings = findings;
     this.now = now;
     this.random = random;
@@ -66,14 +66,14 @@ final class MinioUsers {
    * Reads all users and service accounts; call it once. The name of the root user, who may have
    * service accounts, must be given, because the drives do not have it.
    */
-  SavedSettings.Users read(Optional<String> root) {
+  SavedSettings.Users read(Optional<String> rootUserName) {
     files.reportForeignMappings();
     Map<String, UserGroup> imported = Maps.toMap(groups.names(), this::group);
     forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored), imported)));
     List<Credential> all = new ArrayList<>(users.values());
-    forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, root)));
+    forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, rootUserName)));
     all.removeIf(token -> token.isExpired(now));
-    return new SavedSettings.Users(all, policies.supported(), imported);
+    return new SavedSettings.Users(all, policies.supportedDocumentsByName(), imported);
   }
 
   private void forEach(String folder, BiConsumer<String, JsonNode> action) {
@@ -102,7 +102,7 @@ final class MinioUsers {
             random);
     Instant end = Instant.parse(credentials.path("expiration").asText(Instant.EPOCH.toString()));
     return new Credential(
-            Credential.hashOf(deployment + made.accessKey())
+            Credential.hashOf(deploymentId + made.accessKey())
                 .toString()
                 .substring(0, made.id().length()),
             made.name(),
@@ -134,22 +134,22 @@ final class MinioUsers {
     return new UserGroup(attached.orElse(List.of()), attached.isEmpty() || groups.isDisabled(name));
   }
 
-  private Credential withPolicies(Credential user, Map<String, UserGroup> imported) {
+  private Credential withPolicies(Credential user, Map<String, UserGroup> importedGroups) {
     String name = user.accessKey();
     Optional<List<String>> attached = policies.attachedTo("users/" + name);
-    if (groups.isAnyUnknown() || attached.isEmpty()) {
+    if (groups.isAnyUnreadable() || attached.isEmpty()) {
       findings.reportLoss(
           "all rights of " + name,
           Loss.USERS.because("a file that cannot be read may limit this user."));
       return user;
     }
     Set<String> all = new HashSet<>(attached.get());
-    groups.groupsOf(name).forEach(group -> all.addAll(imported.get(group).policies()));
+    groups.groupsOf(name).forEach(group -> all.addAll(importedGroups.get(group).policies()));
     policies.reportIfNoLongerAdmin(name, all);
     return user.with(user.account().withPolicies(attached.get()).withGroups(groups.groupsOf(name)));
   }
 
-  private Credential serviceAccount(JsonNode credentials, Optional<String> root) {
+  private Credential serviceAccount(JsonNode credentials, Optional<String> rootUserName) {
     String parent = credentials.path("parentUser").asText();
     JsonNode claims =
         WireJson.parse(
@@ -159,8 +159,8 @@ final class MinioUsers {
                         Splitter.on('.').split(credentials.path("sessionToken").asText()), 1, "")),
             JsonNode.class,
             "The claims of an access key are a JSON object.");
-    if ((!users.containsKey(parent) && !root.equals(Optional.of(parent)))
-        || !claims.propertyStream().map(Map.Entry::getKey).allMatch(OWN_CLAIMS::contains)) {
+    if ((!users.containsKey(parent) && !rootUserName.equals(Optional.of(parent)))
+        || !claims.propertyStream().map(Map.Entry::getKey).allMatch(MINIO_JWT_CLAIMS::contains)) {
       throw KittenException.invalid(
           "Its parent "
               + parent

@@ -30,12 +30,12 @@ record PolicyDocument(List<JsonNode> statements) {
     return new PolicyDocument(all.isObject() ? List.of(all) : ImmutableList.copyOf(all));
   }
 
-  List<JsonNode> allowances() {
+  List<JsonNode> allowStatements() {
     return statements.stream().filter(PolicyDocument::allows).toList();
   }
 
   /** All statements that may take a right away. */
-  List<JsonNode> denials() {
+  List<JsonNode> denyStatements() {
     return statements.stream().filter(statement -> !allows(statement)).toList();
   }
 
@@ -76,6 +76,7 @@ record PolicyDocument(List<JsonNode> statements) {
 
   String text() {
     return WireJson.text(
-        ImmutableMap.of("Version", PolicyStatement.VERSION, "Statement", statements));
+        ImmutableMap.of(
+            "Version", PolicyStatement.POLICY_LANGUAGE_VERSION, "Statement", statements));
   }
 }

@@ -22,7 +22,7 @@ public final class RestoreFromMinio implements Restore.Importer {
       names = Loss.FLAG,
       split = ",",
       paramLabel = "KIND",
-      converter = Loss.Name.class,
+      converter = Loss.ArgumentConverter.class,
       description = "Import from MinIO without what --check has named.")
   private Set<Loss> accepted = new HashSet<>();
 

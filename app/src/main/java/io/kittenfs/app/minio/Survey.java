@@ -25,10 +25,10 @@ final class Survey {
 
   final NavigableMap<String, BucketSettings> buckets = new TreeMap<>();
   long fingerprint;
-  long versions;
+  long versionCount;
   long bytes;
   Duration longestLock = Duration.ZERO;
-  private long objects;
+  private long objectCount;
 
   Survey(MinioDrives drives, Findings findings, Instant now) throws IOException {
     fingerprint = drives.fingerprintOfSystem();
@@ -50,7 +50,7 @@ final class Survey {
     BucketSettings settings = MinioBucket.settings(drives, bucket, findings);
     buckets.put(bucket, settings);
     if (settings.lock().mode() != null) {
-      noteLock(settings.lock().length());
+      noteLock(settings.lock().defaultRetention());
     }
     drives.walk(
         bucket,
@@ -67,9 +67,9 @@ final class Survey {
   }
 
   private void add(String bucket, ImportedVersion version, Findings findings, Instant now) {
-    versions++;
+    versionCount++;
     bytes += version.source().size();
-    objects += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
+    objectCount += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
     // A version with an id, or a marker, shows that the bucket has versions even if its settings
     // are damaged.
     if (buckets.get(bucket).versioning() == Versioning.OFF
@@ -105,7 +105,7 @@ final class Survey {
 
   /** The bytes that one copy of all versions needs. */
   long neededBytes() {
-    return neededBytes(bytes, versions);
+    return neededBytes(bytes, versionCount);
   }
 
   static long neededBytes(long bytes, long versions) {
@@ -116,8 +116,8 @@ final class Survey {
     return "%,d buckets, %,d objects, %,d old versions and deletions: %s, which need %s for each copy.%s"
         .formatted(
             buckets.size(),
-            objects,
-            versions - objects,
+            objectCount,
+            versionCount - objectCount,
             Display.size(bytes),
             Display.size(neededBytes()),
             longestLock.compareTo(LockRule.DEFAULT_MAX_RETENTION) > 0

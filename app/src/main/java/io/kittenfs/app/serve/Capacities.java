@@ -42,7 +42,7 @@ record Capacities(Map<Path, String> byDirectory) {
     return new Capacities(sizes);
   }
 
-  Optional<String> of(Path directory) {
+  Optional<String> capacityOf(Path directory) {
     return Optional.ofNullable(byDirectory.get(absolute(directory)));
   }
 
@@ -54,7 +54,8 @@ record Capacities(Map<Path, String> byDirectory) {
    * The converter for one entry of {@code --capacity}. It leaves the text unchanged, and supplies a
    * remark that explains its size.
    */
-  static final class Entry implements CommandLine.ITypeConverter<String>, ArgumentEcho.Explaining {
+  static final class Entry
+      implements CommandLine.ITypeConverter<String>, ArgumentEcho.ExplainsInput {
     @Override
     public String convert(String text) {
       return text;

@@ -58,7 +58,9 @@ public final class EmbeddedServer implements Supplier<URI>, Closeable {
     try {
       create(
           buckets,
-          variables.get(S3Options.ROOT_USER) + ":" + variables.get(S3Options.ROOT_PASSWORD));
+          variables.get(S3Options.ROOT_USER_VARIABLE)
+              + ":"
+              + variables.get(S3Options.ROOT_PASSWORD_VARIABLE));
     } catch (IOException | RuntimeException e) {
       server.close();
       throw e;
@@ -82,10 +84,10 @@ public final class EmbeddedServer implements Supplier<URI>, Closeable {
     Map<String, String> all = new HashMap<>(variables);
     if (given.hasMatchedOption("--minio")) {
       all.putAll(MinioVariables.translate(all, directory, warning -> {}));
-      all.put(S3Options.MINIO, "true");
+      all.put(S3Options.MINIO_MODE_VARIABLE, "true");
     }
     Capacities.parse(given.matchedOptionValue("--capacity", List.<String>of()), List.of(directory))
-        .of(directory)
+        .capacityOf(directory)
         .ifPresent(size -> all.put("KITTEN_CAPACITY", String.valueOf(size)));
     all.putAll(NodeSettings.flagsAsVariables(given.commandSpec()));
     return ServerSettings.of(directory, given.matchedOptionValue("--port", 0), all);
@@ -99,7 +101,7 @@ public final class EmbeddedServer implements Supplier<URI>, Closeable {
         new RemoteKeys(Map.of("KITTEN_URL", get().toString(), "KITTEN_TOKEN", token));
     for (String bucket : buckets) {
       admin.ask(
-          Call.of("POST", KvProtocol.BUCKETS + "/" + PercentEncoding.encode(bucket))
+          Call.of("POST", KvProtocol.BUCKETS_ROUTE + "/" + PercentEncoding.encode(bucket))
               .withHeaders(Map.of("Connection", "close")));
     }
   }

@@ -29,15 +29,17 @@ final class FirstSteps {
   /**
    * Prints commands for clients.
    *
-   * @param url of the master on this machine
-   * @param local the URL at which this machine itself reaches that master
-   * @param urls of all masters that clients should know, with commas between them
-   * @param isFirst whether the cluster is new: then a token is created, and shown once
+   * @param masterUrl of the master on this machine
+   * @param localMasterUrl the URL at which this machine itself reaches that master
+   * @param allMasterUrls of all masters that clients should know, with commas between them
+   * @param isNewCluster whether the cluster is new: then a token is created, and shown once
    */
-  void printClientSetup(String url, String local, String urls, boolean isFirst) throws IOException {
-    Optional<String> authority = authority();
-    String token = isFirst ? newToken(local) : "YOUR_TOKEN";
-    if (!isFirst) {
+  void printClientSetup(
+      String masterUrl, String localMasterUrl, String allMasterUrls, boolean isNewCluster)
+      throws IOException {
+    Optional<String> authority = caFile();
+    String token = isNewCluster ? newToken(localMasterUrl) : "YOUR_TOKEN";
+    if (!isNewCluster) {
       out.printf(
           "Clients need a token. The secret in %s works as one, and creates others.%n",
           flags.home().secret().toAbsolutePath());
@@ -45,18 +47,18 @@ final class FirstSteps {
     out.printf(
         "Save these lines as ~/.config/kittenfs/config%s:%n",
         flags.isOpen() ? ", here or on another machine" : "");
-    out.println("  KITTEN_URL=" + urls);
+    out.println("  KITTEN_URL=" + allMasterUrls);
     out.println("  KITTEN_TOKEN=" + token);
     authority.ifPresent(file -> out.println("  KITTEN_TLS_CA=" + file));
     out.println("Then store a file with one of these commands:");
     out.println("  kittenfs cp FILE kv:");
     out.printf(
         "  %s %s-u 'me:%s' -T FILE %s/kv/%n",
-        ThisProgram.curl(),
+        ThisProgram.curlCommand(),
         authority.map(file -> "--cacert " + ThisProgram.quoted(Path.of(file)) + " ").orElse(""),
         token,
-        url);
-    out.println("For restic and other S3 programs, log in at " + url + "/ui, or run:");
+        masterUrl);
+    out.println("For restic and other S3 programs, log in at " + masterUrl + "/ui, or run:");
     out.printf("  kittenfs token create laptop --bucket backups --for restic%n%n");
   }
 
@@ -65,22 +67,22 @@ final class FirstSteps {
    *
    * @param showsSecret whether the secret was just generated, so that nobody knows it yet
    */
-  void printJoin(String urls, boolean showsSecret) throws IOException {
+  void printJoinCommand(String masterUrls, boolean showsSecret) throws IOException {
     Path secret = flags.home().secret().toAbsolutePath();
     out.println("Add another machine:");
     out.printf(
         "  KITTEN_CLUSTER_SECRET=%s kittenfs serve --join %s%n%n",
         showsSecret ? TextFile.read(secret).strip() : "\"$(cat '" + secret + "')\"",
-        urls.replaceAll("https?://", ""));
+        masterUrls.replaceAll("https?://", ""));
   }
 
   /**
    * Prints how many copies the store keeps and, if it keeps only one, what happens when a machine
    * fails.
    *
-   * @param console the URL of any master
+   * @param masterUrl the URL of any master
    */
-  void printCopies(ClusterView view, String console) {
+  void printCopies(ClusterView view, String masterUrl) {
     if (view.copies() > 1) {
       out.printf("The store keeps %d copies of each value.%n%n", view.copies());
       return;
@@ -88,22 +90,22 @@ final class FirstSteps {
     out.println("The store keeps one copy of each value: while a machine is stopped, its share");
     out.println("of the keys is unavailable. Drain it before you remove it for good.");
     out.println("With three machines, any one may fail after: kittenfs cluster copies 3");
-    out.printf("See kittenfs cluster --help, or %s/ui#/workers%n%n", console);
+    out.printf("See kittenfs cluster --help, or %s/ui#/workers%n%n", masterUrl);
   }
 
   /** Prints how the root user logs in. */
-  void printRoot(String url, String user) {
+  void printRootLogin(String url, String user) {
     out.printf("S3 clients use the endpoint %s, the access key %s and its password.%n", url, user);
     out.printf("So does the console: %s/ui%n", url);
-    authority().ifPresent(file -> out.printf("They must trust %s%n", file));
+    caFile().ifPresent(file -> out.printf("They must trust %s%n", file));
     out.println();
   }
 
   /** The file with the CA that clients must trust; empty without TLS, or for a public CA. */
-  private Optional<String> authority() {
+  private Optional<String> caFile() {
     Optional<Path> file =
         flags.home().hasCertificate()
-            ? Optional.of(flags.home().tls().resolve("ca.pem"))
+            ? Optional.of(flags.home().tlsDirectory().resolve("ca.pem"))
             : EnvironmentDefaults.read(variables, "KITTEN_TLS_CA").map(Path::of);
     return file.filter(any -> flags.hasTls()).map(path -> path.toAbsolutePath().toString());
   }
@@ -111,7 +113,7 @@ final class FirstSteps {
   private String newToken(String url) {
 
     try {
-      return admin(url)
+      return adminClient(url)
           .withClient(client -> client.createToken("owner", List.of("admin"), null, null))
           .token();
     } catch (IOException e) {
@@ -124,7 +126,7 @@ final class FirstSteps {
    * A client of this server with all rights. It trusts the server's certificate, whoever has signed
    * it.
    */
-  RemoteKeys admin(String url) throws IOException {
+  RemoteKeys adminClient(String url) throws IOException {
     return new RemoteKeys(
         Map.of(
             "KITTEN_URL",
@@ -132,9 +134,9 @@ final class FirstSteps {
             "KITTEN_TOKEN",
             TextFile.read(flags.home().secret()),
             "KITTEN_TLS_CA",
-            EnvironmentDefaults.read(variables, NodeProtection.CERTIFICATE)
+            EnvironmentDefaults.read(variables, NodeProtection.CERTIFICATE_VARIABLE)
                 .filter(any -> !flags.home().hasCertificate())
-                .or(this::authority)
+                .or(this::caFile)
                 .orElse("")));
   }
 }

@@ -18,7 +18,7 @@ final class ForeignData {
 
   /** A message if the directory, or one directly in it, has data of MinIO. */
   static Optional<String> describeMinioData(Path directory) {
-    return Stream.concat(Stream.of(directory), below(directory))
+    return Stream.concat(Stream.of(directory), sortedChildren(directory))
         .filter(it -> Files.exists(it.resolve(".minio.sys")))
         .findFirst()
         .map(
@@ -47,7 +47,7 @@ final class ForeignData {
    * once, so they do not reappear at each start after a user has deleted them.
    */
   static Stream<String> emptyBuckets(Path directory) {
-    return below(directory)
+    return sortedChildren(directory)
         .map(Path::toFile)
         .filter(it -> Arrays.equals(it.list(), new String[0]))
         .map(File::getName)
@@ -60,7 +60,7 @@ final class ForeignData {
                     && !name.matches("(master|worker)(-[0-9]+)?|tls|run|import"));
   }
 
-  private static Stream<Path> below(Path directory) {
+  private static Stream<Path> sortedChildren(Path directory) {
     return Stream.ofNullable(directory.toFile().listFiles())
         .flatMap(Stream::of)
         .map(File::toPath)

@@ -31,17 +31,18 @@ import java.util.function.Consumer;
  * last. Thread-safe.
  */
 final class ImportAtStart implements ImportState {
-  private final List<Path> disks;
-  private final List<Path> drives;
+  private final List<Path> storeDisks;
+  private final List<Path> minioDrives;
   private volatile Optional<ImportRecord> record;
-  private volatile Optional<MinioImport> running = Optional.empty();
+  private volatile Optional<MinioImport> runningImport = Optional.empty();
   private volatile boolean hasFoundNoKeys;
   private volatile boolean isReviewed;
-  private volatile Optional<FoundProblem> laterWrites = Optional.empty();
+  private volatile Optional<FoundProblem> laterWritesProblem = Optional.empty();
 
-  private ImportAtStart(List<Path> disks, List<Path> drives, Optional<ImportRecord> record) {
-    this.disks = disks;
-    this.drives = drives;
+  private ImportAtStart(
+      List<Path> storeDisks, List<Path> minioDrives, Optional<ImportRecord> record) {
+    this.storeDisks = storeDisks;
+    this.minioDrives = minioDrives;
     this.record = record;
   }
 
@@ -49,12 +50,13 @@ final class ImportAtStart implements ImportState {
    * The import from the named drives, or from those in the saved record. Empty if there are
    * neither.
    */
-  static Optional<ImportAtStart> of(Collection<Path> disks, List<Path> named) throws IOException {
+  static Optional<ImportAtStart> of(Collection<Path> disks, List<Path> namedMinioDrives)
+      throws IOException {
     Optional<ImportRecord> saved = ImportRecord.read(disks);
     List<Path> drives =
-        named.isEmpty()
+        namedMinioDrives.isEmpty()
             ? saved.stream().flatMap(it -> it.drives().stream()).map(Path::of).toList()
-            : named.stream().map(drive -> drive.toAbsolutePath().normalize()).toList();
+            : namedMinioDrives.stream().map(drive -> drive.toAbsolutePath().normalize()).toList();
     return drives.isEmpty()
         ? Optional.empty()
         : Optional.of(new ImportAtStart(List.copyOf(disks), drives, saved));
@@ -68,7 +70,7 @@ final class ImportAtStart implements ImportState {
   @Override
   public String progress() {
     return "KittenFS imports the data of MinIO: "
-        + running.map(MinioImport::progress).orElse("it counts the objects.");
+        + runningImport.map(MinioImport::progress).orElse("it counts the objects.");
   }
 
   /** Imports what is missing, and opens the store. */
@@ -84,10 +86,10 @@ final class ImportAtStart implements ImportState {
     if (record.filter(ImportRecord::needsRepair).isPresent()) {
       throw mustStartOver("KittenFS 1.2.0 began this import, and may have stored wrong bytes.");
     }
-    String stamp = MinioDrives.changeStamp(drives);
+    String stamp = MinioDrives.changeStamp(minioDrives);
     MinioImport work =
         new MinioImport(
-            new MinioDrives(drives),
+            new MinioDrives(minioDrives),
             accepted,
             settings.root().map(ChosenKeys::accessKey),
             messages,
@@ -103,36 +105,36 @@ final class ImportAtStart implements ImportState {
       throw mustStartOver("MinIO's data have changed since this import began.");
     }
     work.prepare(keys, Optional.of(settings.maxRetention()));
-    running = Optional.of(work);
+    runningImport = Optional.of(work);
     save(work, stamp, false);
     work.run(keys);
     isReviewed = true;
     save(work, stamp, true);
-    running = Optional.empty();
+    runningImport = Optional.empty();
   }
 
   private CommandFailure mustStartOver(String why) {
     return new CommandFailure(
         why
             + " Nobody has used the new store, so empty "
-            + Joiner.on(", ").join(disks)
+            + Joiner.on(", ").join(storeDisks)
             + " and start again.");
   }
 
-  private void save(MinioImport work, String stamp, boolean isDone) throws IOException {
+  private void save(MinioImport work, String driveChangeStamp, boolean isDone) throws IOException {
     ImportRecord next =
         new ImportRecord(
-            Lists.transform(drives, Path::toString),
+            Lists.transform(minioDrives, Path::toString),
             work.fingerprint(),
-            stamp,
+            driveChangeStamp,
             isDone,
-            work.leftBehind(),
+            work.lossSummary(),
             work.unverifiedCount(),
             null);
     // The store no longer counts as untouched: even if the writes below fail, a disk may have the
     // record.
     hasFoundNoKeys = false;
-    for (Path disk : disks) {
+    for (Path disk : storeDisks) {
       next.writeTo(disk);
     }
     record = Optional.of(next);
@@ -144,11 +146,11 @@ final class ImportAtStart implements ImportState {
   }
 
   private String driveNames() {
-    return Joiner.on(", ").join(drives);
+    return Joiner.on(", ").join(minioDrives);
   }
 
   private boolean hasDrives() {
-    return drives.stream().anyMatch(MinioDrives::isDrive);
+    return minioDrives.stream().anyMatch(MinioDrives::isDrive);
   }
 
   @Override
@@ -163,7 +165,7 @@ final class ImportAtStart implements ImportState {
                     "KittenFS 1.2.0 imported this store from several drives of MinIO, so some objects may have wrong bytes.",
                     hasDrives()
                         ? "Keep MinIO's files. To compare and repair the objects, run: kittenfs repair-import "
-                            + Joiner.on(' ').join(Lists.transform(drives, ThisProgram::quoted))
+                            + Joiner.on(' ').join(Lists.transform(minioDrives, ThisProgram::quoted))
                         : "MinIO's files are no longer in "
                             + driveNames()
                             + ". Run kittenfs repair-import with a copy of those drives, or without arguments if there is none."));
@@ -177,14 +179,14 @@ final class ImportAtStart implements ImportState {
       return;
     }
     List<IOException> failures = new ArrayList<>();
-    for (Path disk : disks) {
+    for (Path disk : storeDisks) {
       try {
         next.get().writeTo(disk);
       } catch (IOException e) {
         failures.add(e);
       }
     }
-    if (failures.size() == disks.size()) {
+    if (failures.size() == storeDisks.size()) {
       throw failures.get(0);
     }
     record = next;
@@ -193,7 +195,8 @@ final class ImportAtStart implements ImportState {
   @Override
   public Optional<FoundProblem> advice() {
     return isReviewed && hasDrives()
-        ? laterWrites.or(() -> record.filter(it -> !it.needsRepair()).map(this::adviceOnFiles))
+        ? laterWritesProblem.or(
+            () -> record.filter(it -> !it.needsRepair()).map(this::adviceOnFiles))
         : Optional.empty();
   }
 
@@ -214,9 +217,9 @@ final class ImportAtStart implements ImportState {
                 ? ""
                 : " The import could not prove %,d versions.".formatted(saved.unproved())),
         "When you have a backup and no longer need to go back, delete "
-            + MinioDrives.SYSTEM
+            + MinioDrives.SYSTEM_DIRECTORY
             + " and the directories of the buckets there."
-            + (disks.get(0).endsWith(StoreDirectories.FOLDER)
+            + (storeDisks.get(0).endsWith(StoreDirectories.FOLDER)
                 ? " Keep " + StoreDirectories.FOLDER + "."
                 : ""));
   }
@@ -225,12 +228,13 @@ final class ImportAtStart implements ImportState {
    * After the import, warns if it needs a repair, or if MinIO has written since. May walk all
    * drives.
    */
-  void review(Consumer<String> warnings) {
+  void warnOfProblemsAfterImport(Consumer<String> warnings) {
     Consumer<FoundProblem> warn = it -> warnings.accept(it.text() + " " + it.remedy());
     problem().ifPresent(warn);
-    laterWrites =
+    laterWritesProblem =
         record
-            .filter(saved -> hasDrives() && !saved.stamp().equals(MinioDrives.changeStamp(drives)))
+            .filter(
+                saved -> hasDrives() && !saved.stamp().equals(MinioDrives.changeStamp(minioDrives)))
             .flatMap(this::describeLaterWrites)
             .map(
                 text ->
@@ -240,7 +244,7 @@ final class ImportAtStart implements ImportState {
                         text,
                         "Keep its files, and copy what you need with mc mirror."));
     isReviewed = true;
-    laterWrites.ifPresent(warn);
+    laterWritesProblem.ifPresent(warn);
   }
 
   private Optional<String> describeLaterWrites(ImportRecord saved) {
@@ -249,7 +253,7 @@ final class ImportAtStart implements ImportState {
       if (saved.lacksProofs()) {
         return Optional.of(unknown);
       }
-      return saved.fingerprint() == new MinioDrives(drives).fingerprint()
+      return saved.fingerprint() == new MinioDrives(minioDrives).fingerprint()
           ? Optional.empty()
           : Optional.of(
               "MinIO has written to "

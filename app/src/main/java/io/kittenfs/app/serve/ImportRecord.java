@@ -46,7 +46,9 @@ record ImportRecord(
       try {
         if (Files.exists(file)) {
           ImportRecord found = WireJson.read(Files.readAllBytes(file), ImportRecord.class);
-          best = best.filter(it -> it.stage() >= found.stage()).or(() -> Optional.of(found));
+          best =
+              best.filter(it -> it.progressRank() >= found.progressRank())
+                  .or(() -> Optional.of(found));
         }
       } catch (IOException e) {
         unreadable =
@@ -54,7 +56,7 @@ record ImportRecord(
                 new IOException(
                     file
                         + " cannot be read, so it is unknown whether the import from MinIO has ended. If it has, move that file and MinIO's "
-                        + MinioDrives.SYSTEM
+                        + MinioDrives.SYSTEM_DIRECTORY
                         + " away.",
                     e));
       }
@@ -65,7 +67,7 @@ record ImportRecord(
     return best;
   }
 
-  private int stage() {
+  private int progressRank() {
     return compared != null ? 2 : complete ? 1 : 0;
   }
 

@@ -49,7 +49,7 @@ record JoinList(List<String> masters) {
   }
 
   /** The URLs of the masters as the value of a flag. */
-  String flag(boolean hasTls) {
+  String asFlagValue(boolean hasTls) {
     return Joiner.on(',').join(urls(hasTls));
   }
 
@@ -66,7 +66,8 @@ record JoinList(List<String> masters) {
     List<NodeUrl> found = new ArrayList<>();
     for (NodeUrl url : urls(false)) {
       Optional<InetAddress> address = resolve(url.host());
-      if (address.isPresent() && (only.isPresent() ? only.equals(address) : isOwn(address.get()))) {
+      if (address.isPresent()
+          && (only.isPresent() ? only.equals(address) : isOfThisMachine(address.get()))) {
         found.add(url);
       }
     }
@@ -98,7 +99,7 @@ record JoinList(List<String> masters) {
                         && InetAddresses.forUriString(host).isLoopbackAddress()));
   }
 
-  private static boolean isOwn(InetAddress address) throws IOException {
+  private static boolean isOfThisMachine(InetAddress address) throws IOException {
     return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
   }
 

@@ -50,7 +50,7 @@ public final class KittenServer implements Closeable {
   private Optional<MasterServer> master = Optional.empty();
 
   /** Completes when the server is closed, or when a worker must stop. */
-  private final CompletableFuture<Void> end = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopSignal = new CompletableFuture<>();
 
   /**
    * Receives the events of a server that should be shown to its operator, such as disk faults and
@@ -85,7 +85,8 @@ public final class KittenServer implements Closeable {
     this.machine = machine;
     this.clock = clock;
     this.listener = listener;
-    this.workers = new ServerWorkers(settings, machine, clock, listener, () -> end.complete(null));
+    this.workers =
+        new ServerWorkers(settings, machine, clock, listener, () -> stopSignal.complete(null));
   }
 
   /**
@@ -122,7 +123,7 @@ public final class KittenServer implements Closeable {
       return;
     }
     MasterServer started = startMaster();
-    if (settings.order() == ServerSettings.Order.AFTER_FOUNDING
+    if (settings.order() == ServerSettings.StartOrder.AFTER_FOUNDING
         && !await(() -> whyNotFounded(started.role()))) {
       return;
     }
@@ -147,7 +148,7 @@ public final class KittenServer implements Closeable {
   }
 
   private boolean joinsAnotherMachine() {
-    return settings.order() == ServerSettings.Order.WORKERS_FIRST;
+    return settings.order() == ServerSettings.StartOrder.WORKERS_FIRST;
   }
 
   private static Optional<String> whyNotFounded(Role role) {
@@ -162,7 +163,7 @@ public final class KittenServer implements Closeable {
                 clock,
                 machine.base(),
                 machine.local(),
-                settings.disks().map(FailoverDatabase.Places.class::cast)));
+                settings.disks().map(FailoverDatabase.DiskLocations.class::cast)));
     master = Optional.of(started);
     if (settings.disks().isPresent()) {
       settings.disks().get().saveHome();
@@ -180,17 +181,18 @@ public final class KittenServer implements Closeable {
     }
   }
 
-  private void startWorkers(List<WorkerSettings> all) throws IOException {
-    List<WorkerSettings> joined = all.stream().filter(this::hasJoined).toList();
-    List<WorkerSettings> fresh = all.stream().filter(worker -> !joined.contains(worker)).toList();
+  private void startWorkers(List<WorkerSettings> workersToStart) throws IOException {
+    List<WorkerSettings> joined = workersToStart.stream().filter(this::hasJoined).toList();
+    List<WorkerSettings> fresh =
+        workersToStart.stream().filter(worker -> !joined.contains(worker)).toList();
     startAndAwaitOne(joined);
     if (joined.isEmpty() || fresh.isEmpty() || await(this::whyClusterIsUnknown)) {
       startAndAwaitOne(fresh);
     }
   }
 
-  private void startAndAwaitOne(List<WorkerSettings> some) throws IOException {
-    workers.start(some);
+  private void startAndAwaitOne(List<WorkerSettings> workersToStart) throws IOException {
+    workers.start(workersToStart);
     if (await(workers::whyNoneRuns)) {
       workers.throwIfAllFailed();
     }
@@ -199,7 +201,7 @@ public final class KittenServer implements Closeable {
   private boolean hasJoined(WorkerSettings worker) {
     if (settings.disks().isPresent()) {
       // Use the list of disks, because the worker's own disk may be missing, or hang.
-      return workers.diskOf(worker).flatMap(DiskSet.Disk::worker).isPresent();
+      return workers.diskOf(worker).flatMap(DiskSet.Disk::workerIndex).isPresent();
     }
     try {
       return WorkerIdentity.hasJoined(ServerWorkers.directory(worker));
@@ -237,21 +239,21 @@ public final class KittenServer implements Closeable {
     return Optional.of("Waiting for " + String.join(",", masters) + " to accept this machine.");
   }
 
-  private boolean await(Supplier<Optional<String>> obstacle) {
+  private boolean await(Supplier<Optional<String>> reasonToWait) {
     Duration pause =
         settings.workers().get(0).masters().isEmpty() ? POLL_INTERVAL : SLOW_POLL_INTERVAL;
     Multiset<String> polls = HashMultiset.create();
-    while (!end.isDone()) {
-      Optional<String> now = obstacle.get();
+    while (!stopSignal.isDone()) {
+      Optional<String> now = reasonToWait.get();
       if (now.isEmpty()) {
         break;
       }
       if (polls.add(now.get(), 1) == WAIT_REPORT_DELAY.dividedBy(pause)) {
         listener.waits(now.get());
       }
-      boolean unused = machine.base().scheduler().awaitUninterruptibly(end, pause);
+      boolean unused = machine.base().scheduler().awaitUninterruptibly(stopSignal, pause);
     }
-    return !end.isDone();
+    return !stopSignal.isDone();
   }
 
   /** The address for clients: that of the master, or else that of the first worker. */
@@ -283,7 +285,7 @@ public final class KittenServer implements Closeable {
   /** Waits for the requests in flight, and frees all ports, directories and threads. Idempotent. */
   @Override
   public void close() throws IOException {
-    end.complete(null);
+    stopSignal.complete(null);
     // The workers report their stop first, and close last: the master's requests use their stores.
     try (workers;
         masterCloser) {

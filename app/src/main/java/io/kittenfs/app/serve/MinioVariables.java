@@ -25,7 +25,7 @@ final class MinioVariables {
   /** MinIO's default port. */
   static final int PORT = 9000;
 
-  private static final String BUCKETS = "KITTEN_BUCKETS";
+  private static final String BUCKETS_VARIABLE = "KITTEN_BUCKETS";
 
   /**
    * The variables that turn on a security feature of MinIO that KittenFS lacks, each with a regular
@@ -43,18 +43,18 @@ final class MinioVariables {
   /**
    * For each variable of KittenFS, the variables of MinIO that can set it, the preferred one first.
    */
-  private static final Map<String, List<String>> NAMES =
+  private static final Map<String, List<String>> MINIO_NAMES_BY_VARIABLE =
       Map.of(
-          S3Options.ROOT_USER,
+          S3Options.ROOT_USER_VARIABLE,
           List.of("MINIO_ROOT_USER", "MINIO_ACCESS_KEY"),
-          S3Options.ROOT_PASSWORD,
+          S3Options.ROOT_PASSWORD_VARIABLE,
           List.of("MINIO_ROOT_PASSWORD", "MINIO_SECRET_KEY"),
           "KITTEN_S3_DOMAIN",
           List.of("MINIO_DOMAIN"),
-          BUCKETS,
+          BUCKETS_VARIABLE,
           List.of("MINIO_DEFAULT_BUCKETS"));
 
-  private static final String OPENID = "MINIO_IDENTITY_OPENID_";
+  private static final String OPENID_PREFIX = "MINIO_IDENTITY_OPENID_";
 
   /**
    * The suffixes of MinIO's variables for OpenID, each with the suffix of the variable of KittenFS.
@@ -72,19 +72,20 @@ final class MinioVariables {
           "SCOPES",
           "SCOPES");
 
-  private static final String WEBHOOK = "MINIO_NOTIFY_WEBHOOK_";
+  private static final String WEBHOOK_PREFIX = "MINIO_NOTIFY_WEBHOOK_";
 
   /**
    * Matches the known variables for webhooks. Those for MinIO's event queue are accepted but
    * unused, because KittenFS reads undelivered events from its change feed.
    */
   private static final Pattern WEBHOOK_VARIABLE =
-      Pattern.compile(WEBHOOK + "(ENABLE|ENDPOINT|AUTH_TOKEN|QUEUE_DIR|QUEUE_LIMIT|COMMENT)(_.+)?");
+      Pattern.compile(
+          WEBHOOK_PREFIX + "(ENABLE|ENDPOINT|AUTH_TOKEN|QUEUE_DIR|QUEUE_LIMIT|COMMENT)(_.+)?");
 
   private static final String FILE_SUFFIX = "_FILE";
 
   /** MinIO looks here for a file that is named without a directory. */
-  private static final Path SECRETS = Path.of("/run/secrets");
+  private static final Path SECRETS_DIRECTORY = Path.of("/run/secrets");
 
   private MinioVariables() {}
 
@@ -96,7 +97,7 @@ final class MinioVariables {
   static Map<String, String> translate(
       Map<String, String> environment, Path directory, Consumer<String> warnings) {
     Map<String, String> added = new HashMap<>(Map.of("KITTEN_STRICT_BUCKETS", "true"));
-    NAMES.forEach(
+    MINIO_NAMES_BY_VARIABLE.forEach(
         (ours, theirs) ->
             theirs.stream()
                 .flatMap(name -> read(environment, name).stream())
@@ -108,12 +109,12 @@ final class MinioVariables {
       }
       OPENID_SUFFIXES.forEach(
           (theirs, ours) ->
-              read(environment, OPENID + theirs)
+              read(environment, OPENID_PREFIX + theirs)
                   .ifPresent(value -> added.put("KITTEN_OIDC_" + ours, value)));
     }
     added.putAll(webhooks(environment));
     added.keySet().removeIf(name -> EnvironmentDefaults.read(environment, name).isPresent());
-    if (Stream.of(S3Options.ROOT_USER, S3Options.ROOT_PASSWORD)
+    if (Stream.of(S3Options.ROOT_USER_VARIABLE, S3Options.ROOT_PASSWORD_VARIABLE)
         .anyMatch(
             name ->
                 !added.containsKey(name)
@@ -122,10 +123,10 @@ final class MinioVariables {
           "--minio needs MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. There is no default password.");
     }
     String named =
-        EnvironmentDefaults.read(environment, BUCKETS)
-            .orElseGet(() -> bucketNames(added.getOrDefault(BUCKETS, "")));
+        EnvironmentDefaults.read(environment, BUCKETS_VARIABLE)
+            .orElseGet(() -> bucketNames(added.getOrDefault(BUCKETS_VARIABLE, "")));
     added.put(
-        BUCKETS,
+        BUCKETS_VARIABLE,
         Stream.concat(Stream.of(named), ForeignData.emptyBuckets(directory))
             .filter(it -> !it.isEmpty())
             .collect(Collectors.joining(",")));
@@ -136,7 +137,7 @@ final class MinioVariables {
                     name.startsWith("MINIO_")
                         && !isKnown(name)
                         && !(hasProvider(environment)
-                            && OPENID_SUFFIXES.containsKey(name.replace(OPENID, ""))))
+                            && OPENID_SUFFIXES.containsKey(name.replace(OPENID_PREFIX, ""))))
             .sorted()
             .toList();
     if (!ignored.isEmpty()) {
@@ -152,21 +153,26 @@ final class MinioVariables {
    */
   private static Map<String, String> webhooks(Map<String, String> environment) {
     Map<String, String> added = new HashMap<>();
-    String enable = WEBHOOK + "ENABLE";
+    String enable = WEBHOOK_PREFIX + "ENABLE";
     for (String variable : new TreeSet<>(environment.keySet())) {
       if (variable.matches(enable + "(_.+)?")
           && environment.get(variable).strip().matches("(?i)on|true|t|1|enabled")) {
         String end = variable.substring(enable.length());
         String name = end.isEmpty() ? "_" : end.substring(1);
         String url =
-            EnvironmentDefaults.read(environment, WEBHOOK + "ENDPOINT" + end)
+            EnvironmentDefaults.read(environment, WEBHOOK_PREFIX + "ENDPOINT" + end)
                 .filter(it -> it.matches("https?://.+"))
                 .orElseThrow(
                     () ->
                         KittenException.invalid(
-                            variable + " needs a URL in " + WEBHOOK + "ENDPOINT" + end + "."));
+                            variable
+                                + " needs a URL in "
+                                + WEBHOOK_PREFIX
+                                + "ENDPOINT"
+                                + end
+                                + "."));
         added.merge("KITTEN_WEBHOOK", name + "=" + url, (others, one) -> others + "," + one);
-        EnvironmentDefaults.read(environment, WEBHOOK + "AUTH_TOKEN" + end)
+        EnvironmentDefaults.read(environment, WEBHOOK_PREFIX + "AUTH_TOKEN" + end)
             .ifPresent(token -> added.put(WebhookOptions.TOKEN_VARIABLE_PREFIX + name, token));
       }
     }
@@ -179,10 +185,10 @@ final class MinioVariables {
    */
   private static boolean hasProvider(Map<String, String> environment) {
     return Stream.of("CONFIG_URL", "CLIENT_ID")
-            .allMatch(name -> read(environment, OPENID + name).isPresent())
+            .allMatch(name -> read(environment, OPENID_PREFIX + name).isPresent())
         && Stream.of("ROLE_POLICY", "CLAIM_PREFIX")
-            .allMatch(name -> read(environment, OPENID + name).isEmpty())
-        && !read(environment, OPENID + "ENABLE").orElse("").matches("(?i)off|false|0");
+            .allMatch(name -> read(environment, OPENID_PREFIX + name).isEmpty())
+        && !read(environment, OPENID_PREFIX + "ENABLE").orElse("").matches("(?i)off|false|0");
   }
 
   /**
@@ -201,7 +207,7 @@ final class MinioVariables {
   }
 
   /** Refuses variables that ask for protection which the store would not have. */
-  static void refuseProtections(Map<String, String> environment) {
+  static void refuseUnsupportedProtections(Map<String, String> environment) {
     UNSUPPORTED_PROTECTIONS.forEach(
         (name, harmless) -> {
           if (EnvironmentDefaults.read(environment, name)
@@ -217,7 +223,7 @@ final class MinioVariables {
 
   private static boolean isKnown(String variable) {
     return WEBHOOK_VARIABLE.matcher(variable).matches()
-        || NAMES.values().stream()
+        || MINIO_NAMES_BY_VARIABLE.values().stream()
             .flatMap(List::stream)
             .anyMatch(name -> variable.equals(name) || variable.equals(name + FILE_SUFFIX));
   }
@@ -226,7 +232,7 @@ final class MinioVariables {
     Optional<Path> file =
         EnvironmentDefaults.read(environment, name + FILE_SUFFIX)
             .map(Path::of)
-            .map(path -> Files.exists(path) ? path : SECRETS.resolve(path));
+            .map(path -> Files.exists(path) ? path : SECRETS_DIRECTORY.resolve(path));
     if (file.isEmpty()) {
       return EnvironmentDefaults.read(environment, name);
     }

@@ -148,8 +148,8 @@ record NodeSettings(
       throws IOException {
     Map<String, String> variables = new HashMap<>(environment);
     SINGLE_NODE_FLAGS.forEach(flag -> variables.remove(EnvironmentDefaults.variable(flag)));
-    variables.remove(NodeProtection.SECRET);
-    variables.put(NodeProtection.INSECURE, Boolean.toString(protection.trustsNetwork()));
+    variables.remove(NodeProtection.SECRET_VARIABLE);
+    variables.put(NodeProtection.INSECURE_VARIABLE, Boolean.toString(protection.trustsNetwork()));
     if (disks.areSeveral()
         && EnvironmentDefaults.read(variables, "KITTEN_ENGINE")
             .orElse("auto")
@@ -170,20 +170,30 @@ record NodeSettings(
   /**
    * The settings of a server that starts its own master first, and then its workers.
    *
-   * @param list the masters of {@code --join}, with commas between them
-   * @param founds whether this machine is new in that list
+   * @param joinUrls the masters of {@code --join}, with commas between them
+   * @param isFoundingMachine whether this machine is new in that list
    */
-  ServerSettings server(Home.Node place, Optional<String> list, boolean isNew, boolean founds)
+  ServerSettings server(
+      Home.Node masterNode,
+      Optional<String> joinUrls,
+      boolean isNewCluster,
+      boolean isFoundingMachine)
       throws IOException {
     MasterSettings master =
-        list.map(urls -> master(place, "--join=" + urls))
-            .map(joining -> founds ? awaitingOnlyItsList(joining) : joining)
+        joinUrls
+            .map(urls -> master(masterNode, "--join=" + urls))
+            .map(
+                joining -> isFoundingMachine ? awaitingOneWorkerPerListedMachine(joining) : joining)
             .orElseGet(
-                () -> master(place, "--new-cluster=" + isNew).withTimes(timesOfOneMachine()));
+                () ->
+                    master(masterNode, "--new-cluster=" + isNewCluster)
+                        .withTimes(timesOfOneMachine()));
     return new ServerSettings(
-        founds ? ServerSettings.Order.AFTER_FOUNDING : ServerSettings.Order.MASTER_FIRST,
+        isFoundingMachine
+            ? ServerSettings.StartOrder.AFTER_FOUNDING
+            : ServerSettings.StartOrder.MASTER_FIRST,
         Optional.of(master),
-        workers(flags.isOpen() ? place.port() + 1 : 0, list.orElse("")),
+        workers(flags.isOpen() ? masterNode.port() + 1 : 0, joinUrls.orElse("")),
         disks.diskSet());
   }
 
@@ -195,7 +205,7 @@ record NodeSettings(
     return disks.areSeveral()
         ? MasterTimes.DEFAULT
             .withPause(MasterTimes.ONE_MACHINE.pause())
-            .withFounders(disks.used().size())
+            .withInitialWorkerCount(disks.usedDirectoriesByNumber().size())
         : MasterTimes.ONE_MACHINE;
   }
 
@@ -203,38 +213,38 @@ record NodeSettings(
    * Makes the master wait for one worker per machine of {@code --join}, since each new machine
    * brings at least one.
    */
-  private static MasterSettings awaitingOnlyItsList(MasterSettings master) {
-    return master.withTimes(master.times().withFounders(master.join().seeds().size()));
+  private static MasterSettings awaitingOneWorkerPerListedMachine(MasterSettings master) {
+    return master.withTimes(master.times().withInitialWorkerCount(master.join().seeds().size()));
   }
 
   /** A server that joins the master of another machine. */
-  ServerSettings joiningServer(Placement placement, String master) throws IOException {
-    List<WorkerSettings> workers = workers(placement.workerPort(), master);
+  ServerSettings joiningServer(Placement placement, String masterUrl) throws IOException {
+    List<WorkerSettings> workers = workers(placement.workerPort(), masterUrl);
     Optional<MasterSettings> standby =
         placement.masterPort() != 0 && (flags.isOpen() || placement.isBeyondThisMachine())
             ? Optional.of(
-                master(flags.home().masters(placement.masterPort()).get(0), "--join=" + master))
+                master(flags.home().masters(placement.masterPort()).get(0), "--join=" + masterUrl))
             : Optional.empty();
     return new ServerSettings(
-        ServerSettings.Order.WORKERS_FIRST, standby, workers, disks.diskSet());
+        ServerSettings.StartOrder.WORKERS_FIRST, standby, workers, disks.diskSet());
   }
 
-  private List<WorkerSettings> workers(int port, String masters) throws IOException {
+  private List<WorkerSettings> workers(int port, String masterUrls) throws IOException {
     if (!disks.areSeveral()) {
       return flags.home().workers(port).stream()
-          .map(place -> worker(place, masters, capacity(disks.home())))
+          .map(place -> worker(place, masterUrls, capacityFlags(disks.home())))
           .toList();
     }
-    int raftPort = worker(new Home.Node(disks.home(), port), masters, List.of()).raftPort();
+    int raftPort = worker(new Home.Node(disks.home(), port), masterUrls, List.of()).raftPort();
     List<WorkerSettings> workers = new ArrayList<>();
     disks
         .directoriesForWorkers()
         .forEach(
             (number, directory) -> {
               Path data = directory.resolve("worker");
-              List<String> own = new ArrayList<>(capacity(directory));
+              List<String> own = new ArrayList<>(capacityFlags(directory));
               own.add("--raft-port=" + portOfDisk(raftPort, number));
-              workers.add(worker(new Home.Node(data, portOfDisk(port, number)), masters, own));
+              workers.add(worker(new Home.Node(data, portOfDisk(port, number)), masterUrls, own));
             });
     return workers;
   }
@@ -243,31 +253,31 @@ record NodeSettings(
    * A port for the disk with this number. Each disk takes the next two ports; 0 stands for any free
    * port.
    */
-  private static int portOfDisk(int first, int number) {
-    return first == 0 ? 0 : first + 2 * number;
+  private static int portOfDisk(int basePort, int diskNumber) {
+    return basePort == 0 ? 0 : basePort + 2 * diskNumber;
   }
 
-  private List<String> capacity(Path directory) {
-    return capacities.of(directory).stream().map(size -> "--capacity=" + size).toList();
+  private List<String> capacityFlags(Path directory) {
+    return capacities.capacityOf(directory).stream().map(size -> "--capacity=" + size).toList();
   }
 
   /**
-   * @param cluster the flag by which the master founds or joins a cluster
+   * @param clusterFlag the flag by which the master founds or joins a cluster
    */
-  MasterSettings master(Home.Node place, String cluster) {
+  MasterSettings master(Home.Node node, String clusterFlag) {
     return parse(
-        () -> io.kittenfs.master.Main.settings(variables, flags.argumentsFor(place, cluster)));
+        () -> io.kittenfs.master.Main.settings(variables, flags.argumentsFor(node, clusterFlag)));
   }
 
   /**
-   * @param masters their URLs, with commas between them; may be empty
+   * @param masterUrls their URLs, with commas between them; may be empty
    */
-  WorkerSettings worker(Home.Node place, String masters, List<String> further) {
-    List<String> own = new ArrayList<>(further);
-    if (!masters.isEmpty()) {
-      own.add("--master=" + masters);
+  WorkerSettings worker(Home.Node node, String masterUrls, List<String> extraFlags) {
+    List<String> own = new ArrayList<>(extraFlags);
+    if (!masterUrls.isEmpty()) {
+      own.add("--master=" + masterUrls);
     }
-    String[] all = flags.argumentsFor(place, own.toArray(String[]::new));
+    String[] all = flags.argumentsFor(node, own.toArray(String[]::new));
     return parse(() -> io.kittenfs.worker.Main.settings(variables, all));
   }
 

@@ -40,21 +40,22 @@ record Placement(
    *
    * @throws KittenException with a message for the user if they are wrong
    */
-  static Placement of(String host, String advertise, Integer port, String join, int usualPort)
+  static Placement of(
+      String host, String advertiseFlagValue, Integer port, String joinFlagValue, int defaultPort)
       throws IOException {
-    if (advertise == null) {
-      return of(host, Optional.empty(), port, join, usualPort);
+    if (advertiseFlagValue == null) {
+      return of(host, Optional.empty(), port, joinFlagValue, defaultPort);
     }
     return of(
         Objects.requireNonNullElse(host, "0.0.0.0"),
-        Optional.of(publicHost(advertise)),
+        Optional.of(publicHost(advertiseFlagValue)),
         port,
-        join,
-        usualPort);
+        joinFlagValue,
+        defaultPort);
   }
 
-  private static String publicHost(String advertise) {
-    String bare = CharMatcher.anyOf("[]").trimFrom(advertise.strip());
+  private static String publicHost(String advertiseFlagValue) {
+    String bare = CharMatcher.anyOf("[]").trimFrom(advertiseFlagValue.strip());
     if (InetAddresses.isInetAddress(bare)
         ? InetAddresses.forString(bare).isAnyLocalAddress()
         : !bare.matches("[A-Za-z0-9._-]+")) {
@@ -66,23 +67,27 @@ record Placement(
   }
 
   private static Placement of(
-      String host, Optional<String> advertise, Integer port, String join, int usualPort)
+      String host,
+      Optional<String> advertiseFlagValue,
+      Integer port,
+      String joinFlagValue,
+      int defaultPort)
       throws IOException {
-    int given = port == null ? usualPort : port;
-    if (join == null) {
-      return new Placement(host, advertise, Optional.empty(), Optional.empty(), given, 0);
+    int given = port == null ? defaultPort : port;
+    if (joinFlagValue == null) {
+      return new Placement(host, advertiseFlagValue, Optional.empty(), Optional.empty(), given, 0);
     }
-    boolean isList = join.contains(",");
-    JoinList list = parse(join, isList ? given : usualPort);
+    boolean isList = joinFlagValue.contains(",");
+    JoinList list = parse(joinFlagValue, isList ? given : defaultPort);
     List<NodeUrl> here =
-        advertise.isPresent()
-            ? list.addressesOf(advertise.get())
+        advertiseFlagValue.isPresent()
+            ? list.addressesOf(advertiseFlagValue.get())
             : list.addressesOfThisMachine(host);
     if (!isList) {
-      int workerPort = port == null ? usualPort + 1 : port;
+      int workerPort = port == null ? defaultPort + 1 : port;
       return new Placement(
           host,
-          advertise,
+          advertiseFlagValue,
           Optional.of(list),
           Optional.empty(),
           here.isEmpty() ? list.urls(false).get(0).port() : 0,
@@ -94,21 +99,22 @@ record Placement(
           "Several addresses of --join are of this machine. Choose one with --host or --port.");
     }
     if (own.isEmpty()) {
-      return new Placement(host, advertise, Optional.of(list), Optional.empty(), given, given + 1);
+      return new Placement(
+          host, advertiseFlagValue, Optional.of(list), Optional.empty(), given, given + 1);
     }
     NodeUrl self = own.get(0);
     return new Placement(
         host == null ? listenAddress(self.host()) : host,
-        advertise,
+        advertiseFlagValue,
         Optional.of(list),
         Optional.of(self),
         self.port(),
         self.port() + 1);
   }
 
-  private static JoinList parse(String join, int port) {
+  private static JoinList parse(String joinFlagValue, int port) {
     try {
-      return JoinList.parse(join, port);
+      return JoinList.parse(joinFlagValue, port);
     } catch (KittenException e) {
       throw KittenException.invalid(
           "--join needs a host, such as --join storage-1 or --join 10.0.0.5:3000, or several with"

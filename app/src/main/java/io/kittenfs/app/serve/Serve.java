@@ -94,7 +94,7 @@ public final class Serve implements Callable<Integer> {
       description =
           "Behind NAT: the public name or address, whose ports are forwarded to this machine."
               + " [KITTEN_ADVERTISE]")
-  private String advertise;
+  private String advertisedAddress;
 
   @Option(
       names = "--capacity",
@@ -122,7 +122,7 @@ public final class Serve implements Callable<Integer> {
       description =
           "Take the place of MinIO: --host 0.0.0.0 --port 9000 --plain-http --strict-buckets, and the"
               + " root user of MINIO_ROOT_USER and MINIO_ROOT_PASSWORD. [KITTEN_MINIO]")
-  private boolean isMinio;
+  private boolean replacesMinio;
 
   @Option(
       names = "--restore",
@@ -130,13 +130,13 @@ public final class Serve implements Callable<Integer> {
       paramLabel = "OLD_DIR",
       description =
           "With --minio: first import these drives of MinIO. Not needed if DIR is one. [KITTEN_RESTORE]")
-  private List<Path> restored = new ArrayList<>();
+  private List<Path> minioDrivesToImport = new ArrayList<>();
 
   @Option(
       names = Loss.FLAG,
       split = ",",
       paramLabel = "KIND",
-      converter = Loss.Name.class,
+      converter = Loss.ArgumentConverter.class,
       description = "Import without what a refusal has named. [KITTEN_LEAVE_BEHIND]")
   private Set<Loss> accepted = new HashSet<>();
 
@@ -149,7 +149,7 @@ public final class Serve implements Callable<Integer> {
       fallbackValue = "true",
       description =
           "Require tokens, and create no certificates: for use behind a proxy. [KITTEN_PLAIN_HTTP]")
-  private boolean isPlain;
+  private boolean isPlainHttp;
 
   @Spec private CommandSpec command;
 
@@ -173,18 +173,18 @@ public final class Serve implements Callable<Integer> {
   }
 
   /** A start whose secret and certificates exist, and whose nodes do not run yet. */
-  record Plan(
+  record StartPlan(
       Placement placement,
       NodeProtection protection,
       NodeSettings nodes,
-      StartReport.Before before,
+      StartReport.StateBeforeStart before,
       Optional<ImportAtStart> importing) {}
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
 
-    ClassArchiveWarmUp.ifRequested();
-    Plan plan;
+    ClassArchiveWarmUp.runIfRequested();
+    StartPlan plan;
     try {
       plan = plan();
       command
@@ -192,7 +192,7 @@ public final class Serve implements Callable<Integer> {
           .getOut()
           .println(plan.protection().describe(plan.nodes().flags().host()));
     } catch (KittenException e) {
-      throw wrong(NodeSettings.replaceVariablesWithFlags(e.getMessage(), command));
+      throw usageError(NodeSettings.replaceVariablesWithFlags(e.getMessage(), command));
     } finally {
       hasBegun = true;
       warnings.forEach(command.commandLine().getErr()::println);
@@ -213,10 +213,11 @@ public final class Serve implements Callable<Integer> {
   }
 
   /** Runs a master and workers. */
-  private int serve(Plan plan) throws IOException {
+  private int serve(StartPlan plan) throws IOException {
     NodeSettings nodes = plan.nodes();
     Placement placement = plan.placement();
-    Optional<String> list = placement.join().map(masters -> masters.flag(nodes.flags().hasTls()));
+    Optional<String> list =
+        placement.join().map(masters -> masters.asFlagValue(nodes.flags().hasTls()));
     ServerSettings settings =
         nodes.server(
             master(nodes.flags().home(), placement),
@@ -232,7 +233,7 @@ public final class Serve implements Callable<Integer> {
         return CommandFailure.FAILED;
       }
       report.printReady(server, placement, list, plan.before());
-      plan.importing().ifPresent(it -> it.review(this::warn));
+      plan.importing().ifPresent(it -> it.warnOfProblemsAfterImport(this::warn));
     }
     return report.awaitEnd();
   }
@@ -240,7 +241,7 @@ public final class Serve implements Callable<Integer> {
   /**
    * Runs the import, and returns whether it has succeeded. After a failure, it stops the server.
    */
-  private boolean runImport(Plan plan, KittenServer server, S3Settings s3) throws IOException {
+  private boolean runImport(StartPlan plan, KittenServer server, S3Settings s3) throws IOException {
     int port = server.address().port();
     PrintWriter messages = command.commandLine().getErr();
     try {
@@ -248,7 +249,7 @@ public final class Serve implements Callable<Integer> {
           .orElseThrow()
           .complete(
               new FirstSteps(messages, plan.nodes())
-                  .admin(plan.placement().localUrl(plan.nodes().flags(), port)),
+                  .adminClient(plan.placement().localUrl(plan.nodes().flags(), port)),
               s3,
               accepted,
               messages);
@@ -270,8 +271,8 @@ public final class Serve implements Callable<Integer> {
    * Deletes a store that a refused import has left empty. Otherwise its disks and its number of
    * copies would bind the next start.
    */
-  private static void removeIfUnused(Plan plan) throws IOException {
-    Collection<Path> disks = plan.nodes().disks().used().values();
+  private static void removeIfUnused(StartPlan plan) throws IOException {
+    Collection<Path> disks = plan.nodes().disks().usedDirectoriesByNumber().values();
     // On a drive of MinIO, a store has never served a client before its import.
     boolean hasNeverServed =
         plan.before().isNew()
@@ -282,20 +283,20 @@ public final class Serve implements Callable<Integer> {
   }
 
   private Optional<ImportAtStart> planImport(
-      ServerDisks disks, List<Path> volumes, List<Path> given) throws IOException {
+      ServerDisks disks, List<Path> volumes, List<Path> storeDirectories) throws IOException {
     Optional<ImportAtStart> found =
         ImportAtStart.of(
-            disks.used().values(),
-            restored.isEmpty()
+            disks.usedDirectoriesByNumber().values(),
+            minioDrivesToImport.isEmpty()
                 ? volumes.stream()
                     .filter(
                         it ->
                             MinioDrives.isDrive(it)
-                                && given.contains(it.resolve(StoreDirectories.FOLDER)))
+                                && storeDirectories.contains(it.resolve(StoreDirectories.FOLDER)))
                     .toList()
-                : Ellipses.expandAll(restored));
+                : Ellipses.expandAll(minioDrivesToImport));
     if (found.filter(ImportAtStart::isRunning).isPresent()) {
-      if (!isMinio || join != null) {
+      if (!replacesMinio || join != null) {
         throw KittenException.invalid(
             "An import at the start needs --minio, and no --join. For a cluster, use kittenfs restore.");
       }
@@ -306,12 +307,12 @@ public final class Serve implements Callable<Integer> {
   }
 
   /** Runs workers for the cluster of another machine, and a standby master where it can. */
-  private int join(Plan plan) throws IOException {
+  private int join(StartPlan plan) throws IOException {
     NodeFlags flags = plan.nodes().flags();
     Home home = flags.home();
     boolean hasTls =
-        flags.hasTls() || (!isPlain && home.hasOwnSecretFile() && Files.exists(home.secret()));
-    String master = plan.placement().join().orElseThrow().flag(hasTls);
+        flags.hasTls() || (!isPlainHttp && home.hasOwnSecretFile() && Files.exists(home.secret()));
+    String master = plan.placement().join().orElseThrow().asFlagValue(hasTls);
     ServerSettings settings = plan.nodes().joiningServer(plan.placement(), master);
     StartReport report = new StartReport(settings, plan.nodes(), command.commandLine());
     KittenServer server = start(plan, settings, report);
@@ -321,7 +322,7 @@ public final class Serve implements Callable<Integer> {
     return report.awaitEnd();
   }
 
-  private static KittenServer start(Plan plan, ServerSettings settings, StartReport report)
+  private static KittenServer start(StartPlan plan, ServerSettings settings, StartReport report)
       throws IOException {
     SystemMachine machine =
         new SystemMachine(plan.placement().ownNodeAddressMapper(settings.ports()));
@@ -346,20 +347,20 @@ public final class Serve implements Callable<Integer> {
    *
    * @throws KittenException with a message for the user
    */
-  Plan plan() throws IOException, GeneralSecurityException {
+  StartPlan plan() throws IOException, GeneralSecurityException {
     environment.putAll(NodeSettings.flagsAsVariables(command));
     if (AccessLogFile.STANDARD_OUTPUT.toString().equals(environment.get("KITTEN_ACCESS_LOG"))) {
       // Standard output has the access log, whose readers expect only JSON.
       command.commandLine().setOut(command.commandLine().getErr());
     }
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
-    List<Path> volumes = isMinio ? Ellipses.expandAll(typed) : typed;
-    List<Path> given = StoreDirectories.chooseOn(volumes, isMinio, this::warn);
+    List<Path> volumes = replacesMinio ? Ellipses.expandAll(typed) : typed;
+    List<Path> given = StoreDirectories.chooseOn(volumes, replacesMinio, this::warn);
     Capacities limits = Capacities.parse(capacities, given);
     ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
     Path directory = disks.home();
     Optional<ImportAtStart> importing = planImport(disks, volumes, given);
-    if (isMinio) {
+    if (replacesMinio) {
       replaceMinio(disks);
     }
     if (!given.equals(typed)
@@ -374,40 +375,44 @@ public final class Serve implements Callable<Integer> {
       warnings.add(
           "Warning: --console-address has no effect. The console is at /ui on the same port.");
     }
-    Optional<ChosenKeys> unused = S3Options.root(environment);
-    for (Path disk : disks.used().values()) {
+    Optional<ChosenKeys> unused = S3Options.rootUserKeys(environment);
+    for (Path disk : disks.usedDirectoriesByNumber().values()) {
       ForeignData.describeMinioData(disk)
           .or(() -> ForeignData.describeSingleNodeData(disk))
           .ifPresent(this::warn);
     }
-    if (advertise != null
-        && advertise.contains("://")
+    if (advertisedAddress != null
+        && advertisedAddress.contains("://")
         && !command.commandLine().getParseResult().hasMatchedOption("--advertise")) {
       warn(
           "KITTEN_ADVERTISE is the URL of a single node, and is ignored. serve takes only a host.");
-      advertise = null;
+      advertisedAddress = null;
     }
     Placement placement =
         Placement.of(
-            host, advertise, port, join, isMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
+            host,
+            advertisedAddress,
+            port,
+            join,
+            replacesMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
     ServeProtection files =
-        new ServeProtection(directory, environment, placement, isPlain, warnings::add);
+        new ServeProtection(directory, environment, placement, isPlainHttp, warnings::add);
     Home home = files.home();
-    StartReport.Before before =
-        new StartReport.Before(
+    StartReport.StateBeforeStart before =
+        new StartReport.StateBeforeStart(
             disks.areNew(),
             Files.exists(home.secret()),
             disks.haveJoined() || home.hasJoined(),
             !files.hasSecret());
     NodeProtection protection = NodeProtection.decide(files.facts());
-    NodeFlags flags = files.provide(protection);
+    NodeFlags flags = files.provideSecretAndCertificate(protection);
     disks.prepare();
     if (placement.joinsSeveralMachines() && placement.own().isEmpty() && !before.hadJoined()) {
       warnings.add(
           "This machine is in no entry of --join, so it joins those machines as a further one. If"
               + " an entry is its address behind NAT, name that with --advertise.");
     }
-    return new Plan(
+    return new StartPlan(
         placement,
         protection,
         NodeSettings.of(flags, disks, limits, protection, placement, environment, command),
@@ -423,17 +428,17 @@ public final class Serve implements Callable<Integer> {
     Path directory = StoreDirectories.volumeOf(disks.home());
     boolean isNew = disks.areNew();
     if (isNew) {
-      MinioVariables.refuseProtections(environment);
+      MinioVariables.refuseUnsupportedProtections(environment);
     }
-    for (Path disk : disks.used().values()) {
+    for (Path disk : disks.usedDirectoriesByNumber().values()) {
       Optional<String> old = ForeignData.describeMinioData(disk);
       if (old.isPresent() && (isNew || Files.exists(disk.resolve(".minio.sys")))) {
         throw KittenException.invalid("Nothing was changed: " + old.get());
       }
     }
     environment.putAll(MinioVariables.translate(environment, directory, warnings::add));
-    environment.put(S3Options.MINIO, "true");
-    isPlain = true;
+    environment.put(S3Options.MINIO_MODE_VARIABLE, "true");
+    isPlainHttp = true;
     host = Objects.requireNonNullElse(host, "0.0.0.0");
   }
 
@@ -444,7 +449,7 @@ public final class Serve implements Callable<Integer> {
             .filter(node -> (port == null && join == null) || node.port() == placement.masterPort())
             .toList();
     if (wanted.size() != 1) {
-      throw wrong(
+      throw usageError(
           home.directory()
               + " has masters for the ports "
               + known.stream().map(Home.Node::port).toList()
@@ -453,7 +458,7 @@ public final class Serve implements Callable<Integer> {
     return wanted.get(0);
   }
 
-  private ParameterException wrong(String message) {
+  private ParameterException usageError(String message) {
     return new ParameterException(command.commandLine(), message);
   }
 }

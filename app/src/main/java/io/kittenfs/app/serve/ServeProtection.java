@@ -1,8 +1,8 @@
 package io.kittenfs.app.serve;
 
-import static io.kittenfs.cli.NodeProtection.CERTIFICATE;
-import static io.kittenfs.cli.NodeProtection.SECRET;
-import static io.kittenfs.cli.NodeProtection.SECRET_FILE;
+import static io.kittenfs.cli.NodeProtection.CERTIFICATE_VARIABLE;
+import static io.kittenfs.cli.NodeProtection.SECRET_FILE_VARIABLE;
+import static io.kittenfs.cli.NodeProtection.SECRET_VARIABLE;
 
 import com.google.common.base.Splitter;
 import io.kittenfs.app.home.Home;
@@ -11,7 +11,7 @@ import io.kittenfs.app.home.Protection;
 import io.kittenfs.cli.AllowedHosts;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProtection;
-import io.kittenfs.cli.NodeProtection.Fact;
+import io.kittenfs.cli.NodeProtection.StartupFact;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
@@ -34,22 +34,22 @@ final class ServeProtection {
   private final Home home;
   private final Map<String, String> environment;
   private final Placement placement;
-  private final boolean isPlain;
+  private final boolean isPlainHttp;
   private final Consumer<String> warnings;
 
   ServeProtection(
       Path directory,
       Map<String, String> environment,
       Placement placement,
-      boolean isPlain,
+      boolean isPlainHttp,
       Consumer<String> warnings) {
     this.environment = environment;
     this.placement = placement;
-    this.isPlain = isPlain;
+    this.isPlainHttp = isPlainHttp;
     this.warnings = warnings;
     Home own = new Home(directory);
     this.home =
-        variable(SECRET_FILE)
+        variable(SECRET_FILE_VARIABLE)
             .filter(file -> placement.joinsSeveralMachines() || !Files.exists(own.secret()))
             .map(file -> new Home(directory, Path.of(file)))
             .orElse(own);
@@ -62,20 +62,20 @@ final class ServeProtection {
 
   /** Whether a secret is given or stored. */
   boolean hasSecret() {
-    return variable(SECRET).isPresent() || Files.exists(home.secret());
+    return variable(SECRET_VARIABLE).isPresent() || Files.exists(home.secret());
   }
 
-  Set<Fact> facts() {
-    Set<Fact> facts = NodeProtection.factsOf(environment);
+  Set<StartupFact> facts() {
+    Set<StartupFact> facts = NodeProtection.factsOf(environment);
     facts.addAll(home.protectionFacts());
-    if (isPlain) {
-      facts.add(Fact.PLAIN_HTTP);
+    if (isPlainHttp) {
+      facts.add(StartupFact.PLAIN_HTTP);
     }
     if (placement.joinsSeveralMachines()) {
-      facts.add(Fact.MACHINE_LIST);
+      facts.add(StartupFact.MACHINE_LIST);
     }
     if (placement.isBeyondThisMachine() || joinsWithSecret()) {
-      facts.add(Fact.NETWORK);
+      facts.add(StartupFact.NETWORK);
     }
     return facts;
   }
@@ -90,26 +90,28 @@ final class ServeProtection {
    *
    * @throws KittenException if the nodes cannot have this protection
    */
-  NodeFlags provide(NodeProtection protection) throws IOException, GeneralSecurityException {
+  NodeFlags provideSecretAndCertificate(NodeProtection protection)
+      throws IOException, GeneralSecurityException {
     if (protection.hasTokens()) {
       provideSecret();
     } else if (variable("MINIO_ROOT_USER").isPresent()) {
       warn("MINIO_ROOT_USER has no effect without --minio.");
     }
-    if (home.hasCertificate() && (isPlain || variable(CERTIFICATE).isPresent())) {
+    if (home.hasCertificate() && (isPlainHttp || variable(CERTIFICATE_VARIABLE).isPresent())) {
       warn(
           "the certificate in %s stays in use. Delete that directory to use %s."
-              .formatted(home.tls(), isPlain ? "plain HTTP" : "the given one"));
+              .formatted(home.tlsDirectory(), isPlainHttp ? "plain HTTP" : "the given one"));
     }
     String host = placement.host();
     if (protection.issuesCertificate()) {
       String address = placement.address();
-      return NodeFlags.open(home, host == null ? address : host, address, furtherNames());
+      return NodeFlags.forOtherMachines(
+          home, host == null ? address : host, address, extraCertificateNames());
     }
     boolean joinsUnencrypted =
         placement.join().isPresent()
             && !placement.staysOnLoopback()
-            && facts().contains(Fact.NETWORK)
+            && facts().contains(StartupFact.NETWORK)
             && !protection.hasTls()
             && !protection.trustsNetwork();
     if (joinsUnencrypted) {
@@ -120,34 +122,36 @@ final class ServeProtection {
     boolean hasAddress =
         placement.joinsSeveralMachines()
             || placement.advertise().isPresent()
-            || (joinsUnencrypted && isPlain)
+            || (joinsUnencrypted && isPlainHttp)
             || (placement.isBeyondThisMachine() && placement.hasSingleAddress());
     String address = hasAddress ? placement.address() : null;
     return new NodeFlags(
         home,
         Objects.requireNonNullElse(host, hasAddress ? address : "127.0.0.1"),
         address,
-        variable(CERTIFICATE).isPresent());
+        variable(CERTIFICATE_VARIABLE).isPresent());
   }
 
   private void provideSecret() throws IOException {
     if (!home.hasOwnSecretFile()) {
       if (!Files.exists(home.secret())) {
-        throw KittenException.invalid(SECRET_FILE + " names no file: " + home.secret());
+        throw KittenException.invalid(SECRET_FILE_VARIABLE + " names no file: " + home.secret());
       }
       Protection.requireTokens(home);
-    } else if (variable(SECRET).isPresent() && maySecretChange()) {
+    } else if (variable(SECRET_VARIABLE).isPresent() && maySecretChange()) {
       Protection.saveSecret(home, NodeProtection.givenSecret(environment).orElseThrow());
     } else if (!Files.exists(home.secret())) {
       generateSecret();
     }
     String used = read(home.secret());
     String ignored = " is ignored: it differs from " + home.secret() + ", which stays in use.";
-    if (variable(SECRET).filter(given -> !given.equals(used)).isPresent()) {
-      warn(SECRET + ignored);
+    if (variable(SECRET_VARIABLE).filter(given -> !given.equals(used)).isPresent()) {
+      warn(SECRET_VARIABLE + ignored);
     }
-    if (variable(SECRET_FILE).filter(file -> !read(Path.of(file)).equals(used)).isPresent()) {
-      warn(SECRET_FILE + ignored);
+    if (variable(SECRET_FILE_VARIABLE)
+        .filter(file -> !read(Path.of(file)).equals(used))
+        .isPresent()) {
+      warn(SECRET_FILE_VARIABLE + ignored);
     }
   }
 
@@ -170,7 +174,7 @@ final class ServeProtection {
     if (placement.join().isPresent()) {
       throw KittenException.invalid(
           "All machines need the same secret in "
-              + SECRET
+              + SECRET_VARIABLE
               + ". For a new cluster, make one with: openssl rand -hex 32");
     }
     Protection.addSecret(home);
@@ -193,15 +197,15 @@ final class ServeProtection {
   }
 
   /** The allowed hosts and the S3 domains of buckets, as far as a certificate can name them. */
-  private List<String> furtherNames() {
+  private List<String> extraCertificateNames() {
     return Stream.concat(
             AllowedHosts.parse(variable("KITTEN_ALLOWED_HOST").orElse("")).stream(),
-            names("KITTEN_S3_DOMAIN").flatMap(domain -> Stream.of(domain, "*." + domain)))
+            splitVariable("KITTEN_S3_DOMAIN").flatMap(domain -> Stream.of(domain, "*." + domain)))
         .filter(name -> name.matches("([*][.])?[A-Za-z0-9._:-]+"))
         .toList();
   }
 
-  private Stream<String> names(String variable) {
+  private Stream<String> splitVariable(String variable) {
     return Splitter.on(',').trimResults().splitToStream(variable(variable).orElse(""));
   }
 

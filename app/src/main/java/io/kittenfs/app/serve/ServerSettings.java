@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 /**
  * The settings of a {@link KittenServer}.
  *
- * @param master may be empty only with {@link Order#WORKERS_FIRST}
+ * @param master may be empty only with {@link StartOrder#WORKERS_FIRST}
  * @param workers at least one
  * @param disks the disks of the workers, if the server has or had several
  */
 public record ServerSettings(
-    Order order,
+    StartOrder order,
     Optional<MasterSettings> master,
     List<WorkerSettings> workers,
     Optional<DiskSet> disks) {
   /** The order in which the nodes start. */
-  public enum Order {
+  public enum StartOrder {
     /** The master starts first. The workers contact it before the masters in their own settings. */
     MASTER_FIRST,
     /**
@@ -41,14 +41,14 @@ public record ServerSettings(
 
   public ServerSettings {
     workers = List.copyOf(workers);
-    if (workers.isEmpty() || (master.isEmpty() && order != Order.WORKERS_FIRST)) {
+    if (workers.isEmpty() || (master.isEmpty() && order != StartOrder.WORKERS_FIRST)) {
       throw new IllegalArgumentException("A server needs a worker, and a master unless it joins.");
     }
   }
 
   /** Creates the settings of a server that does not manage several disks. */
   public ServerSettings(
-      Order order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
+      StartOrder order, Optional<MasterSettings> master, List<WorkerSettings> workers) {
     this(order, master, workers, Optional.empty());
   }
 
@@ -89,7 +89,7 @@ public record ServerSettings(
             "--data=" + directory.resolve("master"),
             "--new-cluster=" + !worker.toFile().exists());
     return new ServerSettings(
-        Order.MASTER_FIRST,
+        StartOrder.MASTER_FIRST,
         // The clients run in the process that stops the server, so the stop need not wait for
         // further requests.
         Optional.of(

@@ -34,7 +34,7 @@ final class ServerWorkers implements Closeable {
   /** The longest time for which the start of a worker delays the others. */
   private static final Duration WORKER_START_WAIT = Duration.ofSeconds(10);
 
-  private final int count;
+  private final int workerCount;
   private final Optional<DiskSet> disks;
   private final WorkerMachine machine;
   private final InstantSource clock;
@@ -43,7 +43,7 @@ final class ServerWorkers implements Closeable {
   private final List<WorkerSupervisor> workers = new CopyOnWriteArrayList<>();
 
   /** How many workers a master has refused for good. */
-  private final AtomicInteger refused = new AtomicInteger();
+  private final AtomicInteger refusedWorkerCount = new AtomicInteger();
 
   /** Guarded by this. */
   private boolean isClosed;
@@ -57,7 +57,7 @@ final class ServerWorkers implements Closeable {
       InstantSource clock,
       KittenServer.Listener listener,
       Runnable whenNoneIsLeft) {
-    this.count = settings.workers().size();
+    this.workerCount = settings.workers().size();
     this.disks = settings.disks();
     this.machine = machine;
     this.clock = clock;
@@ -70,14 +70,14 @@ final class ServerWorkers implements Closeable {
    * Starts workers one after another. With several disks, the failure of a worker is thrown only if
    * its port or its directory is in use.
    */
-  void start(List<WorkerSettings> some) throws IOException {
-    for (WorkerSettings settings : some) {
-      Watched watched = new Watched(settings);
+  void start(List<WorkerSettings> workersToStart) throws IOException {
+    for (WorkerSettings settings : workersToStart) {
+      SupervisedWorker watched = new SupervisedWorker(settings);
       WorkerSupervisor worker = watched.worker;
       if (!add(worker)) {
         return;
       }
-      if (count == 1 && disks.isEmpty()) {
+      if (workerCount == 1 && disks.isEmpty()) {
         worker.start(/* checksPeers= */ false);
         continue;
       }
@@ -98,21 +98,21 @@ final class ServerWorkers implements Closeable {
   /**
    * Creates the supervisor of one worker, and forwards its events to the listener of the server.
    */
-  private final class Watched implements WorkerSupervisor.Listener {
+  private final class SupervisedWorker implements WorkerSupervisor.Listener {
     private final Path data;
     private final WorkerSupervisor worker;
 
-    Watched(WorkerSettings settings) {
+    SupervisedWorker(WorkerSettings settings) {
       this.data = directory(settings);
       this.worker =
           new WorkerSupervisor(
               settings, diskOf(settings).map(ServerDisk.class::cast), clock, machine, this);
-      diskOf(settings).ifPresent(disk -> disk.watchWith(worker));
+      diskOf(settings).ifPresent(disk -> disk.setSupervisor(worker));
     }
 
     @Override
     public void mustStop(String reason) {
-      if (refused.incrementAndGet() < count) {
+      if (refusedWorkerCount.incrementAndGet() < workerCount) {
         listener.goesOnWithout(data, worker.isRemoved() ? REMOVED_MESSAGE : reason);
       } else {
         listener.mustStop(reason);
@@ -158,7 +158,7 @@ final class ServerWorkers implements Closeable {
 
   /** Throws the failure of the last worker if all have failed, however long that has taken. */
   void throwIfAllFailed() throws IOException {
-    if (workers.size() == count
+    if (workers.size() == workerCount
         && running().isEmpty()
         && workers.stream().allMatch(worker -> failureOf(worker) != null)) {
       Throwable failure = failureOf(Iterables.getLast(workers));

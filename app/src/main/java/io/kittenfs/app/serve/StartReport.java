@@ -31,7 +31,7 @@ final class StartReport implements KittenServer.Listener {
   private final PrintWriter errors;
 
   /** Completed with the exit code when a worker must stop. */
-  private final CompletableFuture<Integer> end = new CompletableFuture<>();
+  private final CompletableFuture<Integer> exitCodeOnStop = new CompletableFuture<>();
 
   StartReport(ServerSettings settings, NodeSettings nodes, CommandLine command) {
     this.settings = settings;
@@ -48,44 +48,47 @@ final class StartReport implements KittenServer.Listener {
    * @param isNew whether it had nothing
    * @param generatesSecret whether it had no secret, and none was given
    */
-  record Before(boolean isNew, boolean hadSecret, boolean hadJoined, boolean generatesSecret) {}
+  record StateBeforeStart(
+      boolean isNew, boolean hadSecret, boolean hadJoined, boolean generatesSecret) {}
 
   /**
    * Prints the report of a server that serves all keys.
    *
-   * @param list the masters of {@code --join}, with commas between them
+   * @param joinUrls the masters of {@code --join}, with commas between them
    */
-  void printReady(KittenServer server, Placement placement, Optional<String> list, Before before)
+  void printReady(
+      KittenServer server, Placement placement, Optional<String> joinUrls, StateBeforeStart before)
       throws IOException {
     String url = flags.url(server.address().port());
     out.printf("KittenFS is ready: %s/%n", url);
     out.printf(
         "Data is in %s%s%n%n",
-        nodes.disks().used().values().stream()
+        nodes.disks().usedDirectoriesByNumber().values().stream()
             .map(directory -> directory.toAbsolutePath().normalize().toString())
             .collect(Collectors.joining(", ")),
         before.isNew() ? " (new)" : "");
     FirstSteps steps = new FirstSteps(out, nodes);
-    if (list.isPresent()) {
+    if (joinUrls.isPresent()) {
       steps.printCopies(server.view(), url);
     } else if (nodes.disks().directoriesForWorkers().size() > 1) {
       printDisks(server.view().copies(), nodes.disks().directoriesForWorkers().size());
     }
-    Optional<ChosenKeys> root = S3Options.root(nodes.variables());
+    Optional<ChosenKeys> root = S3Options.rootUserKeys(nodes.variables());
     if (root.isPresent()) {
-      steps.printRoot(url, root.get().accessKey());
+      steps.printRootLogin(url, root.get().accessKey());
     } else if (Files.exists(home.secret())) {
       boolean needsToken =
           (!before.hadSecret() || !before.hadJoined())
               && server.role().orElseThrow().kind() == Role.Kind.ACTING
               && server.view().tokens().isEmpty();
       String local = placement.localUrl(flags, server.address().port());
-      steps.printClientSetup(url, local, list.orElse(url), before.generatesSecret() || needsToken);
+      steps.printClientSetup(
+          url, local, joinUrls.orElse(url), before.generatesSecret() || needsToken);
     } else {
-      out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curl(), url);
+      out.printf("  %s -T FILE %s/kv/   stores a file%n%n", ThisProgram.curlCommand(), url);
     }
     if (flags.isOpen() && home.hasCertificate() && Files.exists(home.secret())) {
-      steps.printJoin(list.orElse(url), before.generatesSecret());
+      steps.printJoinCommand(joinUrls.orElse(url), before.generatesSecret());
     }
     out.println(HOW_TO_STOP);
   }
@@ -102,15 +105,16 @@ final class StartReport implements KittenServer.Listener {
   }
 
   /** Prints the report of a server that the master of another machine has accepted. */
-  void printJoined(KittenServer server, String master) {
+  void printJoined(KittenServer server, String masterUrl) {
     server
         .workerAddresses()
         .forEach(
-            worker -> out.printf("A worker at %s joins %s.%n", flags.url(worker.port()), master));
+            worker ->
+                out.printf("A worker at %s joins %s.%n", flags.url(worker.port()), masterUrl));
     Optional<String> standby = server.role().map(role -> flags.url(server.address().port()));
     standby.ifPresent(url -> out.printf("This machine answers everything at %s/%n", url));
     out.println();
-    new FirstSteps(out, nodes).printCopies(server.view(), standby.orElse(master));
+    new FirstSteps(out, nodes).printCopies(server.view(), standby.orElse(masterUrl));
     out.println(HOW_TO_STOP);
   }
 
@@ -144,11 +148,11 @@ final class StartReport implements KittenServer.Listener {
   @Override
   public void mustStop(String reason) {
     errors.println("This worker must stop: " + reason);
-    end.complete(ExitCode.USAGE);
+    exitCodeOnStop.complete(ExitCode.USAGE);
   }
 
   /** Waits until a worker must stop, and returns the exit code. */
   int awaitEnd() {
-    return end.join();
+    return exitCodeOnStop.join();
   }
 }

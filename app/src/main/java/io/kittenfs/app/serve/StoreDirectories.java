@@ -30,14 +30,14 @@ final class StoreDirectories {
    * The store's directory on each volume. A failed drive of MinIO that the store never used is left
    * out.
    */
-  static List<Path> chooseOn(List<Path> volumes, boolean isMinio, Consumer<String> warnings) {
+  static List<Path> chooseOn(List<Path> volumes, boolean replacesMinio, Consumer<String> warnings) {
     Set<Path> listed =
         volumes.stream()
-            .map(it -> chooseOn(it, isMinio))
+            .map(it -> chooseOn(it, replacesMinio))
             .filter(StoreDirectories::hasStore)
-            .flatMap(store -> ServerDisks.listedIn(store).stream())
+            .flatMap(store -> ServerDisks.disksListedIn(store).stream())
             .collect(Collectors.toSet());
-    boolean isBesideMinio = isMinio && volumes.stream().anyMatch(MinioDrives::isDrive);
+    boolean isBesideMinio = replacesMinio && volumes.stream().anyMatch(MinioDrives::isDrive);
     List<Path> all = new ArrayList<>();
     for (Path volume : volumes) {
       Path folder = volume.resolve(FOLDER);
@@ -48,7 +48,7 @@ final class StoreDirectories {
       } else if (listed.contains(folder.toAbsolutePath().normalize())) {
         all.add(folder);
       } else if (!isBesideMinio) {
-        all.add(chooseOn(volume, isMinio));
+        all.add(chooseOn(volume, replacesMinio));
       } else if (Files.notExists(volume) || volume.toFile().list() != null) {
         // Use the folder also on an empty drive: MinIO would mistake the files of the store for
         // buckets.
@@ -60,10 +60,10 @@ final class StoreDirectories {
     return all;
   }
 
-  private static Path chooseOn(Path volume, boolean isMinio) {
+  private static Path chooseOn(Path volume, boolean replacesMinio) {
     return !hasStore(volume)
             && (Files.isDirectory(volume.resolve(FOLDER))
-                || (isMinio && MinioDrives.isDrive(volume)))
+                || (replacesMinio && MinioDrives.isDrive(volume)))
         ? volume.resolve(FOLDER)
         : volume;
   }

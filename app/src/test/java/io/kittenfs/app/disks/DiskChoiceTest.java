@@ -32,8 +32,9 @@ class DiskChoiceTest {
   }
 
   private static FoundDisk withData(Path path, DiskList list, UUID cluster, int index) {
-    WorkerIdentity.Saved worker =
-        new WorkerIdentity.Saved(index, new ClusterView(cluster, 1, index + 1, List.of()));
+    WorkerIdentity.SavedIndexAndView worker =
+        new WorkerIdentity.SavedIndexAndView(
+            index, new ClusterView(cluster, 1, index + 1, List.of()));
     return new FoundDisk(
         path, Optional.ofNullable(list), Optional.of(worker), true, true, false, false, true, "");
   }

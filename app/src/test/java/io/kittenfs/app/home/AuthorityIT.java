@@ -35,9 +35,10 @@ class AuthorityIT {
 
   @Test
   void nodesWithOneSecretTrustEachOther() throws Exception {
-    Authority.of(SECRET, random).issue(directory.resolve("a"), List.of("storage_1", "10.0.0.5"));
-    Authority.of(SECRET, random).issue(directory.resolve("b"), List.of("::1"));
-    Authority.of(SECRET + "x", random).issue(directory.resolve("c"), List.of("::1"));
+    Authority.of(SECRET, random)
+        .issueCertificate(directory.resolve("a"), List.of("storage_1", "10.0.0.5"));
+    Authority.of(SECRET, random).issueCertificate(directory.resolve("b"), List.of("::1"));
+    Authority.of(SECRET + "x", random).issueCertificate(directory.resolve("c"), List.of("::1"));
 
     read("b", "cert.pem").verify(read("a", "ca.pem").getPublicKey());
     assertThat(read("c", "ca.pem").getPublicKey()).isNotEqualTo(read("a", "ca.pem").getPublicKey());
@@ -48,8 +49,10 @@ class AuthorityIT {
   @Test
   void oneInAFileStaysTheSame() throws Exception {
     Path file = directory.resolve("authority.p12");
-    Authority.loadOrCreate(file, random).issue(directory.resolve("a"), List.of("localhost"));
-    Authority.loadOrCreate(file, random).issue(directory.resolve("b"), List.of("localhost"));
+    Authority.loadOrCreate(file, random)
+        .issueCertificate(directory.resolve("a"), List.of("localhost"));
+    Authority.loadOrCreate(file, random)
+        .issueCertificate(directory.resolve("b"), List.of("localhost"));
 
     assertThat(MoreFiles.asByteSource(directory.resolve("a/ca.pem")).read())
         .isEqualTo(MoreFiles.asByteSource(directory.resolve("b/ca.pem")).read());
@@ -75,7 +78,8 @@ class AuthorityIT {
                     + " kittenfs -ext bc:critical=ca:true,pathlen:0 -ext ku:critical=keyCertSign"));
     assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
 
-    Authority.loadOrCreate(file, random).issue(directory.resolve("a"), List.of("localhost"));
+    Authority.loadOrCreate(file, random)
+        .issueCertificate(directory.resolve("a"), List.of("localhost"));
 
     PKIXParameters trust = new PKIXParameters(Set.of(new TrustAnchor(read("a", "ca.pem"), null)));
     trust.setRevocationEnabled(false);

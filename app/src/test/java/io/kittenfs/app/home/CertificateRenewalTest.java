@@ -21,7 +21,7 @@ class CertificateRenewalTest {
   @TempDir private Path directory;
 
   private static X509Certificate read(Home home, String file) throws Exception {
-    try (InputStream text = Files.newInputStream(home.tls().resolve(file))) {
+    try (InputStream text = Files.newInputStream(home.tlsDirectory().resolve(file))) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(text);
     }
   }
@@ -32,7 +32,8 @@ class CertificateRenewalTest {
     Home home = new Home(directory);
     Protection.addSecret(home);
     List<String> names = List.of("storage-1", "*.s3.example", "10.0.0.5", "::1");
-    Protection.authority(home).issue(home.tls(), names, NOW.plus(Duration.ofDays(days)));
+    Protection.authority(home)
+        .issueCertificate(home.tlsDirectory(), names, NOW.plus(Duration.ofDays(days)));
     X509Certificate before = read(home, "cert.pem");
     X509Certificate trusted = read(home, "ca.pem");
     CertificateRenewal renewal = new CertificateRenewal(home, () -> NOW);

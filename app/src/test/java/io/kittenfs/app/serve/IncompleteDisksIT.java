@@ -127,7 +127,7 @@ class IncompleteDisksIT {
                     "--min-free=1MB",
                     "--replace-after=10s"))
             .toArray(String[]::new));
-    Serve.Plan plan = line.<Serve>getCommand().plan();
+    Serve.StartPlan plan = line.<Serve>getCommand().plan();
     ServerSettings settings =
         plan.nodes()
             .server(

@@ -27,7 +27,7 @@ final class JoiningServer {
     KittenServer server =
         KittenServer.start(
             new ServerSettings(
-                ServerSettings.Order.WORKERS_FIRST, Optional.of(master), List.of(worker)));
+                ServerSettings.StartOrder.WORKERS_FIRST, Optional.of(master), List.of(worker)));
     await().until(() -> server.role().orElseThrow().target() != null);
     return server;
   }

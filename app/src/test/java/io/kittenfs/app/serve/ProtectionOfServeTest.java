@@ -102,7 +102,7 @@ class ProtectionOfServeTest {
     boolean needsTls =
         hasAny(settings, "certificate", "stored-certificate")
             || (isNetwork && !isTrusted && !isByHand && !hasAny(settings, "plain-http"));
-    Serve.Plan plan = start.plan();
+    Serve.StartPlan plan = start.plan();
     Home.Node node = new Home.Node(start.directory.resolve("node"), 3000);
     for (HttpSettings http :
         List.of(
@@ -135,7 +135,7 @@ class ProtectionOfServeTest {
     Start start = new Start(scratch.resolve("home"));
     Splitter.on(' ').split(flags).forEach(start.flags::add);
     start.variables.putAll(Splitter.on(' ').withKeyValueSeparator('=').split(variable));
-    Serve.Plan plan = start.plan();
+    Serve.StartPlan plan = start.plan();
 
     assertThat(plan.protection().describe(plan.nodes().flags().host()))
         .startsWith("Reachable from " + line);
@@ -210,7 +210,7 @@ class ProtectionOfServeTest {
       }
     }
 
-    Serve.Plan plan() throws IOException, GeneralSecurityException {
+    Serve.StartPlan plan() throws IOException, GeneralSecurityException {
       CommandLine line = Serve.commandLine(variables);
       line.parseArgs(
           Stream.concat(flags.stream(), Stream.of(directory.toString())).toArray(String[]::new));

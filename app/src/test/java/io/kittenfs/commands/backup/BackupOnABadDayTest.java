@@ -110,13 +110,14 @@ class BackupOnABadDayTest {
     Path outer = directory.resolve("outer.tar");
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(outer))) {
       TarArchiveEntry value = new TarArchiveEntry(key);
-      value.addPaxHeader(Archive.KEY, key);
-      value.addPaxHeader(Archive.ETAG, "1");
-      value.addPaxHeader(Archive.DIGEST, Metadata.reprDigestOf(Hashing.sha256().hashBytes(inner)));
+      value.addPaxHeader(Archive.KEY_HEADER, key);
+      value.addPaxHeader(Archive.ETAG_HEADER, "1");
+      value.addPaxHeader(
+          Archive.DIGEST_HEADER, Metadata.reprDigestOf(Hashing.sha256().hashBytes(inner)));
       add(tar, value, inner);
       add(
           tar,
-          new TarArchiveEntry(Section.PRESENT.list()),
+          new TarArchiveEntry(Section.PRESENT.keyListEntryName()),
           WireJson.write(new KeyLine(Key.of(key), "1", GivenTimes.NONE).json()));
     }
 

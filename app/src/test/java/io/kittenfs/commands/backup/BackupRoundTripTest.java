@@ -55,7 +55,7 @@ class BackupRoundTripTest {
                     "\\",
                     "%",
                     "+",
-                    Section.PRESENT.list(),
+                    Section.PRESENT.keyListEntryName(),
                     choices.text(1, 40))));
   }
 

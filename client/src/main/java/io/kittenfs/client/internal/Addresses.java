@@ -53,11 +53,11 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
       urls.add(url);
     }
     return new Addresses(
-        urls.stream().map(Addresses::base).toList(),
-        token.map(it -> bearer(it, names)).or(() -> basic(urls.get(0))));
+        urls.stream().map(Addresses::baseUrl).toList(),
+        token.map(it -> bearerAuthorization(it, names)).or(() -> basicAuthorization(urls.get(0))));
   }
 
-  private static HttpUrl base(HttpUrl url) {
+  private static HttpUrl baseUrl(HttpUrl url) {
     return url.newBuilder()
         .username("")
         .password("")
@@ -67,13 +67,13 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
         .build();
   }
 
-  private static Optional<String> basic(HttpUrl url) {
+  private static Optional<String> basicAuthorization(HttpUrl url) {
     return url.password().isEmpty()
         ? Optional.empty()
         : Optional.of(Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
   }
 
-  private static String bearer(String token, SettingNames names) {
+  private static String bearerAuthorization(String token, SettingNames names) {
     OptionalInt odd = token.codePoints().filter(it -> it < ' ' || it > '~').findFirst();
     if (odd.isPresent()) {
       throw new IllegalArgumentException(

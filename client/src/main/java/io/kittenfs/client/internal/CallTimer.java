@@ -20,21 +20,21 @@ final class CallTimer {
   private static final Duration MAX_AGE_FOR_RETRY = Duration.ofMinutes(4);
 
   private final TimeLimit limit;
-  private final int nodes;
+  private final int nodeCount;
   private final long startedAtNanos;
-  private long progressedAt;
+  private long lastProgressNanos;
   private Duration waited = Duration.ZERO;
   private int silentNodes;
   private boolean wasSentWhole;
 
-  CallTimer(TimeLimit limit, int nodes) {
+  CallTimer(TimeLimit limit, int nodeCount) {
     this.limit = limit;
-    this.nodes = nodes;
-    this.startedAtNanos = now();
-    this.progressedAt = startedAtNanos;
+    this.nodeCount = nodeCount;
+    this.startedAtNanos = nowNanos();
+    this.lastProgressNanos = startedAtNanos;
   }
 
-  long now() {
+  long nowNanos() {
     return limit.nanoTime().getAsLong();
   }
 
@@ -45,14 +45,14 @@ final class CallTimer {
   Duration timeoutForNextNode() {
     return limit
         .timeout()
-        .map(all -> Math.min(all.toMillis() / nodes, all.minus(waited).toMillis()))
+        .map(all -> Math.min(all.toMillis() / nodeCount, all.minus(waited).toMillis()))
         .map(millis -> Duration.ofMillis(Math.max(millis, MIN_NODE_TIMEOUT.toMillis())))
         .orElse(DEFAULT_NODE_TIMEOUT);
   }
 
   /** Records that more bytes of the request body were sent. */
   void progressed() {
-    progressedAt = now();
+    lastProgressNanos = nowNanos();
   }
 
   /** Called at the end of the body. From then on a node can apply the request. */
@@ -63,12 +63,12 @@ final class CallTimer {
   /**
    * Counts the time since the last progress.
    *
-   * @param allowed the part of it for which the request was meant to wait
+   * @param intendedWait the part of it for which the request was meant to wait
    */
-  void countWait(Duration allowed) {
-    long now = now();
-    waited = waited.plusNanos(Math.max(0, now - progressedAt - allowed.toNanos()));
-    progressedAt = now;
+  void countWait(Duration intendedWait) {
+    long now = nowNanos();
+    waited = waited.plusNanos(Math.max(0, now - lastProgressNanos - intendedWait.toNanos()));
+    lastProgressNanos = now;
   }
 
   void countSilentNode() {
@@ -77,7 +77,7 @@ final class CallTimer {
 
   /** Whether there is time for another attempt after this pause. */
   boolean hasTimeAfter(Duration pause) {
-    return silentNodes < nodes
+    return silentNodes < nodeCount
         && limit.timeout().map(all -> waited.plus(pause).compareTo(all) < 0).orElse(true);
   }
 
@@ -86,6 +86,6 @@ final class CallTimer {
    * first attempt. Always true if the body was never sent completely.
    */
   boolean isRepetitionSafe() {
-    return !wasSentWhole || now() - startedAtNanos < MAX_AGE_FOR_RETRY.toNanos();
+    return !wasSentWhole || nowNanos() - startedAtNanos < MAX_AGE_FOR_RETRY.toNanos();
   }
 }

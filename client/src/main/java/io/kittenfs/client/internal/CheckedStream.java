@@ -17,7 +17,7 @@ public final class CheckedStream extends InputStream {
 
   private final InputStream in;
   private final long length;
-  private final String expected;
+  private final String expectedDigest;
   private final MessageDigest digest = Sha256.begin();
   private long position;
 
@@ -26,12 +26,12 @@ public final class CheckedStream extends InputStream {
 
   /**
    * @param length -1 if it is unknown
-   * @param expected the header with the digest, or null, which matches nothing
+   * @param expectedDigest the header with the digest, or null, which matches nothing
    */
-  CheckedStream(InputStream in, long length, String expected) {
+  CheckedStream(InputStream in, long length, String expectedDigest) {
     this.in = in;
     this.length = length;
-    this.expected = expected;
+    this.expectedDigest = expectedDigest;
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class CheckedStream extends InputStream {
     if (actualDigest == null && (count < 0 || position == length)) {
       actualDigest = Sha256.headerValue(digest.digest());
     }
-    if (actualDigest != null && !actualDigest.equals(expected)) {
+    if (actualDigest != null && !actualDigest.equals(expectedDigest)) {
       throw new DamagedException();
     }
     return count;

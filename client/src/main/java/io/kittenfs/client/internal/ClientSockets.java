@@ -16,7 +16,7 @@ import javax.net.SocketFactory;
  */
 final class ClientSockets extends SocketFactory {
   /** The channels of this client, each with whether it has carried a request. Guarded by this. */
-  private final Map<SocketChannel, Boolean> channels = new WeakHashMap<>();
+  private final Map<SocketChannel, Boolean> wasUsedByChannel = new WeakHashMap<>();
 
   private boolean isClosed;
 
@@ -31,31 +31,31 @@ final class ClientSockets extends SocketFactory {
       throw new SocketException("the client is closed");
     }
     SocketChannel channel = SocketChannel.open();
-    channels.put(channel, false);
+    wasUsedByChannel.put(channel, false);
     return channel.socket();
   }
 
   @Override
   public Socket createSocket(String host, int port) {
-    throw onlyUnconnected();
+    throw connectUnsupportedError();
   }
 
   @Override
   public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-    throw onlyUnconnected();
+    throw connectUnsupportedError();
   }
 
   @Override
   public Socket createSocket(InetAddress host, int port) {
-    throw onlyUnconnected();
+    throw connectUnsupportedError();
   }
 
   @Override
   public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
-    throw onlyUnconnected();
+    throw connectUnsupportedError();
   }
 
-  private static UnsupportedOperationException onlyUnconnected() {
+  private static UnsupportedOperationException connectUnsupportedError() {
     return new UnsupportedOperationException("OkHttp connects its sockets itself.");
   }
 
@@ -67,7 +67,7 @@ final class ClientSockets extends SocketFactory {
     SocketChannel channel = socket.getChannel();
     // A new connection is not checked, because it may have unread TLS session tickets. A
     // connection through a SOCKS proxy cannot be checked, because it has no channel.
-    if (channel != null && markUsed(channel) && !isQuiet(channel)) {
+    if (channel != null && markUsed(channel) && !isOpenAndIdle(channel)) {
       channel.close();
       throw new StaleConnectionException();
     }
@@ -75,14 +75,14 @@ final class ClientSockets extends SocketFactory {
 
   /** Returns whether the channel was used before. */
   private synchronized boolean markUsed(SocketChannel channel) {
-    return Boolean.TRUE.equals(channels.put(channel, true));
+    return Boolean.TRUE.equals(wasUsedByChannel.put(channel, true));
   }
 
   /**
    * Whether the connection is open and has nothing to read. Between two requests, anything readable
    * means that the server is closing the connection.
    */
-  private static boolean isQuiet(SocketChannel channel) {
+  private static boolean isOpenAndIdle(SocketChannel channel) {
     try {
       channel.configureBlocking(false);
       int count = channel.read(ByteBuffer.allocate(1));
@@ -100,7 +100,7 @@ final class ClientSockets extends SocketFactory {
   /** Closes all sockets, also those of values that are still open. */
   synchronized void close() {
     isClosed = true;
-    for (SocketChannel channel : channels.keySet()) {
+    for (SocketChannel channel : wasUsedByChannel.keySet()) {
       try {
         channel.close();
       } catch (IOException e) {

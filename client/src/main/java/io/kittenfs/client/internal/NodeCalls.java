@@ -110,9 +110,9 @@ final class NodeCalls {
         call.isWrite());
   }
 
-  private Optional<String> detail(String problem) {
+  private Optional<String> detail(String problemJson) {
     try {
-      return Optional.ofNullable(json.readTree(problem).path("detail").textValue());
+      return Optional.ofNullable(json.readTree(problemJson).path("detail").textValue());
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }

@@ -55,7 +55,7 @@ final class OneShotBody extends RequestBody {
 
   @Override
   public void writeTo(BufferedSink sink) throws IOException {
-    Network out = new Network(sink);
+    ConnectionStream out = new ConnectionStream(sink);
     try {
       body.writeTo(out);
       timer.markBodySent();
@@ -72,12 +72,12 @@ final class OneShotBody extends RequestBody {
    * The stream to the connection. It records whether a write failed, to distinguish a failure of
    * the connection from one of the body's source. Closing it does not end the body.
    */
-  private final class Network extends OutputStream {
+  private final class ConnectionStream extends OutputStream {
     private final BufferedSink sink;
     private boolean hasFailed;
-    private long flushedAt = timer.now();
+    private long lastFlushNanos = timer.nowNanos();
 
-    Network(BufferedSink sink) {
+    ConnectionStream(BufferedSink sink) {
       this.sink = sink;
     }
 
@@ -96,7 +96,7 @@ final class OneShotBody extends RequestBody {
         hasFailed = false;
         done += count;
       }
-      if (timer.now() - flushedAt >= FLUSH_INTERVAL.toNanos()) {
+      if (timer.nowNanos() - lastFlushNanos >= FLUSH_INTERVAL.toNanos()) {
         flush();
       }
     }
@@ -105,7 +105,7 @@ final class OneShotBody extends RequestBody {
     public void flush() throws IOException {
       hasFailed = true;
       sink.flush();
-      flushedAt = timer.now();
+      lastFlushNanos = timer.nowNanos();
       hasFailed = false;
     }
   }

@@ -277,7 +277,7 @@ public final class Transport implements AutoCloseable {
       for (int tried = 0; tried < nodes.size(); tried++) {
         int position = (first + tried) % nodes.size();
         try {
-          return at(nodes.get(position));
+          return tryNode(nodes.get(position));
         } catch (RequestFailure e) {
           timer.countWait(call.extraWait());
           if (e.kind() == Kind.UNANSWERED && e.getCause() instanceof SocketTimeoutException) {
@@ -295,7 +295,7 @@ public final class Transport implements AutoCloseable {
       throw RequestFailure.ofAll(failures);
     }
 
-    private T at(HttpUrl node) {
+    private T tryNode(HttpUrl node) {
       Response answer = calls.send(node, call, timer);
       if (call.isWrite()) {
         hasWritten = true;

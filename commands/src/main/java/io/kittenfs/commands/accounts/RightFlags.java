@@ -51,9 +51,9 @@ final class RightFlags {
   }
 
   /** Creates the token, with these further fields of {@code POST /tokens}. */
-  Token create(ClientCommand command, RemoteKeys keys, Map<String, Object> further)
+  Token create(ClientCommand command, RemoteKeys keys, Map<String, Object> extraFields)
       throws IOException {
-    Map<String, Object> fields = new TreeMap<>(further);
+    Map<String, Object> fields = new TreeMap<>(extraFields);
     List<String> prefixes = prefixes(command);
     if (rights != null || grants.isEmpty()) {
       fields.put(
@@ -97,9 +97,9 @@ final class RightFlags {
   }
 
   private static List<String> checkedNames(
-      ClientCommand command, String flag, List<String> given, WireName[] all) {
-    List<String> known = Stream.of(all).map(WireName::wireName).toList();
-    List<String> words = given.stream().map(word -> Ascii.toLowerCase(word.strip())).toList();
+      ClientCommand command, String flag, List<String> typedNames, WireName[] validNames) {
+    List<String> known = Stream.of(validNames).map(WireName::wireName).toList();
+    List<String> words = typedNames.stream().map(word -> Ascii.toLowerCase(word.strip())).toList();
     if (!known.containsAll(words)) {
       throw command.usageError(flag + " takes some of " + String.join(", ", known) + ".");
     }

@@ -61,7 +61,7 @@ public final class TokenCommands {
    * token, and the old one can be selected only by its id.
    */
   private static String idOf(RemoteKeys keys, String name) throws IOException {
-    return onlyId(
+    return idOfOnlyMatch(
         keys,
         it ->
             (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
@@ -74,18 +74,19 @@ public final class TokenCommands {
   /**
    * The id of the only token that meets a condition. Fails if there is none, or several.
    *
-   * @param plural what the message calls several such tokens
+   * @param pluralNoun what the message calls several such tokens
    */
-  static String onlyId(RemoteKeys keys, Predicate<TokenInfo> isNamed, String ifNone, String plural)
+  static String idOfOnlyMatch(
+      RemoteKeys keys, Predicate<TokenInfo> isNamed, String notFoundMessage, String pluralNoun)
       throws IOException {
     List<String> ids = list(keys).stream().filter(isNamed).map(it -> it.token().id()).toList();
     if (ids.isEmpty()) {
-      throw new CommandFailure(ifNone, CommandFailure.NOT_FOUND);
+      throw new CommandFailure(notFoundMessage, CommandFailure.NOT_FOUND);
     }
     if (ids.size() > 1) {
       throw new CommandFailure(
           "Several "
-              + plural
+              + pluralNoun
               + " have this name. Give one of their ids: "
               + String.join(", ", ids));
     }
@@ -115,27 +116,27 @@ public final class TokenCommands {
   }
 
   /** A command that prints new keys. */
-  private abstract static class WithNewKeys extends ClientCommand {
+  private abstract static class KeyPrintingCommand extends ClientCommand {
     @Option(
         names = "--for",
         paramLabel = "PROGRAM",
         defaultValue = "kittenfs",
         description = "restic, rclone, aws, mc, or by default kittenfs.")
-    private String program;
+    private String clientProgram;
 
     @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
     private boolean isJson;
 
-    WithNewKeys(CommandContext context) {
+    KeyPrintingCommand(CommandContext context) {
       super(context);
     }
 
     final void checkProgram(List<String> prefixes) {
-      program = Ascii.toLowerCase(program);
-      if (!ClientSetup.PROGRAMS.contains(program)) {
+      clientProgram = Ascii.toLowerCase(clientProgram);
+      if (!ClientSetup.PROGRAMS.contains(clientProgram)) {
         throw usageError("--for takes one of " + String.join(", ", ClientSetup.PROGRAMS) + ".");
       }
-      if (!program.equals("kittenfs")
+      if (!clientProgram.equals("kittenfs")
           && !prefixes.stream()
               .allMatch(prefix -> BucketName.isValid(prefix.substring(0, prefix.indexOf('/'))))) {
         throw usageError(
@@ -149,13 +150,13 @@ public final class TokenCommands {
               "Created the token " + made.name() + " (" + made.id() + "). It is not shown again.");
       ClientSetup setup =
           new ClientSetup(
-              CharMatcher.is('/').trimTrailingFrom(keys.liveUrl("/")),
-              keys.authorities().map(file -> file.toAbsolutePath().toString()),
+              CharMatcher.is('/').trimTrailingFrom(keys.urlOnLastAnsweringNode("/")),
+              keys.trustedCaFile().map(file -> file.toAbsolutePath().toString()),
               made.token(),
               made.accessKey(),
               made.secretKey(),
               Objects.requireNonNullElse(made.prefixes(), List.of()));
-      out().print(isJson ? WireJson.text(made) + "\n" : setup.scriptFor(program));
+      out().print(isJson ? WireJson.text(made) + "\n" : setup.scriptFor(clientProgram));
       return ExitCode.OK;
     }
   }
@@ -166,7 +167,7 @@ public final class TokenCommands {
         "Creates a token, and prints its configuration for a shell, once:",
         "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
       })
-  private static final class Create extends WithNewKeys {
+  private static final class Create extends KeyPrintingCommand {
     @Parameters(paramLabel = "NAME", description = "Who uses it, such as laptop.")
     private String name;
 
@@ -183,7 +184,7 @@ public final class TokenCommands {
         names = "--parent",
         paramLabel = "NAME",
         description = "A user or token that it never exceeds, and ends with.")
-    private String parent;
+    private String parentUserOrToken;
 
     Create(CommandContext context) {
       super(context);
@@ -196,8 +197,8 @@ public final class TokenCommands {
       if (ttl != null) {
         fields.put("ttl", text(ttl));
       }
-      if (parent != null) {
-        fields.put("parent", idOf(keys, parent));
+      if (parentUserOrToken != null) {
+        fields.put("parent", idOf(keys, parentUserOrToken));
       }
       return print(keys, rights.create(this, keys, fields));
     }
@@ -208,7 +209,7 @@ public final class TokenCommands {
   }
 
   @Command(name = "rotate", description = "Gives a token new keys, and prints them once.")
-  private static final class Rotate extends WithNewKeys {
+  private static final class Rotate extends KeyPrintingCommand {
     @Parameters(paramLabel = "NAME", description = "Its name or id.")
     private String name;
 
@@ -218,7 +219,7 @@ public final class TokenCommands {
         paramLabel = "TIME",
         defaultValue = "1h",
         description = "How long the old keys work; 1h by default.")
-    private Duration overlap;
+    private Duration oldKeysValidity;
 
     Rotate(CommandContext context) {
       super(context);
@@ -230,12 +231,12 @@ public final class TokenCommands {
       Token made =
           keys.ask(
               Call.of("POST", "/tokens/" + idOf(keys, name) + "/rotate")
-                  .with("overlap", text(overlap)),
+                  .with("overlap", text(oldKeysValidity)),
               Token.class);
       messages()
           .println(
               "The old keys work until "
-                  + Display.timeInSeconds(made.createdAt().plus(overlap))
+                  + Display.timeInSeconds(made.createdAt().plus(oldKeysValidity))
                   + ".");
       return print(keys, made);
     }
@@ -243,7 +244,7 @@ public final class TokenCommands {
 
   @Command(name = "ls", description = "Lists the tokens, with the day on which each was last used.")
   private static final class Show extends ClientCommand {
-    private static final String ROW = "%-12s  %-16s  %-15s  %-20s  %-20s  %s%n";
+    private static final String ROW_FORMAT = "%-12s  %-16s  %-15s  %-20s  %-20s  %s%n";
 
     Show(CommandContext context) {
       super(context);
@@ -252,12 +253,12 @@ public final class TokenCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       List<TokenInfo> tokens = list(keys);
-      out().printf(ROW, "id", "name", "rights", "expires", "keys", "last used");
+      out().printf(ROW_FORMAT, "id", "name", "rights", "expires", "keys", "last used");
       for (TokenInfo info : tokens) {
         Token token = info.token();
         out()
             .printf(
-                ROW,
+                ROW_FORMAT,
                 token.id(),
                 token.name(),
                 joined(token.rights()),

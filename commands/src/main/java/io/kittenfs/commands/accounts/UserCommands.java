@@ -44,10 +44,10 @@ public final class UserCommands {
   }
 
   /** A part of the answer to {@code GET /whoami}. */
-  record Self(String id, String user) {}
+  record WhoAmIResponse(String id, String user) {}
 
   private static String idOf(RemoteKeys keys, String name) throws IOException {
-    return TokenCommands.onlyId(
+    return TokenCommands.idOfOnlyMatch(
         keys,
         it ->
             it.belongsToPerson()
@@ -151,7 +151,7 @@ public final class UserCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Self self = keys.ask("/whoami", Self.class);
+      WhoAmIResponse self = keys.ask("/whoami", WhoAmIResponse.class);
       String id = name.equals(self.user()) ? self.id() : idOf(keys, name);
       keys.ask(
           Call.of("PUT", "/tokens/" + id + "/password")

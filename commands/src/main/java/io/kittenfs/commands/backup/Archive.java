@@ -43,30 +43,30 @@ final class Archive implements Closeable {
   /** Prefix of the extended headers that hold the metadata of a value. */
   static final String HEADER_PREFIX = "KITTENFS.";
 
-  static final String KEY = HEADER_PREFIX + "key";
-  static final String ETAG = HEADER_PREFIX + "etag";
-  static final String EXPIRES = HEADER_PREFIX + "expires";
-  static final String DIGEST = HEADER_PREFIX + "digest";
+  static final String KEY_HEADER = HEADER_PREFIX + "key";
+  static final String ETAG_HEADER = HEADER_PREFIX + "etag";
+  static final String EXPIRES_HEADER = HEADER_PREFIX + "expires";
+  static final String DIGEST_HEADER = HEADER_PREFIX + "digest";
 
   /**
    * The header with the version id of a value in {@link Section#HISTORY}. The versions of a key are
    * sorted by id, the newest first.
    */
-  static final String VERSION = HEADER_PREFIX + "version";
+  static final String VERSION_HEADER = HEADER_PREFIX + "version";
 
   /**
    * The header that names the run of a value: see {@link Section#run}. Omitted in the first run.
    */
-  static final String RUN = HEADER_PREFIX + "run";
+  static final String RUN_HEADER = HEADER_PREFIX + "run";
 
   static final String FIRST_RUN = "1";
 
   private final String name;
   private final Closer spools = Closer.create();
-  private final Set<String> runs = new LinkedHashSet<>();
+  private final Set<String> runNames = new LinkedHashSet<>();
   private final Map<Section, KeyList> lists = new EnumMap<>(Section.class);
   private Path file;
-  private FileTime written;
+  private FileTime writtenAt;
   private Optional<Manifest> manifest = Optional.of(Manifest.OF_EARLIER_RELEASE);
 
   private Archive(String name) {
@@ -104,22 +104,22 @@ final class Archive implements Closeable {
     }
   }
 
-  private void scan(Path rereadable) throws IOException {
-    file = rereadable;
+  private void scan(Path archiveFile) throws IOException {
+    file = archiveFile;
     String why = "its end is missing";
     try (TarArchiveInputStream tar = open()) {
       for (TarArchiveEntry entry = next(tar); entry != null; entry = next(tar)) {
-        if (entry.getExtraPaxHeader(KEY) != null) {
-          runs.add(runOf(entry));
+        if (entry.getExtraPaxHeader(KEY_HEADER) != null) {
+          runNames.add(runOf(entry));
         } else if (entry.getName().equals(MANIFEST)) {
-          manifest = Manifest.read(tar.readAllBytes(), entry.getExtraPaxHeader(DIGEST));
-        } else if (entry.getName().equals(Section.HELD.list())) {
+          manifest = Manifest.read(tar.readAllBytes(), entry.getExtraPaxHeader(DIGEST_HEADER));
+        } else if (entry.getName().equals(Section.HELD.keyListEntryName())) {
           lists.get(Section.HELD).addAll(tar);
-        } else if (entry.getName().equals(Section.HISTORY.list())) {
+        } else if (entry.getName().equals(Section.HISTORY.keyListEntryName())) {
           lists.get(Section.HISTORY).addAll(tar);
-        } else if (entry.getName().equals(Section.PRESENT.list())) {
+        } else if (entry.getName().equals(Section.PRESENT.keyListEntryName())) {
           lists.get(Section.PRESENT).addAll(tar);
-          written = entry.getLastModifiedTime();
+          writtenAt = entry.getLastModifiedTime();
           return;
         }
       }
@@ -142,7 +142,7 @@ final class Archive implements Closeable {
   /** The next entry, or null. */
   private static TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
     TarArchiveEntry entry = tar.getNextEntry();
-    if (entry != null && entry.getExtraPaxHeader(KEY) != null) {
+    if (entry != null && entry.getExtraPaxHeader(KEY_HEADER) != null) {
       // A key may contain a NUL after a slash. The tar reader would cut the name off there, take
       // the entry for a directory, and read its value as further entries. So use a harmless name.
       entry.setName("value");
@@ -151,11 +151,11 @@ final class Archive implements Closeable {
   }
 
   private static String runOf(TarArchiveEntry value) {
-    return Objects.requireNonNullElse(value.getExtraPaxHeader(RUN), FIRST_RUN);
+    return Objects.requireNonNullElse(value.getExtraPaxHeader(RUN_HEADER), FIRST_RUN);
   }
 
   boolean isOlderThan(Archive other) {
-    return written.compareTo(other.written) < 0;
+    return writtenAt.compareTo(other.writtenAt) < 0;
   }
 
   /** The manifest; empty if it is damaged. */
@@ -164,22 +164,22 @@ final class Archive implements Closeable {
   }
 
   boolean hasValues() {
-    return !runs.isEmpty();
+    return !runNames.isEmpty();
   }
 
   /** Opens a reader for each run of values that belongs to this section of the backup. */
-  List<Values> values(Section part, Closer closer) throws IOException {
-    List<Values> opened = new ArrayList<>();
-    for (String run : runs) {
+  List<ValueReader> openValueReaders(Section part, Closer closer) throws IOException {
+    List<ValueReader> opened = new ArrayList<>();
+    for (String run : runNames) {
       if (Section.ofRun(run) == part) {
-        opened.add(closer.register(new Values(run)));
+        opened.add(closer.register(new ValueReader(run)));
       }
     }
     return opened;
   }
 
   /** Opens the list of the keys in this section of the backup. */
-  KeyList.Reader list(Section part) throws IOException {
+  KeyList.Reader openKeyList(Section part) throws IOException {
     return lists.get(part).open();
   }
 
@@ -194,12 +194,12 @@ final class Archive implements Closeable {
   }
 
   /** A run of values. Look them up in ascending order of their keys. Not thread-safe. */
-  final class Values implements Closeable {
+  final class ValueReader implements Closeable {
     private final String run;
     private final TarArchiveInputStream tar;
     private TarArchiveEntry entry;
 
-    private Values(String run) throws IOException {
+    private ValueReader(String run) throws IOException {
       this.run = run;
       tar = open();
       entry = next(tar);
@@ -212,14 +212,14 @@ final class Archive implements Closeable {
     /** Moves to the value of the wanted key and version, and returns whether this run has it. */
     boolean find(KeyLine wanted) throws IOException {
       for (; entry != null; entry = next(tar)) {
-        String key = entry.getExtraPaxHeader(KEY);
+        String key = entry.getExtraPaxHeader(KEY_HEADER);
         int order =
             key == null || !runOf(entry).equals(run) ? -1 : Key.of(key).compareTo(wanted.key());
-        if (order == 0 && entry.getExtraPaxHeader(VERSION) != null) {
-          order = wanted.id().compareTo(entry.getExtraPaxHeader(VERSION));
+        if (order == 0 && entry.getExtraPaxHeader(VERSION_HEADER) != null) {
+          order = wanted.id().compareTo(entry.getExtraPaxHeader(VERSION_HEADER));
         }
         if (order >= 0) {
-          return order == 0 && wanted.etag().equals(entry.getExtraPaxHeader(ETAG));
+          return order == 0 && wanted.etag().equals(entry.getExtraPaxHeader(ETAG_HEADER));
         }
       }
       return false;

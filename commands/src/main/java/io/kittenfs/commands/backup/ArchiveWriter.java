@@ -20,7 +20,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 /** Writes an {@link Archive}. Not thread-safe. */
 final class ArchiveWriter {
   private static final CharMatcher UNSAFE = CharMatcher.javaIsoControl().or(CharMatcher.is('\\'));
-  private static final Pattern PARENT = Pattern.compile("(?<=^|/)\\.\\.(?=/|$)");
+  private static final Pattern DOT_DOT_SEGMENT = Pattern.compile("(?<=^|/)\\.\\.(?=/|$)");
 
   private final TarArchiveOutputStream tar;
   private final InstantSource clock;
@@ -39,18 +39,18 @@ final class ArchiveWriter {
    *
    * @throws CommandFailure when it does not arrive whole; further values can be added
    */
-  void add(String run, KeyLine line, Value value) throws IOException {
+  void add(String runName, KeyLine line, Value value) throws IOException {
     if (Stream.of("Content-Length", "ETag", "Repr-Digest")
         .map(value::header)
         .anyMatch(Optional::isEmpty)) {
       throw new CommandFailure(
           "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
     }
-    StoredFields.requireTags(name -> value.header(name).orElse(null));
+    StoredFields.requireTagsNotWithheld(name -> value.header(name).orElse(null));
     long size = value.size();
     String key = line.key().text();
     // Former values get other names, or tar would unpack them over the present value.
-    Section part = Section.ofRun(run);
+    Section part = Section.ofRun(runName);
     TarArchiveEntry entry =
         entry(
             name(
@@ -61,15 +61,15 @@ final class ArchiveWriter {
                 }),
             size);
     if (part == Section.HISTORY) {
-      entry.addPaxHeader(Archive.VERSION, line.id());
+      entry.addPaxHeader(Archive.VERSION_HEADER, line.id());
     }
-    if (!run.equals(Archive.FIRST_RUN)) {
-      entry.addPaxHeader(Archive.RUN, run);
+    if (!runName.equals(Archive.FIRST_RUN)) {
+      entry.addPaxHeader(Archive.RUN_HEADER, runName);
     }
-    entry.addPaxHeader(Archive.KEY, key);
-    entry.addPaxHeader(Archive.ETAG, line.etag());
-    entry.addPaxHeader(Archive.DIGEST, value.header("Repr-Digest").orElseThrow());
-    value.header("Expires").ifPresent(end -> entry.addPaxHeader(Archive.EXPIRES, end));
+    entry.addPaxHeader(Archive.KEY_HEADER, key);
+    entry.addPaxHeader(Archive.ETAG_HEADER, line.etag());
+    entry.addPaxHeader(Archive.DIGEST_HEADER, value.header("Repr-Digest").orElseThrow());
+    value.header("Expires").ifPresent(end -> entry.addPaxHeader(Archive.EXPIRES_HEADER, end));
     for (String name : StoredFields.NAMES) {
       value.header(name).ifPresent(text -> entry.addPaxHeader(Archive.HEADER_PREFIX + name, text));
     }
@@ -89,16 +89,16 @@ final class ArchiveWriter {
    * directory.
    */
   private static String name(String key) {
-    String name = PARENT.matcher(UNSAFE.replaceFrom(key, '_')).replaceAll("__");
+    String name = DOT_DOT_SEGMENT.matcher(UNSAFE.replaceFrom(key, '_')).replaceAll("__");
     return name.endsWith("/") ? name + "value" : name;
   }
 
   /**
    * Ends an entry. Fills its missing bytes with zeros, because the header has announced the size.
    */
-  private void endEntry(long missing) throws IOException {
-    byte[] zeros = new byte[(int) Math.min(missing, 64 << 10)];
-    for (long left = missing; left > 0; left -= zeros.length) {
+  private void endEntry(long missingBytes) throws IOException {
+    byte[] zeros = new byte[(int) Math.min(missingBytes, 64 << 10)];
+    for (long left = missingBytes; left > 0; left -= zeros.length) {
       tar.write(zeros, 0, (int) Math.min(left, zeros.length));
     }
     tar.closeArchiveEntry();
@@ -112,17 +112,17 @@ final class ArchiveWriter {
   }
 
   /** Writes the manifest and the lists of keys, without which the backup is not complete. */
-  void finish(Manifest manifest, KeyList former, KeyList keys) throws IOException {
+  void finish(Manifest manifest, KeyList formerValues, KeyList presentKeys) throws IOException {
     byte[] json = manifest.json();
     TarArchiveEntry entry = entry(Archive.MANIFEST, json.length);
-    entry.addPaxHeader(Archive.DIGEST, Manifest.digest(json));
+    entry.addPaxHeader(Archive.DIGEST_HEADER, Manifest.digest(json));
     tar.putArchiveEntry(entry);
     tar.write(json);
     tar.closeArchiveEntry();
-    if (former.bytes().size() > 0) {
-      add(Section.HISTORY.list(), former.bytes());
+    if (formerValues.bytes().size() > 0) {
+      add(Section.HISTORY.keyListEntryName(), formerValues.bytes());
     }
-    add(Section.PRESENT.list(), keys.bytes());
+    add(Section.PRESENT.keyListEntryName(), presentKeys.bytes());
     tar.finish();
   }
 

@@ -39,7 +39,7 @@ public final class Backup extends ClientCommand {
       paramLabel = "[kv:FOLDER] FILE",
       hideParamSyntax = true,
       description = "File to create; a dash for standard output.")
-  private List<String> places;
+  private List<String> folderAndFileArguments;
 
   @Option(
       names = "--since",
@@ -47,7 +47,7 @@ public final class Backup extends ClientCommand {
       description =
           "Leave out objects that this earlier backup has. To restore, name it before the new"
               + " one.")
-  private Path since;
+  private Path earlierBackup;
 
   @Mixin private Selection selection;
 
@@ -73,7 +73,8 @@ public final class Backup extends ClientCommand {
           CommandFailure.NOT_FOUND);
     }
     FailureLog failures = new FailureLog(messages());
-    try (Archive before = since == null ? null : Archive.read(since, context().in())) {
+    try (Archive before =
+        earlierBackup == null ? null : Archive.read(earlierBackup, context().in())) {
       BackupRun run = new BackupRun(keys, folder, selection, Optional.ofNullable(before), failures);
       if (selection.isDryRun()) {
         run.preview(key -> Selection.printDryRunLine(this, "save", "kv:" + key));
@@ -85,26 +86,26 @@ public final class Backup extends ClientCommand {
         if (manifest.settings().filter(SettingsDocument::hasTokens).isPresent()) {
           messages().println("Keep a copy of the store's secret: only it opens the saved tokens.");
         }
-        messages().println(printable(manifest.notIncluded(List.of())));
+        messages().println(printable(manifest.omissionsMessage(List.of())));
       }
     }
     return failures.exitCode();
   }
 
   private String folder() {
-    if (places.size() == 1) {
+    if (folderAndFileArguments.size() == 1) {
       return "";
     }
-    if (!isRemote(places.get(0))) {
+    if (!isRemote(folderAndFileArguments.get(0))) {
       throw usageError(
           "Name a folder such as kv:photos/ before the file, or none for all objects.");
     }
-    return RemoteKeys.folder(keyOrFolder(places.get(0)));
+    return RemoteKeys.folder(keyOrFolder(folderAndFileArguments.get(0)));
   }
 
   /** The file to create; empty for standard output. */
   private Optional<Path> file() throws IOException {
-    String name = places.get(places.size() - 1);
+    String name = folderAndFileArguments.get(folderAndFileArguments.size() - 1);
     if (name.equals(StandardOutput.NAME)) {
       return Optional.empty();
     }

@@ -39,73 +39,77 @@ final class BackupRun {
   private final RemoteKeys keys;
   private final String folder;
   private final Selection selection;
-  private final Optional<Archive> since;
+  private final Optional<Archive> earlierBackup;
   private final FailureLog failures;
   private final SavedHistory history;
   private final List<String> omissions = new ArrayList<>();
 
-  private long saved;
+  private long savedObjectCount;
   private long bytes;
-  private long unchanged;
+  private long unchangedObjectCount;
 
   /** How many values have been requested so far. */
-  private long requests;
+  private long requestedValueCount;
 
   /**
    * @param folder the prefix of the keys
-   * @param since an earlier backup, whose values are left out
+   * @param earlierBackup an earlier backup, whose values are left out
    */
   BackupRun(
       RemoteKeys keys,
       String folder,
       Selection selection,
-      Optional<Archive> since,
+      Optional<Archive> earlierBackup,
       FailureLog failures) {
     this.keys = keys;
     this.folder = folder;
     this.selection = selection;
-    this.since = since;
+    this.earlierBackup = earlierBackup;
     this.failures = failures;
     this.history =
-        new SavedHistory(keys, folder, key -> !selection.excludes(key, folder), since, failures);
+        new SavedHistory(
+            keys, folder, key -> !selection.excludes(key, folder), earlierBackup, failures);
   }
 
-  /** Passes each key whose value {@link #write} would save to {@code names}, and saves nothing. */
-  void preview(Consumer<String> names) throws IOException {
+  /**
+   * Passes each key whose value {@link #write} would save to {@code keyConsumer}, and saves
+   * nothing.
+   */
+  void preview(Consumer<String> keyConsumer) throws IOException {
     try (KeyList.Reader before = openEarlierList()) {
       list(
           (line, size) -> {
-            if (has(before, line)) {
-              unchanged++;
+            if (isInEarlierBackup(before, line)) {
+              unchangedObjectCount++;
             } else {
-              saved++;
-              names.accept(line.key().text());
+              savedObjectCount++;
+              keyConsumer.accept(line.key().text());
             }
           });
     }
   }
 
   /** Writes the whole backup. */
-  Manifest write(ArchiveWriter archive, Instant begun) throws IOException {
+  Manifest write(ArchiveWriter archive, Instant startedAt) throws IOException {
     new KeyVersions(keys).requireHistories(folder);
     try (Closer lists = Closer.create()) {
       KeyList present = lists.register(new KeyList(NAME_IN_MESSAGES));
-      run(archive, 1, lists.register(new KeyList(NAME_IN_MESSAGES)), present);
+      savePass(archive, 1, lists.register(new KeyList(NAME_IN_MESSAGES)), present);
       // Save the history before the further runs, which then find a held value that undo brings
       // back meanwhile.
       KeyList former = lists.register(new KeyList(NAME_IN_MESSAGES));
-      history.run(archive, 1, new KeyList(NAME_IN_MESSAGES), former);
+      history.savePass(archive, 1, new KeyList(NAME_IN_MESSAGES), former);
       boolean hasNews = true;
       for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
-        long before = requests;
+        long before = requestedValueCount;
         KeyList next = lists.register(new KeyList(NAME_IN_MESSAGES));
-        run(archive, number, present, next);
+        savePass(archive, number, present, next);
         present = next;
-        hasNews = requests > before;
+        hasNews = requestedValueCount > before;
         if (hasNews) {
           // The values that the changed keys had before are old versions now.
           KeyList all = lists.register(new KeyList(NAME_IN_MESSAGES));
-          history.run(archive, number, former, all);
+          history.savePass(archive, number, former, all);
           former = all;
         }
       }
@@ -114,13 +118,13 @@ final class BackupRun {
       }
       Optional<SettingsDocument> settings = settings();
       KeyList named = lists.register(new KeyList(NAME_IN_MESSAGES));
-      if (!history.nameAuthors(present, named)) {
+      if (!history.copyWithAuthors(present, named)) {
         omissions.add("who stored some objects (the store is damaged)");
       }
       KeyList described = lists.register(new KeyList(NAME_IN_MESSAGES));
-      history.describePresent(
+      history.copyWithVersionDetails(
           named, settings.map(it -> it.versionedBuckets().keySet()).orElse(Set.of()), described);
-      Manifest manifest = manifest(settings, begun);
+      Manifest manifest = manifest(settings, startedAt);
       archive.finish(manifest, former, described);
       return manifest;
     }
@@ -142,12 +146,12 @@ final class BackupRun {
 
   /** Leaves out excluded keys, and the notes about webhooks, whose events are in no backup. */
   private boolean isWanted(String key) {
-    return !key.startsWith(InternalKeys.EVENT_NOTES) && !selection.excludes(key, folder);
+    return !key.startsWith(InternalKeys.WEBHOOK_NOTES_PREFIX) && !selection.excludes(key, folder);
   }
 
   private KeyList.Reader openEarlierList() throws IOException {
-    return since.isPresent()
-        ? since.get().list(Section.PRESENT)
+    return earlierBackup.isPresent()
+        ? earlierBackup.get().openKeyList(Section.PRESENT)
         : new KeyList(NAME_IN_MESSAGES).open();
   }
 
@@ -155,8 +159,9 @@ final class BackupRun {
    * Whether the earlier backup has saved this version in its first run (pass over the keys). Later
    * runs do not count, because older releases of KittenFS read only the first.
    */
-  private static boolean has(KeyList.Reader before, KeyLine wanted) throws IOException {
-    return before
+  private static boolean isInEarlierBackup(KeyList.Reader earlierList, KeyLine wanted)
+      throws IOException {
+    return earlierList
         .find(wanted.key())
         .filter(line -> line.isSaved() && line.ofFirstRun().isEmpty())
         .filter(line -> line.etag().equals(wanted.etag()))
@@ -168,32 +173,33 @@ final class BackupRun {
    * that has disappeared stays in the list: it may have been renamed, and the listing may miss its
    * new name.
    */
-  private void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next)
+  private void savePass(
+      ArchiveWriter archive, int passNumber, KeyList listOfEarlierPasses, KeyList updatedList)
       throws IOException {
-    try (KeyList.Reader known = soFar.open();
+    try (KeyList.Reader known = listOfEarlierPasses.open();
         KeyList.Reader before = openEarlierList();
         ReadAhead steps = new ReadAhead(keys)) {
       list(
           (listed, size) -> {
             while (known.isBefore(listed.key())) {
               KeyLine gone = known.read().orElseThrow();
-              steps.add(() -> next.add(gone));
+              steps.add(() -> updatedList.add(gone));
             }
             Optional<KeyLine> line = known.find(listed.key());
-            if (number == 1 && has(before, listed)) {
-              unchanged++;
-              steps.add(() -> next.add(listed));
+            if (passNumber == 1 && isInEarlierBackup(before, listed)) {
+              unchangedObjectCount++;
+              steps.add(() -> updatedList.add(listed));
             } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
               steps.add(
                   Call.ofKey("GET", listed.key().text()),
                   size,
-                  request -> addTo(next, save(archive, number, listed, line, request)));
+                  request -> addTo(updatedList, save(archive, passNumber, listed, line, request)));
             } else {
-              steps.add(() -> next.add(line.get()));
+              steps.add(() -> updatedList.add(line.get()));
             }
           });
       steps.finish();
-      known.forEach(next::add);
+      known.forEach(updatedList::add);
     }
   }
 
@@ -207,38 +213,42 @@ final class BackupRun {
    * Whether a saved key has changed since. A key that has failed was already reported, and a key
    * beside a damaged record has no ETag to compare.
    */
-  private static boolean isOutdated(KeyLine known, KeyLine listed) {
-    return known.isSaved() && listed.isSaved() && !known.etag().equals(listed.etag());
+  private static boolean isOutdated(KeyLine savedLine, KeyLine currentLine) {
+    return savedLine.isSaved()
+        && currentLine.isSaved()
+        && !savedLine.etag().equals(currentLine.etag());
   }
 
   /** Saves the value of a key, and returns the line that the key has afterwards. */
   private Optional<KeyLine> save(
       ArchiveWriter archive,
-      int run,
-      KeyLine listed,
-      Optional<KeyLine> former,
+      int passNumber,
+      KeyLine currentLine,
+      Optional<KeyLine> earlierLine,
       ReadAhead.Request request)
       throws IOException {
-    Key key = listed.key();
-    requests++;
+    Key key = currentLine.key();
+    requestedValueCount++;
     try (Value value = request.open()) {
       // Prefer the listed times, which have milliseconds, unless the key has changed since.
       KeyLine line =
-          listed.etag().equals(value.header("ETag").orElse(null)) ? listed : line(key, value);
-      archive.add(Integer.toString(run), line, value);
-      saved += former.isEmpty() ? 1 : 0;
+          currentLine.etag().equals(value.header("ETag").orElse(null))
+              ? currentLine
+              : line(key, value);
+      archive.add(Integer.toString(passNumber), line, value);
+      savedObjectCount += earlierLine.isEmpty() ? 1 : 0;
       bytes += value.size();
-      return Optional.of(run == 1 ? line : line.replacing(former));
+      return Optional.of(passNumber == 1 ? line : line.replacing(earlierLine));
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
         throw e;
       }
       if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         // The key was deleted since it was listed.
-        return former;
+        return earlierLine;
       }
       failures.add("kv:" + key.text(), e);
-      return former.or(() -> Optional.of(KeyLine.ofUnsaved(key)));
+      return earlierLine.or(() -> Optional.of(KeyLine.ofUnsaved(key)));
     }
   }
 
@@ -249,16 +259,16 @@ final class BackupRun {
             new GivenTimes(
                 Archive.httpDate(value.header("Last-Modified").orElse(null)),
                 Archive.httpDate(value.header("Expires").orElse(null))))
-        .asNewest(value.header(KvProtocol.VERSION_ID), false);
+        .asNewest(value.header(KvProtocol.VERSION_ID_HEADER), false);
   }
 
   /**
    * Reads the settings, unless the backup is of a folder, and records what the backup leaves out.
    */
   private Optional<SettingsDocument> settings() throws IOException {
-    if (history.heldLeftOut() > 0) {
+    if (history.unreadableHeldCount() > 0) {
       omissions.add(
-          "%,d held versions (they need the admin right)".formatted(history.heldLeftOut()));
+          "%,d held versions (they need the admin right)".formatted(history.unreadableHeldCount()));
     }
     if (selection.excludesAny()) {
       omissions.add("objects that the backup's --exclude matches");
@@ -273,16 +283,17 @@ final class BackupRun {
     return settings;
   }
 
-  private Manifest manifest(Optional<SettingsDocument> settings, Instant begun) {
-    boolean isWhole = !selection.excludesAny() && failures.count() + history.heldLeftOut() == 0;
+  private Manifest manifest(Optional<SettingsDocument> settings, Instant startedAt) {
+    boolean isWhole =
+        !selection.excludesAny() && failures.count() + history.unreadableHeldCount() == 0;
     return new Manifest(
         cluster(),
         folder,
-        selection.excluded().stream().map(ExcludePattern::text).toList(),
-        since.isPresent(),
+        selection.excludePatterns().stream().map(ExcludePattern::text).toList(),
+        earlierBackup.isPresent(),
         settings,
         List.copyOf(omissions),
-        isWhole ? history.gaps(begun) : Map.of());
+        isWhole ? history.gaps(startedAt) : Map.of());
   }
 
   private String cluster() {
@@ -299,14 +310,14 @@ final class BackupRun {
   String summary() {
     return "%,d objects %s, %,d unchanged (earlier backup: %s)%s%s"
         .formatted(
-            saved,
+            savedObjectCount,
             selection.isDryRun()
                 ? "would be saved"
                 : "saved (%,d bytes)".formatted(bytes + history.bytes()),
-            unchanged,
-            since.map(Archive::toString).orElse("none"),
+            unchangedObjectCount,
+            earlierBackup.map(Archive::toString).orElse("none"),
             Restore.countUnlessZero(failures.count(), "failed"),
-            Restore.countUnlessZero(history.held(), "held versions")
-                + Restore.countUnlessZero(history.versions(), "old versions"));
+            Restore.countUnlessZero(history.heldValueCount(), "held versions")
+                + Restore.countUnlessZero(history.versionCount(), "old versions"));
   }
 }

@@ -24,7 +24,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   /** Receives a key, and the newest backup that has its value. */
   interface Visitor {
     /** Returns whether to go on. */
-    boolean visit(KeyLine line, Optional<Archive.Values> source) throws IOException;
+    boolean visit(KeyLine line, Optional<Archive.ValueReader> source) throws IOException;
   }
 
   /**
@@ -47,10 +47,10 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
    */
   void visit(Section part, Visitor visitor) throws IOException {
     try (Closer closer = Closer.create();
-        KeyList.Reader list = last().list(part)) {
-      List<Archive.Values> runs = new ArrayList<>();
+        KeyList.Reader list = last().openKeyList(part)) {
+      List<Archive.ValueReader> runs = new ArrayList<>();
       for (Archive archive : archives) {
-        runs.addAll(archive.values(part, closer));
+        runs.addAll(archive.openValueReaders(part, closer));
       }
       for (Optional<KeyLine> line = list.read(); line.isPresent(); line = list.read()) {
         if (isWanted.test(line.get().key().text())
@@ -61,10 +61,10 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     }
   }
 
-  private static Optional<Archive.Values> find(List<Archive.Values> runs, KeyLine line)
+  private static Optional<Archive.ValueReader> find(List<Archive.ValueReader> runs, KeyLine line)
       throws IOException {
-    Optional<Archive.Values> source = Optional.empty();
-    for (Archive.Values run : runs) {
+    Optional<Archive.ValueReader> source = Optional.empty();
+    for (Archive.ValueReader run : runs) {
       if (run.find(line)) {
         source = Optional.of(run);
       }
@@ -116,8 +116,8 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
     if (last.folder().isEmpty() && last.excluded().isEmpty()) {
       return;
     }
-    Predicate<String> isLeftOut = isWanted.and(last.scope().negate());
-    try (KeyList.Reader list = earlier.list(Section.PRESENT)) {
+    Predicate<String> isLeftOut = isWanted.and(last.keyFilter().negate());
+    try (KeyList.Reader list = earlier.openKeyList(Section.PRESENT)) {
       for (Optional<KeyLine> line = list.read(); line.isPresent(); line = list.read()) {
         if (isLeftOut.test(line.get().key().text())) {
           throw new CommandFailure(
@@ -144,23 +144,23 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
    * Counts the matching lines of one section. Fails if no backup of the chain has the value for one
    * of them, which can happen because a backup made with {@code --since} omits unchanged values.
    */
-  private long count(Section part, Predicate<KeyLine> which, Set<Archive> unused)
+  private long count(Section part, Predicate<KeyLine> filter, Set<Archive> unusedArchives)
       throws IOException {
     AtomicLong all = new AtomicLong();
     AtomicLong missing = new AtomicLong();
     visit(
         part,
         (line, source) -> {
-          all.addAndGet(which.test(line) ? 1 : 0);
-          source.ifPresent(values -> unused.remove(values.archive()));
-          missing.addAndGet(which.test(line) && line.hasValue() && source.isEmpty() ? 1 : 0);
+          all.addAndGet(filter.test(line) ? 1 : 0);
+          source.ifPresent(values -> unusedArchives.remove(values.archive()));
+          missing.addAndGet(filter.test(line) && line.hasValue() && source.isEmpty() ? 1 : 0);
           return true;
         });
     if (missing.get() > 0) {
       throw new CommandFailure(
           ("%s needs earlier backups for %,d of its %,d %s. Nothing was restored. Name them"
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
-              .formatted(last(), missing.get(), all.get(), part.plural()));
+              .formatted(last(), missing.get(), all.get(), part.pluralNoun()));
     }
     return all.get();
   }

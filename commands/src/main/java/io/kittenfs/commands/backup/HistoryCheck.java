@@ -32,7 +32,7 @@ final class HistoryCheck {
   private final Instant now;
 
   /** The folder of each bucket with wanted versions, and whether any of them is locked. */
-  private final SortedMap<String, Boolean> buckets = new TreeMap<>();
+  private final SortedMap<String, Boolean> hasLocksByBucketFolder = new TreeMap<>();
 
   /**
    * @param wantedPrefix the prefix of the wanted keys
@@ -46,14 +46,14 @@ final class HistoryCheck {
     this.isOnlyMissing = isOnlyMissing;
     this.now = now;
     for (Section part : List.of(Section.PRESENT, Section.HISTORY)) {
-      try (KeyList.Reader lines = chain.last().list(part)) {
+      try (KeyList.Reader lines = chain.last().openKeyList(part)) {
         lines.forEach(
             line ->
                 BucketName.of(line.key())
                     .filter(any -> isWanted(line))
                     .ifPresent(
                         name ->
-                            buckets.merge(
+                            hasLocksByBucketFolder.merge(
                                 name + "/",
                                 line.fields()
                                     .map(it -> it.get(RepresentationFields.LOCK))
@@ -74,23 +74,25 @@ final class HistoryCheck {
   }
 
   boolean hasVersions() {
-    return !buckets.isEmpty();
+    return !hasLocksByBucketFolder.isEmpty();
   }
 
   /**
    * Fails unless the cluster can take all wanted versions.
    *
-   * @param coming the settings that the restore adds first
+   * @param settingsToRestore the settings that the restore adds first
    */
-  void require(Map<String, BucketSettings> coming) throws IOException {
+  void requireStoreAcceptsVersions(Map<String, BucketSettings> settingsToRestore)
+      throws IOException {
     requireAdmin();
-    try (KeyList.Reader saved = chain.last().list(Section.HISTORY);
-        KeyList.Reader present = chain.last().list(Section.PRESENT)) {
-      for (String folder : buckets.keySet()) {
+    try (KeyList.Reader saved = chain.last().openKeyList(Section.HISTORY);
+        KeyList.Reader present = chain.last().openKeyList(Section.PRESENT)) {
+      for (String folder : hasLocksByBucketFolder.keySet()) {
         String name = folder.substring(0, folder.length() - 1);
         List<BucketSettings> both =
-            List.of(settingsOf(name), coming.getOrDefault(name, BucketSettings.NONE));
-        if (buckets.get(folder) && both.stream().noneMatch(it -> it.lock().enabled())) {
+            List.of(settingsOf(name), settingsToRestore.getOrDefault(name, BucketSettings.NONE));
+        if (hasLocksByBucketFolder.get(folder)
+            && both.stream().noneMatch(it -> it.lock().enabled())) {
           throw missingFeatureFailure(name, "object lock", "--lock DAYS");
         }
         if (both.stream().allMatch(it -> it.versioning() == Versioning.OFF)) {
@@ -99,7 +101,7 @@ final class HistoryCheck {
         new KeyVersions(keys)
             .history(wantedPrefix.startsWith(folder) ? wantedPrefix : folder, Map.of())
             .filter(entry -> entry.kind() != VersionEntry.Kind.UNDO)
-            .forEach(new Merge(saved, present)::compare);
+            .forEach(new HistoryComparison(saved, present)::compare);
       }
     }
   }
@@ -107,7 +109,9 @@ final class HistoryCheck {
   /** Checks for the admin right by requesting a held value, which only an admin may do. */
   private void requireAdmin() throws IOException {
     try {
-      keys.send(Call.of("HEAD", SavedValue.HELD_ROUTE).with("key", buckets.firstKey())).close();
+      keys.send(
+              Call.of("HEAD", SavedValue.HELD_ROUTE).with("key", hasLocksByBucketFolder.firstKey()))
+          .close();
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         throw e.hasStatusOf(ErrorCode.FORBIDDEN)
@@ -122,7 +126,7 @@ final class HistoryCheck {
   private BucketSettings settingsOf(String bucket) throws IOException {
     try {
       return keys.askWithRetries(
-              Call.of("GET", KvProtocol.BUCKETS + "/" + bucket), BucketInfo.class)
+              Call.of("GET", KvProtocol.BUCKETS_ROUTE + "/" + bucket), BucketInfo.class)
           .settings();
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
@@ -132,10 +136,10 @@ final class HistoryCheck {
     }
   }
 
-  private CommandFailure missingFeatureFailure(String bucket, String what, String flag) {
+  private CommandFailure missingFeatureFailure(String bucket, String feature, String flag) {
     boolean isSaved = chain.last().manifest().flatMap(Manifest::settings).isPresent();
     return refusal(
-        "The bucket %s has %s in the backup, but not in this store.".formatted(bucket, what),
+        "The bucket %s has %s in the backup, but not in this store.".formatted(bucket, feature),
         (isSaved ? "Add --settings, or give it " : "Give it ")
             + flag
             + " with kittenfs bucket create or set");
@@ -151,16 +155,16 @@ final class HistoryCheck {
   }
 
   /** Compares the entries of the cluster with the saved ones, which have the same order. */
-  private final class Merge {
+  private final class HistoryComparison {
     private final KeyList.Reader saved;
-    private final KeyList.Reader present;
+    private final KeyList.Reader savedPresentKeys;
 
     /** The last key with a saved entry that the cluster lacks. */
-    private String incomplete = "";
+    private String lastKeyWithMissingEntry = "";
 
-    Merge(KeyList.Reader saved, KeyList.Reader present) {
+    HistoryComparison(KeyList.Reader saved, KeyList.Reader savedPresentKeys) {
       this.saved = saved;
-      this.present = present;
+      this.savedPresentKeys = savedPresentKeys;
     }
 
     void compare(VersionEntry there) throws IOException {
@@ -172,7 +176,7 @@ final class HistoryCheck {
               .isPresent()) {
         KeyLine line = saved.read().orElseThrow();
         if (isWanted(line) && !line.id().equals(there.version())) {
-          incomplete = line.key().text();
+          lastKeyWithMissingEntry = line.key().text();
         }
       }
       ObjectLock lock = ListedKey.lockOf(there);
@@ -181,8 +185,10 @@ final class HistoryCheck {
       boolean isInTheWay =
           isInForce(lock)
               || (isPresent
-                  && (lock.daysAfter() > 0 || isOnlyMissing || present.find(key).isEmpty()));
-      if (incomplete.equals(there.key()) && isInTheWay) {
+                  && (lock.daysAfter() > 0
+                      || isOnlyMissing
+                      || savedPresentKeys.find(key).isEmpty()));
+      if (lastKeyWithMissingEntry.equals(there.key()) && isInTheWay) {
         throw refusal(
             "kv:"
                 + there.key()

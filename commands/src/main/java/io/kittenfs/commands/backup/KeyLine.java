@@ -24,7 +24,7 @@ import java.util.Optional;
  *
  * @param etag the version of its value; empty text if the value could not be read
  * @param times the times of the key when the list was written, since an expiry can change without a
- *     new version. Empty in backups that have only the header {@link Archive#EXPIRES}
+ *     new version. Empty in backups that have only the header {@link Archive#EXPIRES_HEADER}
  * @param ofFirstRun if the value was saved in a later run (pass over the keys), the key's line from
  *     the first run, which is all that earlier releases read; otherwise empty
  * @param fields the header fields of {@link VersionDetails#MUTABLE_FIELDS} at the time when the
@@ -91,11 +91,12 @@ record KeyLine(
   }
 
   /** This line with the id that its value has in a bucket with versions. */
-  KeyLine asNewest(Optional<String> id, boolean isNull) {
-    return id.map(
+  KeyLine asNewest(Optional<String> versionId, boolean isNullVersion) {
+    return versionId
+        .map(
             text ->
                 new GivenVersion(
-                    VersionId.of(text), GivenVersion.Kind.VERSION, isNull, Optional.empty()))
+                    VersionId.of(text), GivenVersion.Kind.VERSION, isNullVersion, Optional.empty()))
         .map(place -> new KeyLine(key, etag, times.with(place)))
         .orElse(this);
   }
@@ -131,7 +132,7 @@ record KeyLine(
    * ended the version, and its current header fields.
    */
   KeyLine with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
-    StoredFields.requireTags(details.map(VersionDetails::fields).orElse(Map.of())::get);
+    StoredFields.requireTagsNotWithheld(details.map(VersionDetails::fields).orElse(Map.of())::get);
     GivenOrigin origin =
         details
             .map(VersionDetails::origin)
@@ -184,7 +185,7 @@ record KeyLine(
     return ofFirstRun.isPresent() ? ofFirstRun.get().json(json(null)) : json(null);
   }
 
-  private Json json(Json later) {
+  private Json json(Json lineOfLaterRun) {
     return new Json(
         key.text(),
         etag,
@@ -193,7 +194,7 @@ record KeyLine(
         times.version().map(Place::of).orElse(null),
         fields.orElse(null),
         Strings.emptyToNull(storedBy),
-        later);
+        lineOfLaterRun);
   }
 
   static KeyLine of(Json json) {

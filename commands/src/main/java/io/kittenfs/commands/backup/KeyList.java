@@ -27,7 +27,7 @@ import java.util.Optional;
 final class KeyList implements Closeable {
   private static final ObjectMapper JSON = ApiJson.builder().build();
 
-  private final String backup;
+  private final String backupName;
 
   /** The file and its stream are null while the list is empty. */
   private Path file;
@@ -35,10 +35,10 @@ final class KeyList implements Closeable {
   private OutputStream out;
 
   /**
-   * @param backup what messages call the backup
+   * @param backupName what messages call the backup
    */
-  KeyList(String backup) {
-    this.backup = backup;
+  KeyList(String backupName) {
+    this.backupName = backupName;
   }
 
   private OutputStream out() throws IOException {
@@ -102,7 +102,7 @@ final class KeyList implements Closeable {
             : Optional.of(KeyLine.of(JSON.readValue(line, KeyLine.Json.class)));
       } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
 
-        throw new CommandFailure("The list of objects in " + backup + " is damaged.");
+        throw new CommandFailure("The list of objects in " + backupName + " is damaged.");
       }
     }
 

@@ -96,7 +96,7 @@ record Manifest(
   }
 
   /** Selects the keys that the backup would have if they existed. */
-  Predicate<String> scope() {
+  Predicate<String> keyFilter() {
     List<ExcludePattern> patterns = excluded.stream().map(ExcludePattern::parse).toList();
     return key ->
         key.startsWith(folder)
@@ -107,10 +107,10 @@ record Manifest(
   /**
    * The last line that a command prints: what the backup omits, and what the command has omitted.
    */
-  String notIncluded(List<String> further) {
+  String omissionsMessage(List<String> extraOmissions) {
     return "Not included: "
-        + String.join("; ", Stream.concat(omissions.stream(), further.stream()).toList())
-        + (omissions.isEmpty() && further.isEmpty() ? "" : "; ")
+        + String.join("; ", Stream.concat(omissions.stream(), extraOmissions.stream()).toList())
+        + (omissions.isEmpty() && extraOmissions.isEmpty() ? "" : "; ")
         + "the store's secret and certificates; node-local keys; what undo keeps without holding it.";
   }
 }

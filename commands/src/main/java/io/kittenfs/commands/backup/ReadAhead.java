@@ -29,7 +29,7 @@ final class ReadAhead implements Closeable {
 
   private final RemoteKeys keys;
   private final ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-  private final Deque<Waiting> waiting = new ArrayDeque<>();
+  private final Deque<PendingStep> pendingSteps = new ArrayDeque<>();
 
   /** Opens a value, or throws the failure of its GET. */
   interface Request {
@@ -37,11 +37,11 @@ final class ReadAhead implements Closeable {
   }
 
   /** A step that needs a value. The step opens and closes the value. */
-  interface Step {
+  interface ValueStep {
     void run(Request request) throws IOException;
   }
 
-  private record Waiting(IoAction step, CompletableFuture<Value> value) {}
+  private record PendingStep(IoAction step, CompletableFuture<Value> value) {}
 
   ReadAhead(RemoteKeys keys) {
     this.keys = keys;
@@ -49,34 +49,34 @@ final class ReadAhead implements Closeable {
 
   /** Adds a step that needs no value. */
   void add(IoAction step) throws IOException {
-    if (waiting.isEmpty()) {
+    if (pendingSteps.isEmpty()) {
       step.run();
     } else {
-      add(new Waiting(step, new CompletableFuture<>()));
+      add(new PendingStep(step, new CompletableFuture<>()));
     }
   }
 
   /** Adds a step for a value that had this size. */
-  void add(Call get, long size, Step step) throws IOException {
+  void add(Call getCall, long size, ValueStep step) throws IOException {
     if (size > SMALL_BYTES) {
       finish();
-      step.run(() -> keys.send(get));
+      step.run(() -> keys.send(getCall));
       return;
     }
-    CompletableFuture<Value> value = CompletableFuture.supplyAsync(() -> open(get), threads);
-    add(new Waiting(() -> step.run(() -> await(value)), value));
+    CompletableFuture<Value> value = CompletableFuture.supplyAsync(() -> open(getCall), threads);
+    add(new PendingStep(() -> step.run(() -> await(value)), value));
   }
 
-  private void add(Waiting step) throws IOException {
-    waiting.add(step);
-    if (waiting.size() == PARALLELISM) {
-      waiting.remove().step().run();
+  private void add(PendingStep step) throws IOException {
+    pendingSteps.add(step);
+    if (pendingSteps.size() == PARALLELISM) {
+      pendingSteps.remove().step().run();
     }
   }
 
-  private Value open(Call get) {
+  private Value open(Call getCall) {
     try {
-      return keys.send(get);
+      return keys.send(getCall);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -95,15 +95,15 @@ final class ReadAhead implements Closeable {
 
   /** Runs the steps that are left. */
   void finish() throws IOException {
-    while (!waiting.isEmpty()) {
-      waiting.remove().step().run();
+    while (!pendingSteps.isEmpty()) {
+      pendingSteps.remove().step().run();
     }
   }
 
   /** Drops the steps that are left. */
   @Override
   public void close() {
-    for (Waiting step : waiting) {
+    for (PendingStep step : pendingSteps) {
       Future<?> unused = step.value().thenAccept(Value::close);
     }
     threads.shutdown();

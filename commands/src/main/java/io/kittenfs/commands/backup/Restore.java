@@ -52,10 +52,10 @@ public final class Restore extends ClientCommand {
       names = "--only",
       paramLabel = "kv:KEY",
       description = "Only this object, or the objects of this folder.")
-  private String only;
+  private String onlyKeyOrFolder;
 
   @Option(names = "--check", description = "Only compare all digests. Needs no store.")
-  private boolean isCheck;
+  private boolean onlyVerifiesDigests;
 
   @Option(
       names = "--settings",
@@ -82,7 +82,7 @@ public final class Restore extends ClientCommand {
   /** What this command leaves out of the backup. */
   private final List<String> omissions = new ArrayList<>();
 
-  private boolean hasAsked;
+  private boolean hasAskedForConsent;
 
   /**
    * Reads the files of another program instead of a backup. Its flags join those of the command.
@@ -102,7 +102,7 @@ public final class Restore extends ClientCommand {
     if (importer.run(this, keys, files)) {
       return 0;
     }
-    String named = only == null ? "" : keyOrFolder(only);
+    String named = onlyKeyOrFolder == null ? "" : keyOrFolder(onlyKeyOrFolder);
     FailureLog failures = new FailureLog(messages());
     try (Closer closer = Closer.create()) {
       List<Archive> archives = new ArrayList<>();
@@ -110,11 +110,11 @@ public final class Restore extends ClientCommand {
         archives.add(closer.register(Archive.read(file, context().in())));
       }
       Chain chain = new Chain(archives, key -> isWanted(key, named));
-      requireMatchingPaths(chain.last(), named);
+      requireExcludedPathsMatch(chain.last(), named);
       new AmbiguousPatterns(this, selection)
-          .refuseFor(namesBelow(RemoteKeys.folder(named), chain.last()));
+          .refuseIfAmbiguousFor(namesBelow(RemoteKeys.folder(named), chain.last()));
       Chain.Contents contents = examine(chain, failures);
-      if (isCheck) {
+      if (onlyVerifiesDigests) {
         check(chain, contents, failures);
       } else {
         Settings settings = new Settings(keys, failures, omissions);
@@ -122,7 +122,7 @@ public final class Restore extends ClientCommand {
         Optional<SavedSettings> rest = restoreSettings(settings, chain.last());
         boolean isWhole = restore(keys, chain, failures);
         if (rest.isPresent()) {
-          settings.restoreRest(rest.get(), selection.isDryRun(), messages());
+          settings.restoreQuotasAndEventRules(rest.get(), selection.isDryRun(), messages());
         }
         if (isWhole && !selection.isDryRun() && !selection.excludesAny()) {
           settings.restoreGaps(
@@ -132,14 +132,14 @@ public final class Restore extends ClientCommand {
         }
       }
       Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
-      messages().println(printable(manifest.notIncluded(omissions)));
+      messages().println(printable(manifest.omissionsMessage(omissions)));
     }
     return failures.exitCode();
   }
 
   /** Whether a flag chooses what to restore. */
   public boolean isSelective() {
-    return only != null
+    return onlyKeyOrFolder != null
         || isOnlyMissing
         || isWithoutVersions
         || wantsSettings != null
@@ -148,13 +148,13 @@ public final class Restore extends ClientCommand {
 
   /** Whether a flag forbids all writes. */
   public boolean isReadOnly() {
-    return isCheck || selection.isDryRun();
+    return onlyVerifiesDigests || selection.isDryRun();
   }
 
   private static Sequence<String> namesBelow(String folder, Archive backup) {
     Sequence<KeyLine> all =
         visitor -> {
-          try (KeyList.Reader lines = backup.list(Section.PRESENT)) {
+          try (KeyList.Reader lines = backup.openKeyList(Section.PRESENT)) {
             lines.forEach(visitor);
           }
         };
@@ -164,17 +164,19 @@ public final class Restore extends ClientCommand {
   }
 
   private void requireStoreAcceptsVersions(
-      RemoteKeys keys, Chain chain, String named, Settings settings) throws IOException {
+      RemoteKeys keys, Chain chain, String selectedKeyOrFolder, Settings settings)
+      throws IOException {
     if (isWithoutVersions) {
       omissions.add("old versions, ids and locks");
       return;
     }
     HistoryCheck check =
-        new HistoryCheck(keys, chain, named, isOnlyMissing, context().clock().instant());
+        new HistoryCheck(
+            keys, chain, selectedKeyOrFolder, isOnlyMissing, context().clock().instant());
     if (check.hasVersions()) {
       Optional<SettingsDocument> saved =
           chain.last().manifest().flatMap(Manifest::settings).filter(any -> includesSettings());
-      check.require(
+      check.requireStoreAcceptsVersions(
           saved.isPresent() && settings.wouldRestore(saved.get(), wantsSettings != null)
               ? saved.get().versionedBuckets()
               : Map.of());
@@ -182,21 +184,23 @@ public final class Restore extends ClientCommand {
   }
 
   private boolean includesSettings() {
-    return wantsSettings == null ? only == null : wantsSettings;
+    return wantsSettings == null ? onlyKeyOrFolder == null : wantsSettings;
   }
 
-  private boolean isWanted(String key, String named) {
-    return (key.equals(named) || key.startsWith(RemoteKeys.folder(named)))
-        && !selection.excludes(key, named);
+  private boolean isWanted(String key, String selectedKeyOrFolder) {
+    return (key.equals(selectedKeyOrFolder)
+            || key.startsWith(RemoteKeys.folder(selectedKeyOrFolder)))
+        && !selection.excludes(key, selectedKeyOrFolder);
   }
 
   /**
    * Refuses a path in {@code --exclude} that matches no key of the backup, but would if it began at
    * another level of the folder that was saved or is restored.
    */
-  private void requireMatchingPaths(Archive backup, String named) throws IOException {
-    String folder = RemoteKeys.folder(named);
-    for (ExcludePattern pattern : selection.excluded()) {
+  private void requireExcludedPathsMatch(Archive backup, String selectedKeyOrFolder)
+      throws IOException {
+    String folder = RemoteKeys.folder(selectedKeyOrFolder);
+    for (ExcludePattern pattern : selection.excludePatterns()) {
       Optional<String> missed =
           pattern.isPath() ? keyMissedBy(pattern, backup, folder) : Optional.empty();
       if (missed.isPresent()) {
@@ -213,7 +217,7 @@ public final class Restore extends ClientCommand {
     String saved = backup.manifest().orElse(Manifest.DAMAGED).folder();
     String outer = saved.startsWith(folder) ? saved : folder;
     Optional<String> missed = Optional.empty();
-    try (KeyList.Reader list = backup.list(Section.PRESENT)) {
+    try (KeyList.Reader list = backup.openKeyList(Section.PRESENT)) {
       for (Optional<KeyLine> line = list.read(); line.isPresent(); line = list.read()) {
         String key = line.get().key().text();
         if (!key.startsWith(folder)) {
@@ -234,13 +238,13 @@ public final class Restore extends ClientCommand {
 
   private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
     Chain.Contents contents = chain.requireComplete();
-    if (only != null) {
+    if (onlyKeyOrFolder != null) {
       if (contents.keys() + contents.held() + contents.versions() == 0) {
         throw new CommandFailure(
-            chain.last() + " has nothing under kv:" + printable(key(only)) + ".",
+            chain.last() + " has nothing under kv:" + printable(key(onlyKeyOrFolder)) + ".",
             CommandFailure.NOT_FOUND);
       }
-      omissions.add("objects outside kv:" + key(only));
+      omissions.add("objects outside kv:" + key(onlyKeyOrFolder));
     } else {
       for (Archive unused : contents.unused()) {
         messages().printf("%s is not used: %s needs none of its versions.%n", unused, chain.last());
@@ -249,7 +253,7 @@ public final class Restore extends ClientCommand {
     if (selection.excludesAny()) {
       omissions.add("objects that --exclude matches");
     }
-    for (Archive archive : isCheck ? chain.archives() : List.of(chain.last())) {
+    for (Archive archive : onlyVerifiesDigests ? chain.archives() : List.of(chain.last())) {
       if (archive.manifest().isEmpty()) {
         failures.add(archive.toString(), "its manifest is damaged");
       }
@@ -331,21 +335,22 @@ public final class Restore extends ClientCommand {
               return outcome;
             });
     held.addAll(
-        run.forEach(Section.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormer));
+        run.forEach(
+            Section.HISTORY, line -> line.is(GivenVersion.Kind.HELD), target::addFormerValue));
     // Restore the marker at the top of each history first, or the cluster would add a marker of its
     // own above an older entry.
     Predicate<KeyLine> isNewest =
         line -> line.times().version().flatMap(GivenVersion::ended).isEmpty();
     Predicate<KeyLine> isMarker = line -> !isWithoutVersions && line.is(GivenVersion.Kind.MARKER);
     Multiset<Outcome> markers =
-        run.forEach(Section.HISTORY, isMarker.and(isNewest), target::addFormer);
+        run.forEach(Section.HISTORY, isMarker.and(isNewest), target::addFormerValue);
     markers.addAll(
-        run.forEach(Section.HISTORY, isMarker.and(isNewest.negate()), target::addFormer));
+        run.forEach(Section.HISTORY, isMarker.and(isNewest.negate()), target::addFormerValue));
     Multiset<Outcome> versions =
         run.forEach(
             Section.HISTORY,
             line -> !isWithoutVersions && line.is(GivenVersion.Kind.VERSION),
-            target::addFormer);
+            target::addFormerValue);
     messages()
         .printf(
             "%,d objects %s%s%s%s%s%s%n",
@@ -387,8 +392,8 @@ public final class Restore extends ClientCommand {
         && !held.contains(Outcome.LEFT_OUT);
   }
 
-  static String countUnlessZero(long count, String what) {
-    return count == 0 ? "" : ", %,d %s".formatted(count, what);
+  static String countUnlessZero(long count, String pluralNoun) {
+    return count == 0 ? "" : ", %,d %s".formatted(count, pluralNoun);
   }
 
   /**
@@ -399,8 +404,8 @@ public final class Restore extends ClientCommand {
       messages().printf("kv:%s would need --yes: %s.%n", printable(key), why);
       return;
     }
-    if (!isSure && !hasAsked) {
-      hasAsked = true;
+    if (!isSure && !hasAskedForConsent) {
+      hasAskedForConsent = true;
       isSure =
           isConfirmed(
               "Replacing kv:%s cannot be undone: %s. Replace it, and all others like it?"

@@ -17,7 +17,7 @@ final class RestoreRun {
   private static final int PARALLELISM = 8;
 
   /** Stores a value. */
-  interface Step {
+  interface StoreAction {
     Outcome apply(SavedValue value) throws IOException;
   }
 
@@ -30,7 +30,7 @@ final class RestoreRun {
      * Wraps a step so that it first waits until the newer versions of this key are stored, if its
      * value must be stored after them. The step fails if one of them has failed.
      */
-    Step before(Step step) {
+    StoreAction before(StoreAction step) {
       return value -> {
         if (value.mustWaitForNewerVersions() && !areStored.join()) {
           throw new CommandFailure("a newer version must be restored first. Repeat this.");
@@ -63,22 +63,23 @@ final class RestoreRun {
 
   /**
    * Applies a step, on several threads, to each value in one section of the backup whose line
-   * matches {@code which}. Returns how often each outcome occurred.
+   * matches {@code filter}. Returns how often each outcome occurred.
    */
-  Multiset<Outcome> forEach(Section part, Predicate<KeyLine> which, Step step) throws IOException {
+  Multiset<Outcome> forEach(Section part, Predicate<KeyLine> filter, StoreAction step)
+      throws IOException {
     Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
     AtomicReference<PendingVersions> last = new AtomicReference<>(PendingVersions.NONE);
     try (BoundedPool threads = new BoundedPool(PARALLELISM, 2 * PARALLELISM)) {
       chain.visit(
           part,
           (line, source) -> {
-            if (!which.test(line)) {
+            if (!filter.test(line)) {
               return !failures.isStopped();
             }
             try {
               SavedValue value =
                   line.is(GivenVersion.Kind.MARKER)
-                      ? SavedValue.marker(line)
+                      ? SavedValue.deleteMarker(line)
                       : source.orElseThrow(RestoreRun::notInBackupFailure).read(line);
 
               PendingVersions newer =
@@ -99,7 +100,8 @@ final class RestoreRun {
     return outcomes;
   }
 
-  private boolean store(String name, SavedValue value, Step step, Multiset<Outcome> outcomes) {
+  private boolean store(
+      String name, SavedValue value, StoreAction step, Multiset<Outcome> outcomes) {
     try (value) {
       if (!failures.isStopped()) {
         outcomes.add(step.apply(value));

@@ -107,7 +107,7 @@ final class RestoreTarget {
     boolean isRefused = false;
     if (clusterAcceptsAuthors && !InternalKeys.isUploadOrWebhookKey(Key.of(value.key()))) {
       try {
-        return put(value.asNewVersionWithAuthor(), KvProtocol.VERSIONS, condition);
+        return put(value.asNewVersionWithAuthor(), KvProtocol.VERSIONS_ROUTE, condition);
       } catch (CommandFailure e) {
         if (!mayNeedUpgrade(e) && (e.concernsAllKeys() || !Settings.isNotOffered(e))) {
           throw e;
@@ -174,7 +174,7 @@ final class RestoreTarget {
   }
 
   /** Adds a former value to the history of its key. No present value changes. */
-  Outcome addFormer(SavedValue value) throws IOException {
+  Outcome addFormerValue(SavedValue value) throws IOException {
     GivenVersion place = value.times().version().orElseThrow();
     if (place.kind() == GivenVersion.Kind.HELD && isUndoOff()) {
       return Outcome.LEFT_OUT;
@@ -204,7 +204,11 @@ final class RestoreTarget {
       return false;
     }
     if (!isDryRun && !there.atLeast(value.lock()).equals(there)) {
-      Outcome unused = put(sendable(value.withoutFormat7()), KvProtocol.VERSIONS, Map.of());
+      Outcome unused =
+          put(
+              withoutUnsupportedOrigin(value.withoutFormat7Metadata()),
+              KvProtocol.VERSIONS_ROUTE,
+              Map.of());
     }
     return true;
   }
@@ -214,7 +218,7 @@ final class RestoreTarget {
    * accept the origin of a version (who stored it), so that is removed. Such a cluster is
    * recognized by its version listing, which reports a gap without an end.
    */
-  private synchronized SavedValue sendable(SavedValue value) throws IOException {
+  private synchronized SavedValue withoutUnsupportedOrigin(SavedValue value) throws IOException {
     if (value.times().equals(value.times().withoutOrigin())) {
       return value;
     }
@@ -223,7 +227,7 @@ final class RestoreTarget {
           Optional.of(
               versions.firstPage(value.key(), Map.of("details", "true")).stream()
                   .flatMap(page -> page.gapsBelow(value.key()).stream())
-                  .noneMatch(gap -> gap.span().to() == Span.OPEN));
+                  .noneMatch(gap -> gap.span().to() == Span.OPEN_END_MILLIS));
     }
     return clusterAcceptsOrigins.get() ? value : value.withoutOrigin();
   }
@@ -246,12 +250,12 @@ final class RestoreTarget {
             .isPresent();
     try {
       return put(
-          sendable(value),
-          KvProtocol.VERSIONS,
+          withoutUnsupportedOrigin(value),
+          KvProtocol.VERSIONS_ROUTE,
           isPresent ? Map.of("If-None-Match", "*") : Map.of());
     } catch (CommandFailure e) {
       if (!value.times().equals(value.times().withoutFormat7()) && mayNeedUpgrade(e)) {
-        Outcome outcome = addVersion(value.withoutFormat7());
+        Outcome outcome = addVersion(value.withoutFormat7Metadata());
         if (outcome == Outcome.RESTORED && value.times().isHeldVersion()) {
           hasLostHolds = true;
         }
@@ -330,7 +334,7 @@ final class RestoreTarget {
 
   /** Why undo could not bring back the present value of a key after it was replaced. */
   private Optional<String> lossByReplacement(Value present) throws IOException {
-    return present.header(KvProtocol.VERSION_ID).isEmpty() && isUndoOff()
+    return present.header(KvProtocol.VERSION_ID_HEADER).isEmpty() && isUndoOff()
         ? Optional.of("the store keeps nothing for undo")
         : Optional.empty();
   }

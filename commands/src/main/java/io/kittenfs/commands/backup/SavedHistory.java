@@ -41,33 +41,33 @@ final class SavedHistory {
   private final RemoteKeys keys;
   private final String folder;
   private final Predicate<String> isWanted;
-  private final Optional<Archive> since;
+  private final Optional<Archive> earlierBackup;
   private final FailureLog failures;
   private long bytes;
-  private long versions;
-  private long held;
-  private long heldLeftOut;
+  private long versionCount;
+  private long heldValueCount;
+  private long unreadableHeldCount;
 
   /** The folders of the buckets that have versions, in the order of their keys. */
-  private final SortedSet<String> buckets = new TreeSet<>();
+  private final SortedSet<String> versionedBucketFolders = new TreeSet<>();
 
   private final Map<String, List<Gap>> gaps = new TreeMap<>();
 
-  private record Detailed(VersionEntry entry, Optional<VersionDetails> details) {}
+  private record DetailedEntry(VersionEntry entry, Optional<VersionDetails> details) {}
 
   /**
-   * @param since an earlier backup, whose values are left out
+   * @param earlierBackup an earlier backup, whose values are left out
    */
   SavedHistory(
       RemoteKeys keys,
       String folder,
       Predicate<String> isWanted,
-      Optional<Archive> since,
+      Optional<Archive> earlierBackup,
       FailureLog failures) {
     this.keys = keys;
     this.folder = folder;
     this.isWanted = isWanted;
-    this.since = since;
+    this.earlierBackup = earlierBackup;
     this.failures = failures;
   }
 
@@ -75,14 +75,16 @@ final class SavedHistory {
    * Lists all histories again, and saves the values that neither the runs so far nor the earlier
    * backup have.
    */
-  void run(ArchiveWriter archive, int number, KeyList soFar, KeyList next) throws IOException {
-    versions = 0;
-    held = 0;
-    heldLeftOut = 0;
-    try (KeyList.Reader known = soFar.open();
+  void savePass(
+      ArchiveWriter archive, int passNumber, KeyList listOfEarlierPasses, KeyList updatedList)
+      throws IOException {
+    versionCount = 0;
+    heldValueCount = 0;
+    unreadableHeldCount = 0;
+    try (KeyList.Reader known = listOfEarlierPasses.open();
         KeyList.Reader before =
-            since.isPresent()
-                ? since.get().list(Section.HISTORY)
+            earlierBackup.isPresent()
+                ? earlierBackup.get().openKeyList(Section.HISTORY)
                 : new KeyList(NAME_IN_MESSAGES).open();
         ReadAhead steps = new ReadAhead(keys)) {
       list(folder, true, unused -> {})
@@ -93,19 +95,19 @@ final class SavedHistory {
                 KeyLine line = KeyLine.of(entry).with(entry, listed.details());
                 noteBucket(line);
                 if (!line.hasValue() || known.has(line) || before.has(line)) {
-                  steps.add(() -> add(next, line));
+                  steps.add(() -> add(updatedList, line));
                 } else {
                   steps.add(
                       Call.ofVersion("GET", entry.key(), entry.version()),
                       entry.value().size(),
-                      request -> save(archive, number, line, request, next));
+                      request -> save(archive, passNumber, line, request, updatedList));
                 }
               });
       steps.finish();
     }
   }
 
-  private Sequence<Detailed> list(
+  private Sequence<DetailedEntry> list(
       String prefix, boolean isOnlyFormer, Consumer<List<Gap>> gapsOfPage) {
     return visitor ->
         new KeyVersions(keys)
@@ -115,7 +117,7 @@ final class SavedHistory {
                   gapsOfPage.accept(page.gapsBelow(prefix));
                   for (int i = 0; i < page.versions().size(); i++) {
                     visitor.visit(
-                        new Detailed(
+                        new DetailedEntry(
                             page.versions().get(i),
                             Optional.ofNullable(
                                 page.details() == null ? null : page.details().get(i))));
@@ -126,25 +128,26 @@ final class SavedHistory {
   private void noteBucket(KeyLine line) {
     BucketName.of(line.key())
         .filter(any -> line.isVersion())
-        .ifPresent(name -> buckets.add(name + "/"));
+        .ifPresent(name -> versionedBucketFolders.add(name + "/"));
   }
 
   /**
    * Copies the list of present values, with the locks and the origins that versions have now. It
    * also finds the {@link #gaps}, so call it after all values are saved.
    *
-   * @param others further buckets with versions, which may be empty
+   * @param otherVersionedBuckets further buckets with versions, which may be empty
    */
-  void describePresent(KeyList present, Set<String> others, KeyList described) throws IOException {
-    others.forEach(name -> buckets.add(name + "/"));
+  void copyWithVersionDetails(
+      KeyList present, Set<String> otherVersionedBuckets, KeyList outputList) throws IOException {
+    otherVersionedBuckets.forEach(name -> versionedBucketFolders.add(name + "/"));
     try (KeyList.Reader lines = present.open()) {
       lines.forEach(this::noteBucket);
     }
     try (KeyList.Reader lines = present.open()) {
-      for (String bucket : buckets) {
-        describeBucket(bucket, lines, described);
+      for (String bucket : versionedBucketFolders) {
+        copyBucketWithVersionDetails(bucket, lines, outputList);
       }
-      lines.forEach(described::add);
+      lines.forEach(outputList::add);
     }
   }
 
@@ -153,24 +156,24 @@ final class SavedHistory {
    *
    * @return false if a damaged record has hidden some of the names
    */
-  boolean nameAuthors(KeyList present, KeyList named) throws IOException {
+  boolean copyWithAuthors(KeyList present, KeyList outputList) throws IOException {
     AtomicBoolean lacksAny = new AtomicBoolean();
     try (KeyList.Reader lines = present.open()) {
       lines.forEach(line -> lacksAny.compareAndSet(false, !line.isVersion()));
     }
     try (KeyList.Reader lines = present.open()) {
-      boolean isWhole = !lacksAny.get() || listAuthors(lines, named);
-      lines.forEach(named::add);
+      boolean isWhole = !lacksAny.get() || listAuthors(lines, outputList);
+      lines.forEach(outputList::add);
       return isWhole;
     }
   }
 
-  private boolean listAuthors(KeyList.Reader lines, KeyList named) throws IOException {
+  private boolean listAuthors(KeyList.Reader lines, KeyList outputList) throws IOException {
     try {
       new KeyVersions(keys)
           .history(folder, Map.of())
           .filter(entry -> entry.latest() && entry.value() != null && entry.storedBy() != null)
-          .forEach(entry -> nameAuthor(entry, lines, named));
+          .forEach(entry -> copyLineWithAuthor(entry, lines, outputList));
       return true;
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.INTERNAL)) {
@@ -180,23 +183,23 @@ final class SavedHistory {
     }
   }
 
-  private static void nameAuthor(VersionEntry entry, KeyList.Reader lines, KeyList named)
-      throws IOException {
+  private static void copyLineWithAuthor(
+      VersionEntry entry, KeyList.Reader lines, KeyList outputList) throws IOException {
     Key key = Key.of(entry.key());
     while (lines.isBefore(key)) {
-      named.add(lines.read().orElseThrow());
+      outputList.add(lines.read().orElseThrow());
     }
     Optional<KeyLine> line = lines.find(key);
     if (line.isPresent()) {
       boolean isSame = line.get().etag().equals(RemoteKeys.entry(entry.value()).etag());
-      named.add(
+      outputList.add(
           isSame && !line.get().isVersion()
               ? line.get().withStoredBy(entry.storedBy())
               : line.get());
     }
   }
 
-  private void describeBucket(String bucket, KeyList.Reader lines, KeyList described)
+  private void copyBucketWithVersionDetails(String bucket, KeyList.Reader lines, KeyList outputList)
       throws IOException {
     boolean isWhole = bucket.startsWith(folder);
     AtomicReference<List<Gap>> ofStore = new AtomicReference<>();
@@ -209,12 +212,12 @@ final class SavedHistory {
                   .forEach(
                       span -> ofBackup.set(Gap.add(ofBackup.get(), Gap.of(entry.key(), span))));
               while (lines.isBefore(Key.of(entry.key()))) {
-                described.add(lines.read().orElseThrow());
+                outputList.add(lines.read().orElseThrow());
               }
               Optional<KeyLine> line =
                   entry.latest() ? lines.find(Key.of(entry.key())) : Optional.empty();
               if (line.isPresent()) {
-                described.add(
+                outputList.add(
                     line.get().id().equals(entry.version())
                         ? line.get().with(entry, listed.details())
                         : line.get());
@@ -231,7 +234,7 @@ final class SavedHistory {
    * Returns the time spans in which this entry shows that its key had a value that a restore may be
    * unable to bring back. They become gaps in the saved history.
    */
-  private static List<Span> unsavedSpans(Detailed listed) {
+  private static List<Span> unsavedSpans(DetailedEntry listed) {
     List<Span> spans = new ArrayList<>();
     VersionEntry entry = listed.entry();
     listed.details().map(VersionDetails::lost).ifPresent(spans::add);
@@ -254,13 +257,16 @@ final class SavedHistory {
    * The gaps in the saved history of each whole bucket with versions, including all the time after
    * the backup began.
    */
-  Map<String, List<Gap>> gaps(Instant begun) {
+  Map<String, List<Gap>> gaps(Instant backupStartedAt) {
     return Maps.transformEntries(
         gaps,
         (bucket, some) ->
             Stream.concat(
                     some.stream(),
-                    Stream.of(Gap.of(bucket + "/", new Span(begun.toEpochMilli(), Span.OPEN))))
+                    Stream.of(
+                        Gap.of(
+                            bucket + "/",
+                            new Span(backupStartedAt.toEpochMilli(), Span.OPEN_END_MILLIS))))
                 .toList());
   }
 
@@ -276,15 +282,15 @@ final class SavedHistory {
 
   private void add(KeyList list, KeyLine line) throws IOException {
     list.add(line);
-    held += line.is(GivenVersion.Kind.HELD) ? 1 : 0;
-    versions += line.is(GivenVersion.Kind.VERSION) ? 1 : 0;
+    heldValueCount += line.is(GivenVersion.Kind.HELD) ? 1 : 0;
+    versionCount += line.is(GivenVersion.Kind.VERSION) ? 1 : 0;
   }
 
   private void save(
-      ArchiveWriter archive, int number, KeyLine line, ReadAhead.Request request, KeyList list)
+      ArchiveWriter archive, int passNumber, KeyLine line, ReadAhead.Request request, KeyList list)
       throws IOException {
     try (Value value = request.open()) {
-      archive.add(Section.HISTORY.run(number), line, value);
+      archive.add(Section.HISTORY.run(passNumber), line, value);
       bytes += value.size();
       add(list, line);
     } catch (CommandFailure e) {
@@ -293,8 +299,9 @@ final class SavedHistory {
       }
       if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         failures.add(RestoreRun.name(line, Section.HISTORY), e);
-      } else if (line.is(GivenVersion.Kind.HELD) && (heldLeftOut > 0 || isStillListed(line))) {
-        heldLeftOut++;
+      } else if (line.is(GivenVersion.Kind.HELD)
+          && (unreadableHeldCount > 0 || isStillListed(line))) {
+        unreadableHeldCount++;
       }
     }
   }
@@ -316,16 +323,16 @@ final class SavedHistory {
     return bytes;
   }
 
-  long versions() {
-    return versions;
+  long versionCount() {
+    return versionCount;
   }
 
-  long held() {
-    return held;
+  long heldValueCount() {
+    return heldValueCount;
   }
 
   /** The number of held values that were not saved, because the token may not read them. */
-  long heldLeftOut() {
-    return heldLeftOut;
+  long unreadableHeldCount() {
+    return unreadableHeldCount;
   }
 }

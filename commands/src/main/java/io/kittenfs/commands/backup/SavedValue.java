@@ -71,7 +71,7 @@ record SavedValue(
     GivenTimes times =
         line.times().isEmpty()
             ? new GivenTimes(
-                Optional.empty(), Archive.httpDate(entry.getExtraPaxHeader(Archive.EXPIRES)))
+                Optional.empty(), Archive.httpDate(entry.getExtraPaxHeader(Archive.EXPIRES_HEADER)))
             : line.times();
     HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
     Optional<Path> spool =
@@ -81,7 +81,7 @@ record SavedValue(
     String storedBy =
         times.version().map(place -> place.origin().storedBy()).orElse(line.storedBy());
     SavedValue value = new SavedValue(line.key().text(), fields, times, storedBy, body, spool);
-    if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
+    if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST_HEADER))) {
       value.close();
       throw damaged();
     }
@@ -89,7 +89,7 @@ record SavedValue(
   }
 
   /** A delete marker, which has a line in the list but no tar entry. */
-  static SavedValue marker(KeyLine line) {
+  static SavedValue deleteMarker(KeyLine line) {
     return new SavedValue(
         line.key().text(), Map.of(), line.times(), "", Body.of(new byte[0]), Optional.empty());
   }
@@ -108,7 +108,7 @@ record SavedValue(
    * Returns this value without the metadata that data format 7 introduced, which a cluster that
    * still uses format 6 would refuse.
    */
-  SavedValue withoutFormat7() {
+  SavedValue withoutFormat7Metadata() {
     return withTimes(times.withoutFormat7());
   }
 
@@ -153,7 +153,8 @@ record SavedValue(
   static void check(TarArchiveEntry entry, InputStream content) throws IOException {
     HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
     ByteStreams.exhaust(bytes);
-    if (!Metadata.reprDigestOf(bytes.hash()).equals(entry.getExtraPaxHeader(Archive.DIGEST))) {
+    if (!Metadata.reprDigestOf(bytes.hash())
+        .equals(entry.getExtraPaxHeader(Archive.DIGEST_HEADER))) {
       throw damaged();
     }
   }

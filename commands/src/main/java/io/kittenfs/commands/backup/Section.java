@@ -14,22 +14,22 @@ enum Section {
   /** Old versions, delete markers and held values, with their ids. */
   HISTORY("kittenfs-history-keys", "history-", "former versions");
 
-  private final String list;
-  private final String runs;
-  private final String plural;
+  private final String keyListEntryName;
+  private final String runNamePrefix;
+  private final String pluralNoun;
 
-  Section(String list, String runs, String plural) {
-    this.list = list;
-    this.runs = runs;
-    this.plural = plural;
+  Section(String keyListEntryName, String runNamePrefix, String pluralNoun) {
+    this.keyListEntryName = keyListEntryName;
+    this.runNamePrefix = runNamePrefix;
+    this.pluralNoun = pluralNoun;
   }
 
   /**
    * The name of the tar entry with this section's list of keys. An object may have a key with the
    * same name; its entry is told apart by its extended headers.
    */
-  String list() {
-    return list;
+  String keyListEntryName() {
+    return keyListEntryName;
   }
 
   /**
@@ -37,14 +37,16 @@ enum Section {
    * value.
    */
   String run(int number) {
-    return runs + number;
+    return runNamePrefix + number;
   }
 
   static Section ofRun(String name) {
-    return name.equals(HELD.runs) ? HELD : name.startsWith(HISTORY.runs) ? HISTORY : PRESENT;
+    return name.equals(HELD.runNamePrefix)
+        ? HELD
+        : name.startsWith(HISTORY.runNamePrefix) ? HISTORY : PRESENT;
   }
 
-  String plural() {
-    return plural;
+  String pluralNoun() {
+    return pluralNoun;
   }
 }

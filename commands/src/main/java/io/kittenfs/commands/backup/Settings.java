@@ -109,9 +109,10 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
    * Restores the quotas and event rules, which {@link #restore} has postponed until the keys are
    * restored.
    */
-  void restoreRest(SavedSettings rest, boolean isDryRun, PrintWriter messages) throws IOException {
+  void restoreQuotasAndEventRules(
+      SavedSettings postponedSettings, boolean isDryRun, PrintWriter messages) throws IOException {
     try {
-      print(send(rest, true, isDryRun), isDryRun, messages);
+      print(send(postponedSettings, true, isDryRun), isDryRun, messages);
     } catch (CommandFailure e) {
       failures.add("Quotas and event rules", e.getMessage() + " Then repeat this with --settings.");
       omissions.add("quotas and event rules");

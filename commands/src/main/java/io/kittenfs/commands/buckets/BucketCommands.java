@@ -52,14 +52,14 @@ public final class BucketCommands {
   /** A command for one bucket. */
   private abstract static class SingleBucketCommand extends ClientCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "Such as photos.")
-    private String place;
+    private String bucketArgument;
 
     SingleBucketCommand(CommandContext context) {
       super(context);
     }
 
     final String name() {
-      return nameIn(place);
+      return nameIn(bucketArgument);
     }
 
     /**
@@ -68,17 +68,17 @@ public final class BucketCommands {
     final String nameIn(String argument) {
       String name = CharMatcher.is('/').trimTrailingFrom(keyOrFolder(argument));
       if (!BucketName.isValid(name)) {
-        throw usageError(BucketName.RULE + ".");
+        throw usageError(BucketName.NAMING_RULE_MESSAGE + ".");
       }
       return name;
     }
 
-    final List<String> aboutLock(RemoteKeys keys, BucketInfo bucket) throws IOException {
+    final List<String> lockReportLines(RemoteKeys keys, BucketInfo bucket) throws IOException {
       return new LockReport(keys, bucket, context().clock().instant()).lines();
     }
 
     final String path() {
-      return KvProtocol.BUCKETS + "/" + name();
+      return KvProtocol.BUCKETS_ROUTE + "/" + name();
     }
   }
 
@@ -95,7 +95,7 @@ public final class BucketCommands {
         paramLabel = "BUCKET",
         description =
             "Give it all settings of this bucket, also public folders and lock. Use it before kittenfs mv, to rename a bucket.")
-    private String model;
+    private String bucketToCopySettingsFrom;
 
     Create(CommandContext context) {
       super(context);
@@ -103,11 +103,14 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      if (model != null && !(quota.isEmpty() && versions.isEmpty())) {
+      if (bucketToCopySettingsFrom != null && !(quota.isEmpty() && versions.isEmpty())) {
         throw usageError("Give --like without other settings.");
       }
       Call call = versions.addedTo(quota.addedTo(Call.of("POST", path())));
-      keys.ask(model == null ? call : call.with("like", nameIn(model)));
+      keys.ask(
+          bucketToCopySettingsFrom == null
+              ? call
+              : call.with("like", nameIn(bucketToCopySettingsFrom)));
       messages().println("Created the bucket " + name() + ".");
       return ExitCode.OK;
     }
@@ -148,7 +151,7 @@ public final class BucketCommands {
       BucketInfo bucket = keys.ask(path(), BucketInfo.class);
       (isJson
               ? List.of(WireJson.text(bucket))
-              : BucketText.details(bucket, aboutLock(keys, bucket)))
+              : BucketText.details(bucket, lockReportLines(keys, bucket)))
           .forEach(out()::println);
       return ExitCode.OK;
     }
@@ -177,7 +180,7 @@ public final class BucketCommands {
         throw usageError("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
       }
       if (!isSure && versions.keptDays().isPresent() && context().isAtTerminal().getAsBoolean()) {
-        confirm(keys, versions.keptDays().get());
+        confirmRemovalOfOldVersions(keys, versions.keptDays().get());
       }
       if (!quota.isEmpty()) {
         keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
@@ -192,17 +195,19 @@ public final class BucketCommands {
                 bucket.settings().lock().mode() == null
                     ? "New objects get no lock. Existing locks stay."
                     : "New objects are locked from now on.");
-        aboutLock(keys, bucket).forEach(messages()::println);
+        lockReportLines(keys, bucket).forEach(messages()::println);
       }
       return ExitCode.OK;
     }
 
-    private void confirm(RemoteKeys keys, String days) throws IOException {
+    private void confirmRemovalOfOldVersions(RemoteKeys keys, String daysToKeep)
+        throws IOException {
       String amount;
       try {
         DueTotals due =
             keys.askWithRetries(
-                Call.of("GET", path() + "/due").with("noncurrent_days", days), DueTotals.class);
+                Call.of("GET", path() + "/due").with("noncurrent_days", daysToKeep),
+                DueTotals.class);
         if (due.versions() == 0) {
           return;
         }
@@ -217,7 +222,7 @@ public final class BucketCommands {
       }
       if (!isConfirmed(
           "Destroy %s of %s that were deleted or replaced more than %s days ago? This cannot be undone."
-              .formatted(amount, name(), days))) {
+              .formatted(amount, name(), daysToKeep))) {
         throw new CommandFailure("Nothing was changed.");
       }
     }
@@ -237,7 +242,7 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Call call = Call.of("POST", KvProtocol.PROTECT_ROUTE).with("prefix", name() + "/");
+      Call call = Call.of("POST", KvProtocol.APPLY_DEFAULT_LOCK_ROUTE).with("prefix", name() + "/");
       FolderTotals totals =
           isDryRun
               ? keys.ask(call.with("dry_run", true), FolderTotals.class)
@@ -302,7 +307,7 @@ public final class BucketCommands {
     @Option(
         names = "--only-notice",
         description = "Keep the events that wait, and only end the notice that some were lost.")
-    private boolean isOnlyNotice;
+    private boolean onlyClearsLossNotice;
 
     DropEvents(CommandContext context) {
       super(context);
@@ -310,7 +315,8 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Call all = Call.of("DELETE", DroppedEvents.PATH + name()).with("only_notice", isOnlyNotice);
+      Call all =
+          Call.of("DELETE", DroppedEvents.PATH + name()).with("only_notice", onlyClearsLossNotice);
       long events = 0;
       int notices = 0;
       for (boolean hasMore = true; hasMore; ) {
@@ -322,12 +328,12 @@ public final class BucketCommands {
       }
       if (events == 0 && notices == 0) {
         // Nothing was dropped, so check that the bucket exists: its name may be misspelled.
-        keys.ask(Call.of("GET", KvProtocol.BUCKETS + "/" + name()));
+        keys.ask(Call.of("GET", KvProtocol.BUCKETS_ROUTE + "/" + name()));
       }
-      if (!isOnlyNotice) {
+      if (!onlyClearsLossNotice) {
         messages().printf("Dropped %,d events of the bucket %s.%n", events, name());
       }
-      if (isOnlyNotice || notices > 0) {
+      if (onlyClearsLossNotice || notices > 0) {
         messages()
             .println(
                 notices > 0

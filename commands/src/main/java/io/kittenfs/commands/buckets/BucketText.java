@@ -22,32 +22,32 @@ import java.util.Optional;
 
 /** Formats buckets as human-readable text. */
 final class BucketText {
-  private static final String ROW = "%-24s  %13s  %8s  %s";
-  private static final String COUNTING = "counting";
+  private static final String ROW_FORMAT = "%-24s  %13s  %8s  %s";
+  private static final String STILL_COUNTING_TEXT = "counting";
 
-  static final String HEADING = ROW.formatted("bucket", "objects", "size", "quota");
+  static final String HEADING = ROW_FORMAT.formatted("bucket", "objects", "size", "quota");
 
   private BucketText() {}
 
   static String row(BucketInfo bucket) {
     Optional<Usage> usage = Optional.ofNullable(bucket.usage());
-    String unknown = bucket.counting() ? COUNTING : "-";
-    return ROW.formatted(
+    String unknown = bucket.counting() ? STILL_COUNTING_TEXT : "-";
+    return ROW_FORMAT.formatted(
         bucket.name(),
         usage.map(it -> number(it.objects())).orElse(unknown),
         usage.map(it -> Display.size(it.bytes())).orElse(unknown),
         bucket.settings() == null ? "-" : quota(bucket));
   }
 
-  static List<String> details(BucketInfo bucket, List<String> aboutLock) {
+  static List<String> details(BucketInfo bucket, List<String> lockReportLines) {
     Multimap<String, String> lines = LinkedListMultimap.create();
     Optional<Usage> usage = Optional.ofNullable(bucket.usage());
     BucketSettings settings = bucket.settings();
     lines.put("bucket", bucket.name());
     Optional.ofNullable(bucket.createdAt())
         .ifPresent(time -> lines.put("created", Display.timeInSeconds(time)));
-    lines.put("objects", usage.map(it -> number(it.objects())).orElse(COUNTING));
-    lines.put("size", usage.map(BucketText::size).orElse(COUNTING));
+    lines.put("objects", usage.map(it -> number(it.objects())).orElse(STILL_COUNTING_TEXT));
+    lines.put("size", usage.map(BucketText::size).orElse(STILL_COUNTING_TEXT));
     lines.put("quota", quota(bucket));
     usage
         .filter(it -> it.overheadBytes() > settings.quota().maxOverhead() / 2)
@@ -78,11 +78,11 @@ final class BucketText {
             : "complete since " + bucket.historyCompleteFrom());
     if (settings.lock().enabled()) {
       lines.put("lock", lock(settings.lock()));
-      lines.putAll("lock", aboutLock);
+      lines.putAll("lock", lockReportLines);
     }
     settings.publicPrefixes().read().forEach(prefix -> lines.put("public", "read kv:" + prefix));
     settings.publicPrefixes().list().forEach(prefix -> lines.put("public", "list kv:" + prefix));
-    settings.expiries().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
+    settings.lifecycleRules().forEach(rule -> lines.put("lifecycle", lifecycle(rule)));
     settings
         .get(Setting.CORS)
         .forEach(
@@ -117,7 +117,7 @@ final class BucketText {
     return "%s, for %,d days after an object is %s"
         .formatted(
             rule.mode().wireName(),
-            rule.length().toDays(),
+            rule.defaultRetention().toDays(),
             rule.renews() ? "deleted or replaced" : "stored");
   }
 
@@ -141,7 +141,7 @@ final class BucketText {
     if (quota.bytes() != null) {
       limits.add(
           Display.size(quota.bytes())
-              + used(
+              + percentUsedSuffix(
                   usage.map(
                       it ->
                           Math.max(
@@ -152,12 +152,12 @@ final class BucketText {
       limits.add(
           number(quota.objects())
               + " objects"
-              + used(usage.map(it -> percent(it.objects(), quota.objects()))));
+              + percentUsedSuffix(usage.map(it -> percent(it.objects(), quota.objects()))));
     }
     return limits.isEmpty() ? "none" : String.join(", ", limits);
   }
 
-  private static String used(Optional<Long> percent) {
+  private static String percentUsedSuffix(Optional<Long> percent) {
     return percent.map(it -> " (" + it + " % used)").orElse("");
   }
 
@@ -187,7 +187,7 @@ final class BucketText {
     }
     return "in kv:"
         + rule.prefix()
-        + selection(rule)
+        + describeFilter(rule)
         + ", delete "
         + String.join(", ", actions)
         + (rule.newerVersions() > 0
@@ -196,7 +196,7 @@ final class BucketText {
         + (rule.isActive() ? "" : " (disabled)");
   }
 
-  private static String selection(LifecycleRule rule) {
+  private static String describeFilter(LifecycleRule rule) {
     List<String> needs = new ArrayList<>();
     rule.tags()
         .forEach(

@@ -30,11 +30,11 @@ record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
       return lines;
     }
     lines.add(coverage());
-    if (settings.expiries().stream()
+    if (settings.lifecycleRules().stream()
         .noneMatch(rule -> rule.isActive() && rule.coversBucket() && rule.noncurrentDays() > 0)) {
       lines.add(
           "Old versions stay for ever. `kittenfs bucket set %s --keep-versions %dd` destroys each after that time, if its lock has ended."
-              .formatted(bucket.name(), settings.lock().length().toDays()));
+              .formatted(bucket.name(), settings.lock().defaultRetention().toDays()));
     }
     return lines;
   }
@@ -54,7 +54,7 @@ record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
             .formatted(bucket.name());
       }
       read += page.versions().size();
-      place = page.following();
+      place = page.nextPageParameters();
     }
     return "All present objects are locked.";
   }

@@ -29,7 +29,7 @@ final class QuotaFlags {
   private String objects;
 
   /** Converts a size into the value of a query parameter. */
-  static final class Size implements ITypeConverter<String>, ArgumentEcho.Explaining {
+  static final class Size implements ITypeConverter<String>, ArgumentEcho.ExplainsInput {
     /** Warns of a small number, whose unit was most likely forgotten. */
     @Override
     public Optional<String> remark(String text) {

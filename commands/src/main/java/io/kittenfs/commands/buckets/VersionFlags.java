@@ -23,7 +23,7 @@ final class VersionFlags {
       converter = Days.class,
       description =
           "Remove an old version after so many days, such as 30d; or forever, the default.")
-  private String days;
+  private String daysToKeepVersions;
 
   @Option(
       names = "--lock",
@@ -34,7 +34,7 @@ final class VersionFlags {
   private String lockDays;
 
   /** Converts a number of days into the value of a query parameter. */
-  static class Days implements ITypeConverter<String>, ArgumentEcho.Explaining {
+  static class Days implements ITypeConverter<String>, ArgumentEcho.ExplainsInput {
     @Override
     public String convert(String text) {
       return text.equalsIgnoreCase("forever") ? "forever" : number(text, "forever");
@@ -68,7 +68,7 @@ final class VersionFlags {
 
   /** The days after which old versions are removed, if a flag gives a number. */
   Optional<String> keptDays() {
-    return Optional.ofNullable(days).filter(text -> !text.equals("forever"));
+    return Optional.ofNullable(daysToKeepVersions).filter(text -> !text.equals("forever"));
   }
 
   boolean changesLock() {
@@ -76,7 +76,7 @@ final class VersionFlags {
   }
 
   boolean isEmpty() {
-    return isEnabled == null && days == null && lockDays == null;
+    return isEnabled == null && daysToKeepVersions == null && lockDays == null;
   }
 
   /**
@@ -88,7 +88,10 @@ final class VersionFlags {
         isEmpty()
             ? call
             : call.with("versioning", isEnabled == null || isEnabled ? "enabled" : "suspended");
-    Call withDays = days == null ? withState : withState.with("keep_versions", days);
+    Call withDays =
+        daysToKeepVersions == null
+            ? withState
+            : withState.with("keep_versions", daysToKeepVersions);
     return lockDays == null ? withDays : withDays.with("lock_days", lockDays);
   }
 }

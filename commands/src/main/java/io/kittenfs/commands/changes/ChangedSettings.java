@@ -27,13 +27,13 @@ record ChangedSettings(ClientCommand command, RemoteKeys keys) {
   void report(String folder, Instant time) throws IOException {
     Optional<String> bucket =
         Optional.of(folder)
-            .filter(Key::fits)
+            .filter(Key::isWithinMaxLength)
             .filter(it -> !it.isEmpty())
             .map(Key::of)
             .flatMap(BucketName::of);
     if (bucket.isPresent()) {
       List<String> changed =
-          read(KvProtocol.BUCKETS + "/" + bucket.get(), BucketInfo.class)
+          read(KvProtocol.BUCKETS_ROUTE + "/" + bucket.get(), BucketInfo.class)
               .map(BucketInfo::settingsChangedAt)
               .stream()
               .flatMap(times -> Maps.filterValues(times, time::isBefore).keySet().stream())

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 final class FolderWork implements Closeable {
   private final ClientCommand command;
   private final Selection selection;
-  private final String place;
+  private final String keyOrFolder;
   private final SortedSpool<FolderStep> steps =
       new SortedSpool<>(FolderStep.class, Comparator.comparing(FolderStep::key, KeyLookup.ORDER));
 
@@ -42,17 +42,17 @@ final class FolderWork implements Closeable {
   record Result(long restored, long deleted, long overtaken, long staying) {}
 
   /**
-   * @param place the key or folder that the user has named
+   * @param keyOrFolder the key or folder that the user has named
    */
-  FolderWork(ClientCommand command, Selection selection, String place) {
+  FolderWork(ClientCommand command, Selection selection, String keyOrFolder) {
     this.command = command;
     this.selection = selection;
-    this.place = place;
+    this.keyOrFolder = keyOrFolder;
   }
 
   /** Adds a step, unless its key is excluded. */
   void add(FolderStep step) {
-    if (!selection.excludes(step.key(), place)) {
+    if (!selection.excludes(step.key(), keyOrFolder)) {
       steps.add(step);
     }
   }
@@ -71,9 +71,9 @@ final class FolderWork implements Closeable {
   }
 
   /** The number and the bytes of some steps. */
-  LongSummaryStatistics sizes(Predicate<FolderStep> which) throws IOException {
+  LongSummaryStatistics sizes(Predicate<FolderStep> filter) throws IOException {
     LongSummaryStatistics sizes = new LongSummaryStatistics();
-    steps.filter(which).forEach(step -> sizes.accept(step.bytes()));
+    steps.filter(filter).forEach(step -> sizes.accept(step.bytes()));
     return sizes;
   }
 
@@ -92,7 +92,7 @@ final class FolderWork implements Closeable {
       return print();
     }
     KeyChanges changes = new KeyChanges(keys, command.messages());
-    steps.filter(FolderStep::changes).forEach(step -> changes.add(step, isConfirmed));
+    steps.filter(FolderStep::changesKey).forEach(step -> changes.add(step, isConfirmed));
     return changes.finish();
   }
 
@@ -127,13 +127,13 @@ final class FolderWork implements Closeable {
 
   private Result print() throws IOException {
     steps
-        .filter(FolderStep::changes)
+        .filter(FolderStep::changesKey)
         .forEach(
             step ->
                 Selection.printDryRunLine(
                     command, step.action() == Action.RESTORE ? "restore" : "delete", name(step)));
     long restored = sizes(step -> step.action() == Action.RESTORE).getCount();
-    return new Result(restored, sizes(FolderStep::changes).getCount() - restored, 0, 0);
+    return new Result(restored, sizes(FolderStep::changesKey).getCount() - restored, 0, 0);
   }
 
   private static String name(FolderStep step) {

@@ -48,16 +48,16 @@ final class KeyChanges {
           ErrorCode.VALUE_TOO_LARGE);
 
   private final RemoteKeys keys;
-  private final List<Change> waiting = new ArrayList<>();
-  private int bytes;
+  private final List<Change> pendingChanges = new ArrayList<>();
+  private int pendingBytes;
   private final PrintWriter messages;
-  private long restored;
-  private long deleted;
-  private long changedByOthers;
-  private long keptLockedOrHeld;
+  private long restoredCount;
+  private long deletedCount;
+  private long changedByOthersCount;
+  private long lockedOrHeldCount;
 
   /** False once a node of an earlier release has refused to hold a value. */
-  private boolean canHold = true;
+  private boolean storeCanHoldValues = true;
 
   /** A step, and its line of a batch. */
   private record Change(FolderStep step, Map<String, Object> members, byte[] line) {
@@ -81,13 +81,13 @@ final class KeyChanges {
    */
   void add(FolderStep step, boolean isConfirmed) throws IOException {
     Map<String, Object> members = step.toBatchLine(isConfirmed);
-    if (!canHold) {
+    if (!storeCanHoldValues) {
       members.remove(KvProtocol.HOLD_PARAMETER);
     }
     Change change = new Change(step, members, WireJson.write(members));
-    waiting.add(change);
-    bytes += change.line().length;
-    if (waiting.size() == MAX_LINES || bytes >= MAX_BYTES) {
+    pendingChanges.add(change);
+    pendingBytes += change.line().length;
+    if (pendingChanges.size() == MAX_LINES || pendingBytes >= MAX_BYTES) {
       flush();
     }
   }
@@ -95,11 +95,12 @@ final class KeyChanges {
   /** Sends the waiting steps, and returns the totals. */
   FolderWork.Result finish() throws IOException {
     flush();
-    return new FolderWork.Result(restored, deleted, changedByOthers, keptLockedOrHeld);
+    return new FolderWork.Result(
+        restoredCount, deletedCount, changedByOthersCount, lockedOrHeldCount);
   }
 
   private void flush() throws IOException {
-    for (Change refused : waiting.isEmpty() ? waiting : sendTogether()) {
+    for (Change refused : pendingChanges.isEmpty() ? pendingChanges : sendTogether()) {
       try {
         count(refused, sendAlone(refused), false);
       } catch (CommandFailure e) {
@@ -112,19 +113,19 @@ final class KeyChanges {
             e.hasStatusOf(ErrorCode.PRECONDITION_FAILED) && keys.exists(refused.key()));
       }
     }
-    waiting.clear();
-    bytes = 0;
+    pendingChanges.clear();
+    pendingBytes = 0;
   }
 
   private void count(Change change, boolean hasChanged, boolean hasOtherValue) {
     if (!hasChanged) {
       Note why = change.step().ifUnchanged();
-      changedByOthers += hasOtherValue || why == Note.OVERTAKEN ? 1 : 0;
-      keptLockedOrHeld += why == Note.LOCKED || why == Note.HELD ? 1 : 0;
+      changedByOthersCount += hasOtherValue || why == Note.OVERTAKEN ? 1 : 0;
+      lockedOrHeldCount += why == Note.LOCKED || why == Note.HELD ? 1 : 0;
     } else if (change.step().action() == Action.RESTORE) {
-      restored++;
+      restoredCount++;
     } else {
-      deleted++;
+      deletedCount++;
     }
   }
 
@@ -149,10 +150,10 @@ final class KeyChanges {
             "This store cannot limit the removal to what was counted. Upgrade it, or add --yes. It answered: "
                 + e.getMessage());
       }
-      if (action != Action.DELETE_AND_HOLD || !canHold) {
+      if (action != Action.DELETE_AND_HOLD || !storeCanHoldValues) {
         throw e;
       }
-      canHold = false;
+      storeCanHoldValues = false;
       messages.println(
           "This store runs an earlier release, so a full disk can remove the deleted objects from undo.");
       return sendAlone(change);
@@ -164,7 +165,8 @@ final class KeyChanges {
     Call call =
         switch (change.step().action()) {
           case RESTORE -> Call.of("POST", "/kv:undo").with("key", change.key());
-          case DESTROY_VERSION -> Call.of("DELETE", KvProtocol.VERSIONS).with("key", change.key());
+          case DESTROY_VERSION ->
+              Call.of("DELETE", KvProtocol.VERSIONS_ROUTE).with("key", change.key());
           default -> Call.ofKey("DELETE", change.key());
         };
     for (Map.Entry<String, Object> member : change.members().entrySet()) {
@@ -175,7 +177,7 @@ final class KeyChanges {
             case "if_match" -> call.withHeaders(Map.of("If-Match", text));
             case "if_none_match" -> call.withHeaders(Map.of("If-None-Match", text));
             case KvProtocol.HOLD_PARAMETER ->
-                canHold ? call.with(KvProtocol.HOLD_PARAMETER, text) : call;
+                storeCanHoldValues ? call.with(KvProtocol.HOLD_PARAMETER, text) : call;
             default -> call.with(member.getKey(), text);
           };
     }
@@ -193,7 +195,7 @@ final class KeyChanges {
    */
   private List<Change> sendTogether() throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    for (Change change : waiting) {
+    for (Change change : pendingChanges) {
       body.writeBytes(change.line());
       body.write('\n');
     }
@@ -202,7 +204,7 @@ final class KeyChanges {
       answer = keys.batch(body.toByteArray());
     } catch (CommandFailure e) {
       if (BATCH_REFUSALS.stream().anyMatch(e::hasStatusOf)) {
-        return waiting;
+        return pendingChanges;
       }
       throw e;
     }
@@ -214,7 +216,7 @@ final class KeyChanges {
     List<Answer> answers = new ArrayList<>();
     try (BufferedReader lines =
         new BufferedReader(new InputStreamReader(response, StandardCharsets.UTF_8))) {
-      for (Change change : waiting) {
+      for (Change change : pendingChanges) {
         String line = Strings.nullToEmpty(lines.readLine());
         Answer answer = WireJson.read(line.getBytes(StandardCharsets.UTF_8), Answer.class);
         if (!change.key().equals(answer.key())) {
@@ -234,12 +236,12 @@ final class KeyChanges {
     for (int i = 0; i < answers.size(); i++) {
       Answer answer = answers.get(i);
       if (answer.status() / 100 == 2) {
-        count(waiting.get(i), true, false);
+        count(pendingChanges.get(i), true, false);
       } else if (answer.status() == ErrorCode.NOT_FOUND.status()
           || answer.status() == ErrorCode.PRECONDITION_FAILED.status()) {
-        count(waiting.get(i), false, answer.etag() != null);
+        count(pendingChanges.get(i), false, answer.etag() != null);
       } else if (answer.status() == ErrorCode.UNAVAILABLE.status()) {
-        refused.add(waiting.get(i));
+        refused.add(pendingChanges.get(i));
       } else {
         failures.add(
             ProgressLines.failure(
@@ -251,7 +253,7 @@ final class KeyChanges {
       // Prefer a failure with an unknown outcome, so that the exit code shows that a key may have
       // changed.
       throw Collections.max(
-          failures, Comparator.comparing(it -> it.exitCode() == CommandFailure.UNKNOWN));
+          failures, Comparator.comparing(it -> it.exitCode() == CommandFailure.OUTCOME_UNKNOWN));
     }
     return refused;
   }

@@ -22,35 +22,39 @@ import java.util.LongSummaryStatistics;
 record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, boolean asks) {
 
   /** Removes the old versions, and returns whether there were any. Fails if some stay. */
-  boolean remove(String place) throws IOException {
-    return (asks || selection.isDryRun()) ? removeKeyByKey(place) : removeInOneRequest(place);
+  boolean remove(String keyOrFolder) throws IOException {
+    return (asks || selection.isDryRun())
+        ? removeKeyByKey(keyOrFolder)
+        : removeInOneRequest(keyOrFolder);
   }
 
-  private boolean removeInOneRequest(String place) throws IOException {
+  private boolean removeInOneRequest(String keyOrFolder) throws IOException {
     Call call =
-        Call.of("DELETE", KvProtocol.VERSIONS).with(place.endsWith("/") ? "prefix" : "key", place);
+        Call.of("DELETE", KvProtocol.VERSIONS_ROUTE)
+            .with(keyOrFolder.endsWith("/") ? "prefix" : "key", keyOrFolder);
     if (keys.ask(call.with("dry_run", true), FolderTotals.class).keys() == 0) {
       return false;
     }
     FolderTotals done = keys.changeMany(call);
     report(done.deleted());
     if (done.locked() > 0) {
-      throw remainingVersionsFailure(place, done.locked());
+      throw remainingVersionsFailure(keyOrFolder, done.locked());
     }
     return true;
   }
 
-  private boolean removeKeyByKey(String place) throws IOException {
-    try (FolderWork work = new FolderWork(command, selection, place)) {
-      work.addAll(plan(place));
-      LongSummaryStatistics found = work.sizes(FolderStep::changes);
+  private boolean removeKeyByKey(String keyOrFolder) throws IOException {
+    try (FolderWork work = new FolderWork(command, selection, keyOrFolder)) {
+      work.addAll(plan(keyOrFolder));
+      LongSummaryStatistics found = work.sizes(FolderStep::changesKey);
       if (found.getCount() == 0) {
         return false;
       }
       if (asks
           && !command.isConfirmed(
               "Destroy %,d old versions and delete markers with %,d bytes of kv:%s? Present objects stay, but deleted ones cannot come back."
-                  .formatted(found.getCount(), found.getSum(), ClientCommand.printable(place)))) {
+                  .formatted(
+                      found.getCount(), found.getSum(), ClientCommand.printable(keyOrFolder)))) {
         throw new CommandFailure("Nothing was deleted.");
       }
       FolderWork.Result done = work.run(keys, asks);
@@ -58,28 +62,29 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
         report(done.deleted());
       }
       if (done.staying() > 0) {
-        throw remainingVersionsFailure(place, done.staying());
+        throw remainingVersionsFailure(keyOrFolder, done.staying());
       }
       return true;
     }
   }
 
-  private Iterator<FolderStep> plan(String place) {
-    return new FolderPlans(new RemoteLists(keys, place))
+  private Iterator<FolderStep> plan(String keyOrFolder) {
+    return new FolderPlans(new RemoteLists(keys, keyOrFolder))
         .removeOldVersions(command.context().clock().instant());
   }
 
-  private void report(long deleted) {
-    command.messages().printf("Removed %,d old versions and delete markers.%n", deleted);
+  private void report(long deletedCount) {
+    command.messages().printf("Removed %,d old versions and delete markers.%n", deletedCount);
   }
 
   /**
    * The failure for versions that stay. It mentions locks only if one of those versions is locked.
    */
-  private CommandFailure remainingVersionsFailure(String place, long count) throws IOException {
+  private CommandFailure remainingVersionsFailure(String keyOrFolder, long count)
+      throws IOException {
     long locked;
-    try (FolderWork left = new FolderWork(command, selection, place)) {
-      left.addAll(plan(place));
+    try (FolderWork left = new FolderWork(command, selection, keyOrFolder)) {
+      left.addAll(plan(keyOrFolder));
       locked = left.sizes(step -> step.ifUnchanged() == Note.LOCKED).getCount();
     }
     String held =

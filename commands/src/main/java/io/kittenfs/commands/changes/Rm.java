@@ -43,7 +43,7 @@ public final class Rm extends ClientCommand {
       arity = "1..*",
       paramLabel = "kv:KEY",
       description = "Such as kv:photos/cat.jpg, or kv:photos/.")
-  private List<String> places;
+  private List<String> keyArguments;
 
   @Option(
       names = {"-y", "--yes"},
@@ -84,7 +84,7 @@ public final class Rm extends ClientCommand {
       names = "--old-versions",
       description =
           "Delete no present object, but the old versions, also those of deleted objects. This cannot be undone.")
-  private boolean isOnlyOld;
+  private boolean removesOnlyOldVersions;
 
   @Mixin private Selection selection;
 
@@ -94,11 +94,12 @@ public final class Rm extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    List<String> wanted = places.stream().map(this::keyToDelete).distinct().toList();
+    List<String> wanted = keyArguments.stream().map(this::keyToDelete).distinct().toList();
     if ((since != null || isOnlyHeld) && !wanted.stream().allMatch(key -> key.endsWith("/"))) {
       throw usageError("--since and --held are for folders, which end in a slash.");
     }
-    if (isOnlyOld && (isForever || isOnlyHeld || since != null || selection.excludesAny())) {
+    if (removesOnlyOldVersions
+        && (isForever || isOnlyHeld || since != null || selection.excludesAny())) {
       throw usageError("Give --old-versions without --forever, --held, --since and --exclude.");
     }
     if (isOnlyHeld && selection.excludesAny()) {
@@ -122,12 +123,12 @@ public final class Rm extends ClientCommand {
   }
 
   /** The key in an argument, unless the user seems to mean a local file. */
-  private String keyToDelete(String place) {
-    String key = keyOrFolder(place);
-    if (!isRemote(place) && isLocalFile(place)) {
+  private String keyToDelete(String argument) {
+    String key = keyOrFolder(argument);
+    if (!isRemote(argument) && isLocalFile(argument)) {
       throw usageError(
           "%1$s is a local file, and kittenfs rm deletes only objects. For the key, write kv:%1$s"
-              .formatted(printable(place)));
+              .formatted(printable(argument)));
     }
     return key;
   }
@@ -157,7 +158,7 @@ public final class Rm extends ClientCommand {
       throw notFound(key);
     }
     if (!found && !isFolder && !isRecursive) {
-      requireNode(keys, key);
+      requireNodeAnswers(keys, key);
     }
   }
 
@@ -165,7 +166,7 @@ public final class Rm extends ClientCommand {
    * Checks with a listing that a node answers. A 404 is no proof that a key is gone: it may come
    * from a proxy.
    */
-  private static void requireNode(RemoteKeys keys, String key) throws IOException {
+  private static void requireNodeAnswers(RemoteKeys keys, String key) throws IOException {
     try {
       Optional<RemoteKeys.Entry> unused = keys.find(key);
     } catch (CommandFailure e) {
@@ -177,7 +178,7 @@ public final class Rm extends ClientCommand {
 
   /** Returns whether there was something to delete. */
   private boolean removeKey(RemoteKeys keys, String key) throws IOException {
-    if (isOnlyOld) {
+    if (removesOnlyOldVersions) {
       return removeOldVersions(keys, key);
     }
     if (selection.excludes(key, key)) {
@@ -207,7 +208,7 @@ public final class Rm extends ClientCommand {
   }
 
   private boolean removeFolder(RemoteKeys keys, String folder) throws IOException {
-    if (isOnlyOld) {
+    if (removesOnlyOldVersions) {
       return removeOldVersions(keys, folder);
     }
     return (selection.needsKeyListing() || needsConfirmation())
@@ -215,8 +216,9 @@ public final class Rm extends ClientCommand {
         : removeInOneRequest(keys, folder);
   }
 
-  private boolean removeOldVersions(RemoteKeys keys, String place) throws IOException {
-    return new OldVersions(this, keys, selection, needsConfirmation()).remove(place);
+  private boolean removeOldVersions(RemoteKeys keys, String selectedKeyOrFolder)
+      throws IOException {
+    return new OldVersions(this, keys, selection, needsConfirmation()).remove(selectedKeyOrFolder);
   }
 
   private boolean needsConfirmation() {
@@ -243,7 +245,7 @@ public final class Rm extends ClientCommand {
     Instant start = since == null ? Instant.EPOCH : since.time(context().clock());
     try (FolderWork work = new FolderWork(this, selection, folder)) {
       work.addAll(plan(keys, folder, start));
-      LongSummaryStatistics found = work.sizes(FolderStep::changes);
+      LongSummaryStatistics found = work.sizes(FolderStep::changesKey);
       if (found.getCount() == 0) {
         return false;
       }
@@ -271,11 +273,11 @@ public final class Rm extends ClientCommand {
         : plans.delete(start);
   }
 
-  private static void requireNoLocks(String folder, long locked) throws CommandFailure {
-    if (locked > 0) {
+  private static void requireNoLocks(String folder, long lockedObjectCount) throws CommandFailure {
+    if (lockedObjectCount > 0) {
       throw new CommandFailure(
           "%,d objects below kv:%s have a version that is locked. Nothing was deleted; leave out --forever, or spare them with --exclude."
-              .formatted(locked, printable(folder)));
+              .formatted(lockedObjectCount, printable(folder)));
     }
   }
 
@@ -296,7 +298,7 @@ public final class Rm extends ClientCommand {
   }
 
   private CommandFailure notFound(String key) {
-    if (isOnlyOld) {
+    if (removesOnlyOldVersions) {
       return new CommandFailure(
           "kv:" + printable(key) + " has no old versions.", CommandFailure.NOT_FOUND);
     }
@@ -317,6 +319,6 @@ public final class Rm extends ClientCommand {
 
   private static Call deletion(boolean forever) {
     Call call = Call.of("DELETE", "/kv");
-    return forever ? call.with(KvProtocol.FOREVER, true) : call;
+    return forever ? call.with(KvProtocol.DELETE_FOREVER_PARAMETER, true) : call;
   }
 }

@@ -31,10 +31,10 @@ final class TokenTrace {
   final String key;
 
   /** The present value; null if the key has none. */
-  ListingEntry present;
+  ListingEntry presentValue;
 
   /** The value before the token's last changes; null if the history shows none. */
-  VersionEntry before;
+  VersionEntry valueBeforeToken;
 
   /** When the first of those changes happened; null if there is none. */
   Instant firstChangeAt;
@@ -43,25 +43,26 @@ final class TokenTrace {
    * The end of the latest time span in which the key had a value that is no longer kept, and whose
    * author is unknown.
    */
-  Instant forgottenUntil = Instant.EPOCH;
+  Instant unknownAuthorUntil = Instant.EPOCH;
 
-  private final Predicate<String> isToken;
+  private final Predicate<String> isAuthorThisToken;
   private final Instant since;
-  private boolean isOvertaken;
+  private boolean wasChangedByOthersLater;
   private boolean hasEnded;
 
-  TokenTrace(String key, Predicate<String> isToken, Instant since) {
+  TokenTrace(String key, Predicate<String> isAuthorThisToken, Instant since) {
     this.key = key;
-    this.isToken = isToken;
+    this.isAuthorThisToken = isAuthorThisToken;
     this.since = since;
   }
 
   void add(VersionEntry entry, VersionDetails details) {
     if (entry.latest()) {
-      present = entry.value();
+      presentValue = entry.value();
     }
     if (details.lost() != null) {
-      forgottenUntil = Comparators.max(forgottenUntil, Instant.ofEpochMilli(details.lost().to()));
+      unknownAuthorUntil =
+          Comparators.max(unknownAuthorUntil, Instant.ofEpochMilli(details.lost().to()));
     }
     // Count the end of a value as a change. A delete marker ends only when the next entry is
     // stored, which has been counted already.
@@ -69,19 +70,20 @@ final class TokenTrace {
         && entry.value() != null
         && entry.endedAt() != null
         && recordChange(entry.endedBy(), entry.endedAt())) {
-      before = entry;
+      valueBeforeToken = entry;
     }
-    Origin.Added added = details.added();
+    Origin.BackupRestore added = details.added();
     // If a restore has added the entry with its saved id, that id does not show when the saved
     // token stored it.
     boolean isAdded =
         added != null
-            && (isToken.test(added.by()) || details.storedAt(entry).toEpochMilli() >= added.at());
+            && (isAuthorThisToken.test(added.by())
+                || details.storedAt(entry).toEpochMilli() >= added.at());
     if (!hasEnded
         && recordChange(
             isAdded ? added.by() : entry.storedBy(),
             isAdded ? Instant.ofEpochMilli(added.at()) : details.storedAt(entry))) {
-      before = null;
+      valueBeforeToken = null;
     }
   }
 
@@ -90,12 +92,12 @@ final class TokenTrace {
    * made it at or after the start time.
    */
   private boolean recordChange(String author, Instant time) {
-    if (author != null && isToken.test(author) && !time.isBefore(since)) {
+    if (author != null && isAuthorThisToken.test(author) && !time.isBefore(since)) {
       firstChangeAt = time;
       return true;
     }
     hasEnded = firstChangeAt != null;
-    isOvertaken |= firstChangeAt == null;
+    wasChangedByOthersLater |= firstChangeAt == null;
     return false;
   }
 
@@ -103,13 +105,15 @@ final class TokenTrace {
     if (firstChangeAt == null) {
       return Verdict.UNTOUCHED;
     }
-    if (before == null && !forgottenUntil.isBefore(since) && !hasEnded) {
-      return isOvertaken ? Verdict.OVERTAKEN : Verdict.LOST;
+    if (valueBeforeToken == null && !unknownAuthorUntil.isBefore(since) && !hasEnded) {
+      return wasChangedByOthersLater ? Verdict.OVERTAKEN : Verdict.LOST;
     }
     if (isAlreadyRestored()) {
       return Verdict.REVERTED;
     }
-    return isOvertaken ? Verdict.OVERTAKEN : before == null ? Verdict.DELETE : Verdict.RESTORE;
+    return wasChangedByOthersLater
+        ? Verdict.OVERTAKEN
+        : valueBeforeToken == null ? Verdict.DELETE : Verdict.RESTORE;
   }
 
   /**
@@ -118,12 +122,13 @@ final class TokenTrace {
    * compared.
    */
   private boolean isAlreadyRestored() {
-    if (before == null) {
-      return present == null || (isOvertaken && present.modifiedAt().isBefore(firstChangeAt));
+    if (valueBeforeToken == null) {
+      return presentValue == null
+          || (wasChangedByOthersLater && presentValue.modifiedAt().isBefore(firstChangeAt));
     }
-    return isOvertaken
-        && present != null
-        && Objects.equals(present.digest(), before.value().digest())
-        && present.modifiedAt().equals(before.value().modifiedAt());
+    return wasChangedByOthersLater
+        && presentValue != null
+        && Objects.equals(presentValue.digest(), valueBeforeToken.value().digest())
+        && presentValue.modifiedAt().equals(valueBeforeToken.value().modifiedAt());
   }
 }

@@ -39,7 +39,7 @@ public final class Undo extends ClientCommand {
       arity = "0..1",
       paramLabel = "kv:KEY",
       description = "Such as kv:photos/cat.jpg, or kv:photos/.")
-  private String place;
+  private String keyArgument;
 
   @Option(
       names = "--by",
@@ -60,14 +60,14 @@ public final class Undo extends ClientCommand {
       description =
           "Also replaced versions below a folder, if they are older than the present ones. With"
               + " --since, only versions from before that time.")
-  private boolean withReplaced;
+  private boolean includesReplacedVersions;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       description =
           "Put an object or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Objects that did not exist then are deleted.")
-  private TimeOption at;
+  private TimeOption restoreTime;
 
   @Option(
       names = "--version-id",
@@ -100,12 +100,12 @@ public final class Undo extends ClientCommand {
     if (author != null) {
       return undoChangesOfToken(keys);
     }
-    if (place == null) {
+    if (keyArgument == null) {
       throw usageError("Missing required parameter: 'kv:KEY'");
     }
-    String key = keyOrFolder(place);
+    String key = keyOrFolder(keyArgument);
     new PatternCheck(this, keys, selection).requireRelativePatterns(List.of("kv:" + key));
-    if (Stream.of(at != null, version != null, since != null || withReplaced)
+    if (Stream.of(restoreTime != null, version != null, since != null || includesReplacedVersions)
             .filter(given -> given)
             .count()
         > 1) {
@@ -114,8 +114,8 @@ public final class Undo extends ClientCommand {
     if (version != null && key.endsWith("/")) {
       throw usageError("--version-id is for one object. For a folder, use --at.");
     }
-    if (at != null) {
-      return new UndoToTime(this, keys, selection, at).run(key, isSure);
+    if (restoreTime != null) {
+      return new UndoToTime(this, keys, selection, restoreTime).run(key, isSure);
     }
     if (key.endsWith("/")) {
       restoreFolder(keys, key);
@@ -128,11 +128,11 @@ public final class Undo extends ClientCommand {
   }
 
   private int undoChangesOfToken(RemoteKeys keys) throws IOException {
-    String folder = place == null ? "" : keyOrFolder(place);
+    String folder = keyArgument == null ? "" : keyOrFolder(keyArgument);
     if (since == null
-        || at != null
+        || restoreTime != null
         || version != null
-        || withReplaced
+        || includesReplacedVersions
         || author.isBlank()
         || !RemoteKeys.folder(folder).equals(folder)) {
       throw usageError("--by takes a name, --since, and at most a folder that ends in a slash.");
@@ -153,25 +153,25 @@ public final class Undo extends ClientCommand {
     }
     try {
       if (keys.undo(key, Optional.ofNullable(version))) {
-        reportOlderHeld("This object holds", key);
+        reportOlderHeldVersion("This object holds", key);
       }
     } catch (CommandFailure e) {
-      if (e.exitCode() != CommandFailure.UNKNOWN || version != null) {
+      if (e.exitCode() != CommandFailure.OUTCOME_UNKNOWN || version != null) {
         throw e;
       }
       throw new CommandFailure(
           e.getMessage()
               + " If it was, a second undo reverts it. Look first: kittenfs stat kv:"
               + key,
-          CommandFailure.UNKNOWN);
+          CommandFailure.OUTCOME_UNKNOWN);
     }
   }
 
-  private void reportOlderHeld(String subject, String key) {
+  private void reportOlderHeldVersion(String sentenceStart, String key) {
     messages()
         .printf(
             "%s an older version, which a token with safe_write or an undo has deleted or replaced. `kittenfs ls -r --versions %s` lists it, and --at brings it back.%n",
-            subject, printable(quoted("kv:" + key)));
+            sentenceStart, printable(quoted("kv:" + key)));
   }
 
   private boolean isKept(KeyVersions versions, String key) throws IOException {
@@ -211,12 +211,12 @@ public final class Undo extends ClientCommand {
               totals.lost());
     }
     if (totals.olderHeld() > 0) {
-      reportOlderHeld("%,d of the objects also hold".formatted(totals.olderHeld()), folder);
+      reportOlderHeldVersion("%,d of the objects also hold".formatted(totals.olderHeld()), folder);
     }
     PastKeys.report(totals.gaps(), new FailureLog(messages()));
     if (totals.restored() == 0) {
       throw new CommandFailure(
-          withReplaced
+          includesReplacedVersions
               ? "No such versions are kept below kv:" + folder + "."
               : "No deleted objects are kept below kv:"
                   + folder
@@ -230,7 +230,7 @@ public final class Undo extends ClientCommand {
     if (since != null) {
       call = call.with("since", since.text());
     }
-    if (withReplaced) {
+    if (includesReplacedVersions) {
       call = call.with("replaced", "true");
     }
     return call;
@@ -245,7 +245,8 @@ public final class Undo extends ClientCommand {
   private Totals restoreKeyByKey(RemoteKeys keys, String folder) throws IOException {
     FolderUndo undo =
         new FolderUndo(
-            Optional.ofNullable(since).map(it -> it.time(context().clock())), withReplaced);
+            Optional.ofNullable(since).map(it -> it.time(context().clock())),
+            includesReplacedVersions);
     RemoteLists lists = new RemoteLists(keys, folder);
     try (FolderWork work = new FolderWork(this, selection, folder)) {
       work.addAll(new FolderPlans(lists).undo(undo));

@@ -37,12 +37,12 @@ import picocli.CommandLine.ExitCode;
  * a single use.
  */
 final class UndoOfToken {
-  private static final int MAX_NAMES = 10;
+  private static final int MAX_REPORTED_NAMES = 10;
 
   private final ClientCommand command;
   private final RemoteKeys keys;
   private final Selection selection;
-  private final String name;
+  private final String tokenOrUserName;
   private final Instant since;
   private final Multiset<Verdict> verdicts = EnumMultiset.create(Verdict.class);
   private final Set<Gap> gaps = new LinkedHashSet<>();
@@ -52,7 +52,7 @@ final class UndoOfToken {
    * The tokens in the history that match the given name, each as its name and id. Several tokens
    * can have the same name.
    */
-  private final Set<String> namesakes = new TreeSet<>();
+  private final Set<String> tokensWithSameName = new TreeSet<>();
 
   private final Map<String, List<Gap>> gapsOfBuckets = new HashMap<>();
 
@@ -62,14 +62,18 @@ final class UndoOfToken {
   private TokenTrace trace;
 
   /**
-   * @param name the name or the id of the token
+   * @param tokenOrUserName the name or the id of the token
    */
   UndoOfToken(
-      ClientCommand command, RemoteKeys keys, Selection selection, String name, Instant since) {
+      ClientCommand command,
+      RemoteKeys keys,
+      Selection selection,
+      String tokenOrUserName,
+      Instant since) {
     this.command = command;
     this.keys = keys;
     this.selection = selection;
-    this.name = name;
+    this.tokenOrUserName = tokenOrUserName;
     this.since = since;
   }
 
@@ -97,14 +101,14 @@ final class UndoOfToken {
         throw new CommandFailure(
             "The history shows no change by %s since then. %s"
                 .formatted(
-                    name,
+                    tokenOrUserName,
                     otherAuthors.isEmpty()
                         ? "Only an admin sees who made changes, and only in a store with tokens."
                         : "It has changes by " + String.join(", ", otherAuthors) + "."),
             blind.isEmpty() ? CommandFailure.NOT_FOUND : ExitCode.SOFTWARE);
       }
-      if (namesakes.size() > 1) {
-        reportNamesakes();
+      if (tokensWithSameName.size() > 1) {
+        reportTokensWithSameName();
       }
       if (!isSure && !selection.isDryRun()) {
         confirm();
@@ -128,12 +132,12 @@ final class UndoOfToken {
    * Reports that several tokens have the name. That is normal for a rotated token, which keeps its
    * name. For a person it fails, because two people may have the same name at a provider.
    */
-  private void reportNamesakes() throws IOException {
+  private void reportTokensWithSameName() throws IOException {
     String several =
         "Several tokens have this name: "
-            + ClientCommand.printable(String.join(", ", namesakes))
+            + ClientCommand.printable(String.join(", ", tokensWithSameName))
             + ". ";
-    if (name.startsWith(Person.PREFIX)) {
+    if (tokenOrUserName.startsWith(Person.TOKEN_NAME_PREFIX)) {
       throw new CommandFailure(several + "Give one of their ids. Nothing was changed.");
     }
     command.messages().println(several + "All of them count. For only one, give its id.");
@@ -152,8 +156,8 @@ final class UndoOfToken {
               for (int i = 0; i < page.versions().size(); i++) {
                 VersionEntry entry = page.versions().get(i);
                 if (trace == null || !trace.key.equals(entry.key())) {
-                  decide(folder, steps);
-                  trace = new TokenTrace(entry.key(), this::isToken, since);
+                  planStepForTracedKey(folder, steps);
+                  trace = new TokenTrace(entry.key(), this::isAuthorThisToken, since);
                 }
                 if (entry.nullVersion() && !entry.key().startsWith(PartKey.PREFIX)) {
                   oldestUnversionedAt =
@@ -162,23 +166,24 @@ final class UndoOfToken {
                 trace.add(entry, page.details().get(i));
               }
             });
-    decide(folder, steps);
+    planStepForTracedKey(folder, steps);
   }
 
-  private boolean isToken(String author) {
-    boolean isIt = author.equals(name) || RequestNotes.Sender.isNamed(author, name);
-    if (isIt && namesakes.size() < MAX_NAMES) {
-      namesakes.add(RequestNotes.Sender.readable(author));
+  private boolean isAuthorThisToken(String author) {
+    boolean isIt =
+        author.equals(tokenOrUserName) || RequestNotes.Sender.isNamed(author, tokenOrUserName);
+    if (isIt && tokensWithSameName.size() < MAX_REPORTED_NAMES) {
+      tokensWithSameName.add(RequestNotes.Sender.readable(author));
     }
     // An access key that a user has created has a name such as ann/laptop.
-    boolean isOwnKey = RequestNotes.Sender.nameIn(author).startsWith(name + "/");
-    if (!isIt && !isOwnKey && otherAuthors.size() < MAX_NAMES) {
+    boolean isOwnKey = RequestNotes.Sender.nameIn(author).startsWith(tokenOrUserName + "/");
+    if (!isIt && !isOwnKey && otherAuthors.size() < MAX_REPORTED_NAMES) {
       otherAuthors.add(RequestNotes.Sender.nameIn(author));
     }
     return isIt || isOwnKey;
   }
 
-  private void decide(String folder, FolderWork steps) throws IOException {
+  private void planStepForTracedKey(String folder, FolderWork steps) throws IOException {
     if (trace == null
         || selection.excludes(trace.key, folder)
         || trace.key.startsWith(PartKey.PREFIX)
@@ -192,10 +197,10 @@ final class UndoOfToken {
       case RESTORE ->
           steps.add(
               FolderStep.restoring(
-                  trace.before.value(),
-                  trace.before.version(),
-                  Optional.ofNullable(trace.present)));
-      case DELETE -> steps.add(FolderStep.deletingNewer(trace.present));
+                  trace.valueBeforeToken.value(),
+                  trace.valueBeforeToken.version(),
+                  Optional.ofNullable(trace.presentValue)));
+      case DELETE -> steps.add(FolderStep.deletingNewer(trace.presentValue));
       case OVERTAKEN -> reportUnchanged("somebody else has changed it since");
       case LOST -> reportUnchanged("what it had before is no longer kept");
       default -> {}
@@ -242,7 +247,7 @@ final class UndoOfToken {
             "Delete %,d objects that %s has created?%s"
                 .formatted(
                     verdicts.count(Verdict.DELETE),
-                    name,
+                    tokenOrUserName,
                     isFinal ? " Undo is off, so without versions that is final." : ""))) {
       throw new CommandFailure("Nothing was changed.");
     }
@@ -256,7 +261,7 @@ final class UndoOfToken {
           .messages()
           .printf(
               "Restored %,d objects, and deleted %,d that %s had created.%n",
-              done.restored(), done.deleted(), name);
+              done.restored(), done.deleted(), tokenOrUserName);
     }
     return done.overtaken();
   }

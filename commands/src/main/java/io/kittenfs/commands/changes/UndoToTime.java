@@ -36,7 +36,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
   private record Totals(long restored, long deleted, long lost, long overtaken, List<Gap> gaps) {}
 
   /** Puts the key or folder back, and returns the exit code. */
-  int run(String place, boolean isSure) throws IOException {
+  int run(String keyOrFolder, boolean isSure) throws IOException {
     KeyVersions versions = new KeyVersions(keys);
     // Compute the time now, since the user may take long to confirm.
     Instant time = at.time(command.context().clock());
@@ -45,16 +45,18 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
     // Scripts are asked only if the deletions would be final.
     boolean asks =
         isFinal
-            || (mayAsk && place.endsWith("/") && command.context().isAtTerminal().getAsBoolean());
+            || (mayAsk
+                && keyOrFolder.endsWith("/")
+                && command.context().isAtTerminal().getAsBoolean());
     FailureLog unknown = new FailureLog(command.messages());
     Totals totals;
-    try (FolderWork work = new FolderWork(command, selection, place)) {
-      RemoteLists lists = new RemoteLists(keys, place);
+    try (FolderWork work = new FolderWork(command, selection, keyOrFolder)) {
+      RemoteLists lists = new RemoteLists(keys, keyOrFolder);
       Iterator<FolderStep> plan = new FolderPlans(lists).restoreTo(time, lists::isInGap);
-      if (asks || selection.needsKeyListing() || !place.endsWith("/")) {
+      if (asks || selection.needsKeyListing() || !keyOrFolder.endsWith("/")) {
         work.addAll(plan);
         if (asks) {
-          confirm(place, work, isFinal);
+          confirm(keyOrFolder, work, isFinal);
         }
         FolderWork.Result done = work.run(keys, asks);
         totals =
@@ -65,7 +67,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
                 done.overtaken(),
                 lists.gaps(selection));
       } else {
-        totals = restoreInOneRequest(place);
+        totals = restoreInOneRequest(keyOrFolder);
         if (totals.lost() > 0) {
           work.addAll(plan);
         }
@@ -73,22 +75,23 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
       reportUnrestoredKeys(work, totals.gaps(), unknown);
     }
     if (totals.equals(new Totals(0, 0, 0, 0, List.of()))
-        && (place.endsWith("/")
-            ? !versions.hasAny(place)
-            : versions.first(place, Map.of()).isEmpty())) {
-      throw CommandFailure.nothingUnder(place);
+        && (keyOrFolder.endsWith("/")
+            ? !versions.hasAny(keyOrFolder)
+            : versions.firstEntry(keyOrFolder, Map.of()).isEmpty())) {
+      throw CommandFailure.nothingUnder(keyOrFolder);
     }
     PastKeys.report(totals.gaps(), unknown);
     report(totals);
-    if (place.endsWith("/")) {
-      new ChangedSettings(command, keys).report(place, time);
+    if (keyOrFolder.endsWith("/")) {
+      new ChangedSettings(command, keys).report(keyOrFolder, time);
     }
     return totals.lost() + totals.overtaken() + totals.gaps().size() > 0
         ? ExitCode.SOFTWARE
         : ExitCode.OK;
   }
 
-  private void confirm(String place, FolderWork work, boolean isFinal) throws IOException {
+  private void confirm(String keyOrFolder, FolderWork work, boolean isIrreversible)
+      throws IOException {
     LongSummaryStatistics newer =
         work.sizes(step -> step.action() == FolderStep.Action.DELETE_AND_HOLD);
     String question =
@@ -96,11 +99,11 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
             .formatted(
                 newer.getCount(),
                 newer.getSum(),
-                ClientCommand.printable(place),
-                isFinal
+                ClientCommand.printable(keyOrFolder),
+                isIrreversible
                     ? " Undo is off, so in a bucket without versions this deletes newer objects for good."
                     : "");
-    if ((isFinal || newer.getCount() > 0) && !command.isConfirmed(question)) {
+    if ((isIrreversible || newer.getCount() > 0) && !command.isConfirmed(question)) {
       throw new CommandFailure("Nothing was changed.");
     }
   }
@@ -143,18 +146,18 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
    * Reports the keys that stay as they are. Before the history begins, all keys are unknown; the
    * gap is then reported once instead.
    */
-  private static void reportUnrestoredKeys(FolderWork work, List<Gap> gaps, FailureLog unknown)
+  private static void reportUnrestoredKeys(FolderWork work, List<Gap> gaps, FailureLog failures)
       throws IOException {
     work.steps()
         .forEach(
             step -> {
               if (step.note() == Note.LOST) {
-                unknown.add("kv:" + step.key(), PastKeys.LOST_MESSAGE);
+                failures.add("kv:" + step.key(), PastKeys.LOST_MESSAGE);
               } else if (step.note() == Note.UNKNOWN
                   && gaps.stream()
                       .noneMatch(
                           gap -> PastKeys.isBeforeHistory(gap) && gap.concerns(step.key()))) {
-                unknown.add("kv:" + step.key(), "it is unknown whether it existed then");
+                failures.add("kv:" + step.key(), "it is unknown whether it existed then");
               }
             });
   }

@@ -94,7 +94,7 @@ public final class ClusterCommands {
     @Option(
         names = "--discard",
         description = "For a lost worker: give up the objects that have no other copy.")
-    private boolean discards;
+    private boolean discardsData;
 
     @Option(
         names = {"-y", "--yes"},
@@ -110,19 +110,19 @@ public final class ClusterCommands {
 
       ClusterWork work = new ClusterWork(keys, messages());
       WorkerStatus worker = work.worker(index);
-      if (!discards && worker.keys() > 0) {
+      if (!discardsData && worker.keys() > 0) {
         throw new CommandFailure(
             "Worker "
                 + index
                 + " has node-local keys. Adopt them in the console, or give them up with --discard. Nothing was changed.");
       }
-      if (!discards && worker.state() == MemberState.DOWN) {
+      if (!discardsData && worker.state() == MemberState.DOWN) {
         throw new CommandFailure(
             "Worker "
                 + index
                 + " is down. Start it or, if it is lost, add --discard. Nothing was changed.");
       }
-      if (discards
+      if (discardsData
           && !isSure
           && !isConfirmed(
               "Remove worker "
@@ -133,7 +133,7 @@ public final class ClusterCommands {
                   + work.describeLoss(worker))) {
         throw new CommandFailure("Nothing was changed.");
       }
-      work.remove(index, discards);
+      work.remove(index, discardsData);
       messages().println("Worker " + index + " is removed.");
       return ExitCode.OK;
     }
@@ -185,7 +185,7 @@ public final class ClusterCommands {
     private int group;
 
     @Parameters(index = "1", paramLabel = "WORKER", description = "The one that is left.")
-    private int index;
+    private int workerIndex;
 
     @Option(
         names = "--accept-loss",
@@ -202,7 +202,7 @@ public final class ClusterCommands {
       GroupRecovery recovery =
           keys.ask(
               Call.of("POST", "/groups/" + group + "/recover")
-                  .with("worker", index)
+                  .with("worker", workerIndex)
                   .with("accept_loss", acceptsLoss),
               GroupRecovery.class);
       out()
@@ -220,12 +220,12 @@ public final class ClusterCommands {
     private String describe(GroupRecovery.Replica copy) {
       if (copy == null) {
         return "The copy on worker "
-            + index
+            + workerIndex
             + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
       }
       return "The copy on worker %d has %d objects with %s, and lacks %d large objects. It last changed at %s, and is %s changes behind."
           .formatted(
-              index,
+              workerIndex,
               copy.keys(),
               Display.size(copy.bytes()),
               copy.missingBlobs(),

@@ -31,7 +31,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
    */
   private static final int REMOVAL_ATTEMPTS = 15;
 
-  private interface Goal {
+  private interface RebalanceGoal {
     boolean isReached(RebalanceStatus rebalance) throws IOException;
   }
 
@@ -104,7 +104,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
         : "Its objects that have no other copy are lost: " + keys + " by its last report.";
   }
 
-  private void await(Goal goal) throws IOException {
+  private void await(RebalanceGoal goal) throws IOException {
     String shown = "";
     for (RebalanceStatus rebalance = read("/rebalance", RebalanceStatus.class);
         !goal.isReached(rebalance);
@@ -126,28 +126,28 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
   }
 
   /** Whether a worker has a copy of any group, or of a replicated one. */
-  private boolean isMember(int index, boolean ofReplicated) throws IOException {
+  private boolean hasGroupCopy(int workerIndex, boolean onlyReplicatedGroups) throws IOException {
     return groups().stream()
-        .filter(group -> !ofReplicated || group.kind() == Group.Kind.REPLICATED)
+        .filter(group -> !onlyReplicatedGroups || group.kind() == Group.Kind.REPLICATED)
         .flatMap(group -> group.members().stream())
-        .anyMatch(member -> member.worker() == index);
+        .anyMatch(member -> member.worker() == workerIndex);
   }
 
   /**
    * Moves the slots and copies of a worker to the others, or only its copies of replicated groups.
    */
-  void drain(int index, boolean isOnlyReplicated) throws IOException {
-    cluster.ask(Call.of("POST", "/workers/" + index + "/drain"));
+  void drain(int workerIndex, boolean onlyReplicatedGroups) throws IOException {
+    cluster.ask(Call.of("POST", "/workers/" + workerIndex + "/drain"));
     await(
         rebalance -> {
-          if (!isMember(index, isOnlyReplicated)
+          if (!hasGroupCopy(workerIndex, onlyReplicatedGroups)
               && rebalance.members().isEmpty()
-              && (isOnlyReplicated || !isRunning(rebalance))) {
+              && (onlyReplicatedGroups || !isRunning(rebalance))) {
             return true;
           }
-          if (!read("/workers/" + index, WorkerStatus.class).draining()) {
+          if (!read("/workers/" + workerIndex, WorkerStatus.class).draining()) {
             throw new CommandFailure(
-                "Somebody has cancelled the draining of worker " + index + ".");
+                "Somebody has cancelled the draining of worker " + workerIndex + ".");
           }
           return false;
         });
@@ -157,13 +157,13 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
    * Drains a worker and removes it. If its data is discarded, only its copies of replicated groups
    * are moved.
    */
-  void remove(int index, boolean discards) throws IOException {
-    if (isMember(index, discards)) {
-      drain(index, discards);
+  void remove(int workerIndex, boolean discardsData) throws IOException {
+    if (hasGroupCopy(workerIndex, discardsData)) {
+      drain(workerIndex, discardsData);
     }
     for (int attempt = 1; ; attempt++) {
       try {
-        cluster.ask(Call.of("DELETE", "/workers/" + index).with("discard", discards));
+        cluster.ask(Call.of("DELETE", "/workers/" + workerIndex).with("discard", discardsData));
         return;
       } catch (CommandFailure e) {
         if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {

@@ -48,7 +48,7 @@ public final class Status extends ClientCommand {
       names = "--check",
       description =
           "For cron: print only problems, and exit with other than 0 if there is one. Planned work is no problem.")
-  private boolean isCheck;
+  private boolean printsOnlyProblems;
 
   @Option(
       names = "--details",
@@ -61,7 +61,7 @@ public final class Status extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (isCheck) {
+    if (printsOnlyProblems) {
       return check(keys);
     }
     while (isWatched) {
@@ -133,38 +133,38 @@ public final class Status extends ClientCommand {
   }
 
   /** Whether all keys can be read and written. */
-  private static boolean isReady(Report now) {
-    return now.problems().stream()
+  private static boolean isReady(Report report) {
+    return report.problems().stream()
         .map(ClusterProblem::type)
         .noneMatch(ProblemType.NOT_READY.wireName()::equals);
   }
 
-  private void print(RemoteKeys keys, Report now) {
+  private void print(RemoteKeys keys, Report report) {
     if (isJson) {
-      out().println(WireJson.text(now));
+      out().println(WireJson.text(report));
       return;
     }
-    out().println("Store at " + keys.liveUrl("/"));
-    if (isReady(now)) {
+    out().println("Store at " + keys.urlOnLastAnsweringNode("/"));
+    if (isReady(report)) {
       out().println("All objects can be read and written.");
     }
-    printCopies(now);
-    now.problems().forEach(this::printProblem);
-    now.warnings().forEach(this::printProblem);
+    printCopies(report);
+    report.problems().forEach(this::printProblem);
+    report.warnings().forEach(this::printProblem);
     out().println();
     if (hasDetails) {
-      printWorkers(out(), now.workers());
+      printWorkers(out(), report.workers());
     } else {
-      printDisks(now.workers());
+      printDisks(report.workers());
     }
-    if (now.replicas() > 1) {
+    if (report.replicas() > 1) {
       out().println("Each object counts at one disk; data includes all copies.");
     }
-    printSpace(now.workers());
+    printSpace(report.workers());
     if (hasDetails) {
-      printChecks(now.workers());
+      printChecks(report.workers());
     }
-    String progress = ClusterWork.describe(now.rebalance());
+    String progress = ClusterWork.describe(report.rebalance());
     if (!progress.isEmpty()) {
       out().printf("%n%s%n", progress);
     }
@@ -183,20 +183,20 @@ public final class Status extends ClientCommand {
               worker.index(),
               worker.state().wireName(),
               worker.clusterKeys(),
-              data(worker),
-              disk(worker),
+              formatDataSize(worker),
+              formatFreeSpace(worker),
               NodeUrl.parse(worker.url()).host()
                   + (worker.directory() == null ? "" : "  " + worker.directory()));
     }
   }
 
   /** The size of a worker's data, including the copies that it does not lead. */
-  private static String data(WorkerStatus worker) {
+  private static String formatDataSize(WorkerStatus worker) {
     return Display.size(worker.space() == null ? worker.clusterBytes() : worker.space().values());
   }
 
   static void printWorkers(PrintWriter out, List<WorkerStatus> workers) {
-    boolean hasSeveralDisks = hosts(workers) < workers.size();
+    boolean hasSeveralDisks = countHosts(workers) < workers.size();
     out.printf(
         "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
         "worker", "state", "slots", "keys", "data", "disk free", "address");
@@ -207,56 +207,60 @@ public final class Status extends ClientCommand {
           worker.state().wireName(),
           worker.slots(),
           worker.clusterKeys(),
-          data(worker),
-          disk(worker),
+          formatDataSize(worker),
+          formatFreeSpace(worker),
           hasSeveralDisks && worker.directory() != null
               ? worker.url() + "  " + worker.directory()
               : worker.url());
     }
   }
 
-  private void printCopies(Report now) {
-    int copies = now.replicas();
+  private void printCopies(Report report) {
+    int copies = report.replicas();
     out()
         .println(
-            (now.workers().size() < copies
+            (report.workers().size() < copies
                     ? "The store has too few disks to keep "
                     : "The store keeps ")
                 + (copies == 1 ? "one copy" : copies + " copies")
                 + " of each object.");
-    if (copies == 1 && hosts(now.workers()) >= 3) {
+    if (copies == 1 && countHosts(report.workers()) >= 3) {
       out().println("So that any machine may fail, run `kittenfs cluster copies 3`.");
-    } else if (copies == 1 && now.workers().size() > 1 && hosts(now.workers()) == 1) {
+    } else if (copies == 1 && report.workers().size() > 1 && countHosts(report.workers()) == 1) {
       out()
           .println(
               "A lost disk loses its share of every bucket. With three disks, `kittenfs cluster copies 3` prevents that.");
     }
-    if (now.usableBytes() != null) {
+    if (report.usableBytes() != null) {
       out()
           .println(
-              "There is room for about " + Display.size(now.usableBytes()) + " more." + limit(now));
+              "There is room for about "
+                  + Display.size(report.usableBytes())
+                  + " more."
+                  + describeDiskThatFillsFirst(report));
     }
-    if (now.masters() != null) {
+    if (report.masters() != null) {
       out()
           .println(
-              now.masters().entrySet().stream()
+              report.masters().entrySet().stream()
                   .map(master -> master.getKey() + " (" + master.getValue() + ")")
                   .collect(Collectors.joining(", ", "Masters: ", ".")));
-      if (!now.takeover()) {
+      if (!report.takeover()) {
         out().println("A standby takes over only with three copies.");
       }
     }
   }
 
-  private static String limit(Report now) {
-    return now.workers().stream()
+  private static String describeDiskThatFillsFirst(Report report) {
+    return report.workers().stream()
         .filter(
-            worker -> now.workers().size() > 1 && Objects.equals(worker.index(), now.fillsFirst()))
+            worker ->
+                report.workers().size() > 1 && Objects.equals(worker.index(), report.fillsFirst()))
         .map(worker -> " Disk " + worker.index() + " fills first.")
         .collect(Collectors.joining());
   }
 
-  private static long hosts(List<WorkerStatus> workers) {
+  private static long countHosts(List<WorkerStatus> workers) {
     return workers.stream().map(worker -> NodeUrl.parse(worker.url()).host()).distinct().count();
   }
 
@@ -295,7 +299,7 @@ public final class Status extends ClientCommand {
     }
   }
 
-  private static String disk(WorkerStatus worker) {
+  private static String formatFreeSpace(WorkerStatus worker) {
     return worker.diskTotal() == null
         ? "unknown"
         : Display.size(worker.diskFree()) + " of " + Display.size(worker.diskTotal());

@@ -41,7 +41,7 @@ public final class Cp extends ClientCommand {
             + " keeps its name if TO ends in a slash. Several files need that slash. A dash prints"
             + " the object."
       })
-  private List<String> places;
+  private List<String> sourceAndTargetArguments;
 
   @Option(
       names = {"-r", "-R", "--recursive"},
@@ -53,7 +53,7 @@ public final class Cp extends ClientCommand {
       paramLabel = "TIME",
       description =
           "Copy the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
-  private TimeOption at;
+  private TimeOption asOfTime;
 
   @Mixin private CopyFlags flags;
 
@@ -63,9 +63,9 @@ public final class Cp extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    List<String> sources = places.subList(0, places.size() - 1);
-    String to = places.get(places.size() - 1);
-    if (places.contains("")) {
+    List<String> sources = sourceAndTargetArguments.subList(0, sourceAndTargetArguments.size() - 1);
+    String to = sourceAndTargetArguments.get(sourceAndTargetArguments.size() - 1);
+    if (sourceAndTargetArguments.contains("")) {
       throw usageError("An argument is empty. Write . for the current folder.");
     }
     new PatternCheck(this, keys, flags.selection())
@@ -74,13 +74,13 @@ public final class Cp extends ClientCommand {
             isRemote(to) || to.equals(StandardOutput.NAME)
                 ? sources
                 : Stream.concat(sources.stream(), Stream.of(to)).toList());
-    if (at != null && !sources.stream().allMatch(ClientCommand::isRemote)) {
+    if (asOfTime != null && !sources.stream().allMatch(ClientCommand::isRemote)) {
       throw usageError("--at is for copies from the store.");
     }
-    if (places.stream().allMatch(ClientCommand::isRemote)) {
+    if (sourceAndTargetArguments.stream().allMatch(ClientCommand::isRemote)) {
       FailureLog failures = new FailureLog(messages());
       return new RemoteCopies(this, keys, flags, false)
-          .run(places, walker(keys, failures), failures);
+          .run(sourceAndTargetArguments, walker(keys, failures), failures);
     }
     if (sources.stream().anyMatch(from -> isRemote(from) == isRemote(to))) {
       throw usageError(
@@ -111,9 +111,9 @@ public final class Cp extends ClientCommand {
   }
 
   private RemoteKeys.Walker walker(RemoteKeys keys, FailureLog failures) {
-    return at == null
+    return asOfTime == null
         ? keys::walk
-        : new PastKeys(keys, at.time(context().clock())).walker(failures);
+        : new PastKeys(keys, asOfTime.time(context().clock())).walker(failures);
   }
 
   /**
@@ -121,10 +121,12 @@ public final class Cp extends ClientCommand {
    * at the time of {@code --at}.
    */
   private Call requestToPrint(RemoteKeys keys, String method, String source) throws IOException {
-    return at == null
+    return asOfTime == null
         ? Call.ofKey(method, source)
         : Call.ofVersion(
-            method, source, new PastKeys(keys, at.time(context().clock())).idOf(source));
+            method,
+            source,
+            new PastKeys(keys, asOfTime.time(context().clock())).versionIdOf(source));
   }
 
   private int download(RemoteKeys keys, String from, String to) throws IOException {
@@ -163,7 +165,9 @@ public final class Cp extends ClientCommand {
       }
       Sequence<Upload> uploads = plan.uploads();
       return transfer(
-          flags.selection().isDryRun() ? uploads : target.confirmed(uploads, Upload::key, failures),
+          flags.selection().isDryRun()
+              ? uploads
+              : target.confirmOverwrites(uploads, Upload::key, failures),
           failures);
     }
   }

@@ -45,8 +45,8 @@ public record Download(
   }
 
   /** Writes a value, and compares its digest at the end. */
-  public static void write(RemoteKeys keys, Call get, OutputStream out) throws IOException {
-    try (Value answer = keys.send(get)) {
+  public static void write(RemoteKeys keys, Call getCall, OutputStream out) throws IOException {
+    try (Value answer = keys.send(getCall)) {
       RemoteKeys.copy(answer, out);
     }
   }
@@ -72,7 +72,7 @@ public record Download(
 
   private boolean store() throws IOException {
     if (!isFolder(entry)) {
-      leftovers.removeBeside(file);
+      leftovers.removePartFilesBeside(file);
     }
     if (hasValue(file, entry)) {
       return false;
@@ -104,13 +104,13 @@ public record Download(
                 .equals(entry.digest());
   }
 
-  private void requireInside(Path top) throws IOException {
+  private void requireInside(Path targetDirectory) throws IOException {
     Path existing = file.toAbsolutePath();
     while (!Files.exists(existing)) {
       existing = existing.getParent();
     }
-    if (!existing.toRealPath().startsWith(top.toRealPath())) {
-      throw new CommandFailure("a link leads out of " + top + "; skipped");
+    if (!existing.toRealPath().startsWith(targetDirectory.toRealPath())) {
+      throw new CommandFailure("a link leads out of " + targetDirectory + "; skipped");
     }
   }
 

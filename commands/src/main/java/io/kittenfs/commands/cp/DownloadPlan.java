@@ -22,36 +22,37 @@ final class DownloadPlan implements Closeable {
 
   private final RemoteKeys keys;
   private final FailureLog failures;
-  private final String source;
+  private final String sourceKeyOrFolder;
   private final Path target;
   private final TargetFolder folder;
 
   /** Sorted so that keys which may mean the same file follow each other. */
-  private final SortedSpool<Found> found =
-      new SortedSpool<>(Found.class, Comparator.comparing(Found::folded));
+  private final SortedSpool<FoundKey> foundKeys =
+      new SortedSpool<>(FoundKey.class, Comparator.comparing(FoundKey::folded));
 
-  private final SortedSpool<RemoteKeys.Spooled> planned =
+  private final SortedSpool<RemoteKeys.JsonEntry> plannedKeys =
       new SortedSpool<>(
-          RemoteKeys.Spooled.class, Comparator.comparing(RemoteKeys.Spooled::key, KeyLookup.ORDER));
+          RemoteKeys.JsonEntry.class,
+          Comparator.comparing(RemoteKeys.JsonEntry::key, KeyLookup.ORDER));
 
   /** How many keys were listed, including the excluded ones. */
-  private long listed;
+  private long listedKeyCount;
 
   /** Whether the source is a single value. A key can have one and also be the folder of others. */
-  private boolean isFile;
+  private boolean isSingleObject;
 
   /**
-   * @param folded the name of the key's file, normalized by {@link TargetFolder#folded}
+   * @param folded the name of the key's file, normalized by {@link TargetFolder#foldedFileName}
    */
-  private record Found(String folded, RemoteKeys.Spooled value) {}
+  private record FoundKey(String folded, RemoteKeys.JsonEntry value) {}
 
   /**
-   * @param source a key or a folder
+   * @param sourceKeyOrFolder a key or a folder
    */
-  DownloadPlan(RemoteKeys keys, FailureLog failures, String source, Path target) {
+  DownloadPlan(RemoteKeys keys, FailureLog failures, String sourceKeyOrFolder, Path target) {
     this.keys = keys;
     this.failures = failures;
-    this.source = source;
+    this.sourceKeyOrFolder = sourceKeyOrFolder;
     this.target = target;
     this.folder = new TargetFolder(target);
   }
@@ -59,40 +60,51 @@ final class DownloadPlan implements Closeable {
   /**
    * The downloads. Call this once.
    *
-   * @param to the target as the user wrote it, because a final slash means a folder
+   * @param targetArgument the target as the user wrote it, because a final slash means a folder
    * @param isExcluded tests a whole key
    */
-  Sequence<Download> downloads(RemoteKeys.Walker values, String to, Predicate<String> isExcluded)
+  Sequence<Download> downloads(
+      RemoteKeys.Walker keyWalker, String targetArgument, Predicate<String> isExcluded)
       throws IOException {
-    values.walk(
-        source,
+    keyWalker.walk(
+        sourceKeyOrFolder,
         entry -> {
-          isFile = listed++ == 0 && entry.key().equals(source) && !Download.isFolder(entry);
+          isSingleObject =
+              listedKeyCount++ == 0
+                  && entry.key().equals(sourceKeyOrFolder)
+                  && !Download.isFolder(entry);
           if (!isExcluded.test(entry.key())) {
-            found.add(new Found(TargetFolder.folded(name(entry)), entry.spooled()));
+            foundKeys.add(
+                new FoundKey(
+                    TargetFolder.foldedFileName(relativePathOf(entry)), entry.toJsonEntry()));
           }
         });
-    if (listed == 0) {
-      throw CommandFailure.nothingUnder(source);
+    if (listedKeyCount == 0) {
+      throw CommandFailure.nothingUnder(sourceKeyOrFolder);
     }
     Leftovers leftovers = new Leftovers();
-    if (isFile
-        && !to.endsWith("/")
-        && !to.endsWith(target.getFileSystem().getSeparator())
+    if (isSingleObject
+        && !targetArgument.endsWith("/")
+        && !targetArgument.endsWith(target.getFileSystem().getSeparator())
         && !Files.isDirectory(target)) {
-      return found.map(
+      return foundKeys.map(
           it ->
               new Download(
                   keys, it.value().entry(), Optional.empty(), target, Optional.empty(), leftovers));
     }
     planFiles();
-    Optional<Path> root = isFile ? Optional.empty() : Optional.of(target);
-    return planned
-        .map(RemoteKeys.Spooled::entry)
+    Optional<Path> root = isSingleObject ? Optional.empty() : Optional.of(target);
+    return plannedKeys
+        .map(RemoteKeys.JsonEntry::entry)
         .map(
             it ->
                 new Download(
-                    keys, it, root, file(it).orElseThrow(), Optional.of(folder), leftovers));
+                    keys,
+                    it,
+                    root,
+                    targetFileOf(it).orElseThrow(),
+                    Optional.of(folder),
+                    leftovers));
   }
 
   /**
@@ -102,13 +114,13 @@ final class DownloadPlan implements Closeable {
   private void planFiles() throws IOException {
     AtomicReference<String> folded = new AtomicReference<>();
     Map<Path, String> keyOfFile = new HashMap<>();
-    found.forEach(
+    foundKeys.forEach(
         next -> {
           if (!next.folded().equals(folded.getAndSet(next.folded()))) {
             keyOfFile.clear();
           }
           String key = next.value().key();
-          Path file = file(next.value().entry()).orElse(null);
+          Path file = targetFileOf(next.value().entry()).orElse(null);
           if (file == null) {
             failures.add("kv:" + key, "cannot be a file below " + target);
           } else if (keyOfFile.putIfAbsent(file, key) != null) {
@@ -116,33 +128,35 @@ final class DownloadPlan implements Closeable {
                 "kv:" + key,
                 "will not overwrite " + file + ", which is copied from kv:" + keyOfFile.get(file));
           } else {
-            planned.add(next.value());
+            plannedKeys.add(next.value());
           }
         });
   }
 
   /** The name of a key's file or folder below the target. */
-  private String name(RemoteKeys.Entry entry) {
+  private String relativePathOf(RemoteKeys.Entry entry) {
     String key = entry.key();
     String name =
         key.substring(
-            key.equals(source) ? source.lastIndexOf('/') + 1 : RemoteKeys.folder(source).length());
+            key.equals(sourceKeyOrFolder)
+                ? sourceKeyOrFolder.lastIndexOf('/') + 1
+                : RemoteKeys.folder(sourceKeyOrFolder).length());
     return Download.isFolder(entry) && !name.isEmpty()
         ? name.substring(0, name.length() - 1)
         : name;
   }
 
   /** The file of a key; empty if the key cannot be a path. */
-  private Optional<Path> file(RemoteKeys.Entry entry) {
-    return Download.isFolder(entry) && entry.key().equals(RemoteKeys.folder(source))
+  private Optional<Path> targetFileOf(RemoteKeys.Entry entry) {
+    return Download.isFolder(entry) && entry.key().equals(RemoteKeys.folder(sourceKeyOrFolder))
         ? Optional.of(target)
-        : folder.fileFor(name(entry));
+        : folder.fileFor(relativePathOf(entry));
   }
 
   @Override
   public void close() throws IOException {
-    try (planned) {
-      found.close();
+    try (plannedKeys) {
+      foundKeys.close();
     }
   }
 }

@@ -15,7 +15,7 @@ final class Leftovers {
    * The folders that were cleared last. Downloads go from folder to folder, so older ones can be
    * forgotten.
    */
-  private final Set<Path> cleared =
+  private final Set<Path> clearedFolders =
       Collections.newSetFromMap(
           CacheBuilder.newBuilder().maximumSize(1_000).<Path, Boolean>build().asMap());
 
@@ -23,9 +23,9 @@ final class Leftovers {
    * Deletes the abandoned part files in the folder of this file, unless that was done already. Call
    * it before each write.
    */
-  synchronized void removeBeside(Path file) {
+  synchronized void removePartFilesBeside(Path file) {
     Path folder = file.toAbsolutePath().getParent();
-    if (folder != null && cleared.add(folder)) {
+    if (folder != null && clearedFolders.add(folder)) {
       PartFile.removeAbandoned(folder);
     }
   }

@@ -26,7 +26,7 @@ public final class Mv extends ClientCommand {
       hideParamSyntax = true,
       description =
           "A folder's objects go below TO. An object keeps its name if TO ends in a slash.")
-  private List<String> places;
+  private List<String> sourcesAndTarget;
 
   @Mixin private CopyFlags flags;
 
@@ -36,12 +36,12 @@ public final class Mv extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (!places.stream().allMatch(ClientCommand::isRemote)) {
+    if (!sourcesAndTarget.stream().allMatch(ClientCommand::isRemote)) {
       throw usageError("All arguments begin with kv:. For local files, use kittenfs cp.");
     }
     new PatternCheck(this, keys, flags.selection())
-        .requireRelativePatterns(places.subList(0, places.size() - 1));
+        .requireRelativePatterns(sourcesAndTarget.subList(0, sourcesAndTarget.size() - 1));
     return new RemoteCopies(this, keys, flags, true)
-        .run(places, keys::walk, new FailureLog(messages()));
+        .run(sourcesAndTarget, keys::walk, new FailureLog(messages()));
   }
 }

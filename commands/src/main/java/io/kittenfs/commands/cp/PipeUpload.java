@@ -35,12 +35,12 @@ final class PipeUpload implements Body {
    * pipe, and that end of input may arrive before the signal. Without the wait, truncated data
    * would be stored.
    */
-  private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
+  private static final Duration WAIT_FOR_INTERRUPT = Duration.ofMillis(500);
 
   private final InputStream input;
   private final Duration maxSilence;
   private final CountDownLatch interrupted;
-  private final byte[] first;
+  private final byte[] firstBlock;
   private volatile boolean hasConsumedInput;
 
   /** Waits for the first block, so that no request is open before the producer has written it. */
@@ -48,7 +48,7 @@ final class PipeUpload implements Body {
     this.input = input;
     this.maxSilence = maxSilence;
     this.interrupted = interrupted;
-    this.first = nextBlock();
+    this.firstBlock = nextBlock();
   }
 
   /** Stores all of a stream, or nothing. */
@@ -67,7 +67,7 @@ final class PipeUpload implements Body {
       if (length == BLOCK_BYTES) {
         return block;
       }
-      if (Uninterruptibles.awaitUninterruptibly(interrupted, SIGNAL_DELAY)) {
+      if (Uninterruptibles.awaitUninterruptibly(interrupted, WAIT_FOR_INTERRUPT)) {
         throw new InterruptedIOException("interrupted");
       }
       return Arrays.copyOf(block, length);
@@ -79,7 +79,7 @@ final class PipeUpload implements Body {
 
   @Override
   public long length() {
-    return first.length < BLOCK_BYTES ? first.length : -1;
+    return firstBlock.length < BLOCK_BYTES ? firstBlock.length : -1;
   }
 
   @Override
@@ -92,10 +92,11 @@ final class PipeUpload implements Body {
     ExecutorService reader =
         Executors.newSingleThreadExecutor(new ThreadFactoryBuilder().setDaemon(true).build());
     try {
-      byte[] held = first;
+      byte[] held = firstBlock;
       while (held.length == BLOCK_BYTES) {
         hasConsumedInput = true;
-        held = send(ByteBuffer.wrap(held), reader.submit(this::nextBlock), sink);
+        held =
+            sendBlockWhenNextArrives(ByteBuffer.wrap(held), reader.submit(this::nextBlock), sink);
       }
       sink.write(held);
     } finally {
@@ -104,15 +105,17 @@ final class PipeUpload implements Body {
   }
 
   /** Sends a block once the next one has arrived, and returns the next one. */
-  private byte[] send(ByteBuffer held, Future<byte[]> next, OutputStream sink) throws IOException {
+  private byte[] sendBlockWhenNextArrives(
+      ByteBuffer heldBackBlock, Future<byte[]> followingBlock, OutputStream sink)
+      throws IOException {
     while (true) {
       try {
-        byte[] block = Uninterruptibles.getUninterruptibly(next, maxSilence);
-        sink.write(held.array(), held.position(), held.remaining());
+        byte[] block = Uninterruptibles.getUninterruptibly(followingBlock, maxSilence);
+        sink.write(heldBackBlock.array(), heldBackBlock.position(), heldBackBlock.remaining());
         return block;
       } catch (TimeoutException e) {
-        if (held.hasRemaining()) {
-          sink.write(held.get());
+        if (heldBackBlock.hasRemaining()) {
+          sink.write(heldBackBlock.get());
           sink.flush();
         }
       } catch (ExecutionException e) {

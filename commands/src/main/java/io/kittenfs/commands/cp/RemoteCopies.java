@@ -27,10 +27,14 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
   private static final Duration MIN_LIFECYCLE_AGE = Duration.ofDays(1);
 
   /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
-  int run(List<String> places, RemoteKeys.Walker values, FailureLog failures) throws IOException {
+  int run(List<String> sourcesAndTarget, RemoteKeys.Walker keyWalker, FailureLog failures)
+      throws IOException {
     List<String> sources =
-        places.subList(0, places.size() - 1).stream().map(command::keyOrFolder).toList();
-    TargetKeys target = TargetKeys.of(command, keys, Iterables.getLast(places), flags.isSure());
+        sourcesAndTarget.subList(0, sourcesAndTarget.size() - 1).stream()
+            .map(command::keyOrFolder)
+            .toList();
+    TargetKeys target =
+        TargetKeys.of(command, keys, Iterables.getLast(sourcesAndTarget), flags.isSure());
     if (sources.size() > 1 && !target.isFolder()) {
       throw command.usageError("For several objects, end TO with a slash: kv:" + target.to() + "/");
     }
@@ -38,19 +42,20 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
       throw command.usageError(
           "kv: is the top of the store; is a variable empty? If you mean it, add --yes.");
     }
-    try (SortedSpool<Planned> plan =
-        new SortedSpool<>(Planned.class, Comparator.comparing(Planned::target, KeyLookup.ORDER))) {
-      Set<String> folders = plan(values, sources, target, plan, failures);
+    try (SortedSpool<PlannedCopy> plan =
+        new SortedSpool<>(
+            PlannedCopy.class, Comparator.comparing(PlannedCopy::target, KeyLookup.ORDER))) {
+      Set<String> folders = plan(keyWalker, sources, target, plan, failures);
       Sequence<RemoteCopy> copies =
           plan.map(it -> new RemoteCopy(keys, it.source().entry(), it.target(), isMove));
       requireDistinct(copies);
-      copies.forEach(copy -> requireOutside(copy, folders));
+      copies.forEach(copy -> requireTargetOutside(copy, folders));
       if (folders.isEmpty()) {
         target.requireNoFolderOfThatName();
       }
       return flags.selection().isDryRun()
           ? Transfers.dryRun(command, isMove ? "move" : "copy", copies, failures)
-          : run(target.confirmed(copies, RemoteCopy::target, failures), failures);
+          : run(target.confirmOverwrites(copies, RemoteCopy::target, failures), failures);
     }
   }
 
@@ -58,25 +63,25 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
     int exitCode =
         new Transfers(command.messages(), failures, isMove ? "moved" : "copied").run(copies);
     if (isMove) {
-      warnOfOldValues(copies);
+      warnOfLifecycleDeletion(copies);
     }
     return exitCode;
   }
 
-  private record Planned(RemoteKeys.Spooled source, String target) {}
+  private record PlannedCopy(RemoteKeys.JsonEntry source, String target) {}
 
   /** Fills the plan, and returns the sources that are folders. */
   private Set<String> plan(
-      RemoteKeys.Walker values,
+      RemoteKeys.Walker keyWalker,
       List<String> sources,
       TargetKeys target,
-      SortedSpool<Planned> plan,
+      SortedSpool<PlannedCopy> plan,
       FailureLog failures)
       throws IOException {
     Set<String> folders = new HashSet<>();
     for (String from : sources) {
       LongAdder found = new LongAdder();
-      values.walk(
+      keyWalker.walk(
           from,
           entry -> {
             found.increment();
@@ -85,7 +90,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
             }
             if (!isLeftOut(entry.key(), from)) {
               String to = target(entry.key(), from, target.to(), sources.size() > 1);
-              plan.add(new Planned(entry.spooled(), to));
+              plan.add(new PlannedCopy(entry.toJsonEntry(), to));
             }
           });
       if (found.sum() == 0) {
@@ -103,33 +108,35 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
    * Whether a key is skipped because it is excluded. A copy also skips the internal state key of
    * {@code kittenfs mirror}, so that the copied folder is not mistaken for a mirror's target.
    */
-  private boolean isLeftOut(String key, String from) {
-    return flags.selection().excludes(key, from)
-        || (!isMove && !key.equals(from) && InternalKeys.isMirrorState(Key.of(key)));
+  private boolean isLeftOut(String key, String sourceKeyOrFolder) {
+    return flags.selection().excludes(key, sourceKeyOrFolder)
+        || (!isMove && !key.equals(sourceKeyOrFolder) && InternalKeys.isMirrorState(Key.of(key)));
   }
 
   /** The key to which a key is copied. As for uploads, a single folder does not keep its name. */
-  private static String target(String key, String from, String to, boolean isOneOfSeveral) {
-    boolean isFile = !key.startsWith(RemoteKeys.folder(from));
-    if (isFile && !to.equals(RemoteKeys.folder(to))) {
-      return to;
+  private static String target(
+      String key, String sourceKeyOrFolder, String targetKeyOrFolder, boolean hasSeveralSources) {
+    boolean isFile = !key.startsWith(RemoteKeys.folder(sourceKeyOrFolder));
+    if (isFile && !targetKeyOrFolder.equals(RemoteKeys.folder(targetKeyOrFolder))) {
+      return targetKeyOrFolder;
     }
     int start =
-        isFile || isOneOfSeveral
-            ? from.lastIndexOf('/', from.length() - 2) + 1
-            : RemoteKeys.folder(from).length();
-    return RemoteKeys.folder(to) + key.substring(start);
+        isFile || hasSeveralSources
+            ? sourceKeyOrFolder.lastIndexOf('/', sourceKeyOrFolder.length() - 2) + 1
+            : RemoteKeys.folder(sourceKeyOrFolder).length();
+    return RemoteKeys.folder(targetKeyOrFolder) + key.substring(start);
   }
 
   /** The use of a key as a source, or as a target. */
-  private record Use(String key, boolean isTarget) {}
+  private record SourceOrTargetKey(String key, boolean isTarget) {}
 
   private static void requireDistinct(Sequence<RemoteCopy> copies) throws IOException {
-    try (SortedSpool<Use> uses = new SortedSpool<>(Use.class, Comparator.comparing(Use::key))) {
+    try (SortedSpool<SourceOrTargetKey> uses =
+        new SortedSpool<>(SourceOrTargetKey.class, Comparator.comparing(SourceOrTargetKey::key))) {
       // Add the sources first. The sort is stable, so a target then comes after any source with
       // the same key.
-      copies.forEach(copy -> uses.add(new Use(copy.source().key(), false)));
-      copies.forEach(copy -> uses.add(new Use(copy.target(), true)));
+      copies.forEach(copy -> uses.add(new SourceOrTargetKey(copy.source().key(), false)));
+      copies.forEach(copy -> uses.add(new SourceOrTargetKey(copy.target(), true)));
       AtomicReference<String> last = new AtomicReference<>();
       uses.forEach(
           use -> {
@@ -147,8 +154,8 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
    * Refuses a target inside a source folder, because a second run would copy the results of the
    * first.
    */
-  private void requireOutside(RemoteCopy copy, Set<String> folders) {
-    for (String folder : folders) {
+  private void requireTargetOutside(RemoteCopy copy, Set<String> sourceFolders) {
+    for (String folder : sourceFolders) {
       if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
         throw command.usageError(
             ClientCommand.printable(
@@ -162,7 +169,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
    * Warns that a lifecycle rule may delete old values at their new place. Only an admin can read
    * the rules, so it warns wherever one might apply.
    */
-  private void warnOfOldValues(Sequence<RemoteCopy> moves) throws IOException {
+  private void warnOfLifecycleDeletion(Sequence<RemoteCopy> moves) throws IOException {
     Instant limit = command.context().clock().instant().minus(MIN_LIFECYCLE_AGE);
     AtomicReference<Instant> oldest = new AtomicReference<>(limit);
     moves

@@ -54,30 +54,30 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
    * out of undo.
    */
   private boolean copyIfMissing() throws IOException {
-    Optional<Present> present = currentTarget();
+    Optional<ExistingTarget> present = currentTarget();
     if (isAlreadyCopied(present)) {
       return false;
     }
     GivenTimes times = isMove ? source.times() : GivenTimes.NONE;
     // The undo of a folder restores only older values, so the time of a key must not go back.
     boolean wouldGoBack =
-        times.modified().isPresent() && present.isPresent() && !isOlder(present.get());
+        times.modified().isPresent() && present.isPresent() && !isOlderThanSource(present.get());
     copy(wouldGoBack ? times.withoutModified() : times);
     return true;
   }
 
   /** The target as a HEAD shows it. Its times have whole seconds. */
-  private record Present(
+  private record ExistingTarget(
       String digest, Map<String, String> fields, Instant modified, Optional<Instant> expires) {}
 
   /**
    * Reads the current metadata of the target key. Empty if the key does not exist, or if the token
    * may not read it.
    */
-  private Optional<Present> currentTarget() throws IOException {
+  private Optional<ExistingTarget> currentTarget() throws IOException {
     try (Value head = keys.send("HEAD", target)) {
       return Optional.of(
-          new Present(
+          new ExistingTarget(
               head.header(ValueHeaders.DIGEST).orElse(""),
               StoredFields.of(head),
               head.modifiedAt(),
@@ -92,30 +92,30 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
     }
   }
 
-  private boolean isOlder(Present present) throws IOException {
+  private boolean isOlderThanSource(ExistingTarget existingTarget) throws IOException {
     Instant limit = source.times().modified().orElseThrow();
-    if (!present.modified().equals(inSeconds(limit))) {
-      return present.modified().isBefore(limit);
+    if (!existingTarget.modified().equals(truncatedToSeconds(limit))) {
+      return existingTarget.modified().isBefore(limit);
     }
     // The seconds are equal, and a HEAD shows nothing finer. Get the milliseconds from a listing.
     return keys.find(target).flatMap(it -> it.times().modified()).map(limit::isAfter).orElse(true);
   }
 
-  private static Instant inSeconds(Instant time) {
+  private static Instant truncatedToSeconds(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private boolean isAlreadyCopied(Optional<Present> present) throws IOException {
+  private boolean isAlreadyCopied(Optional<ExistingTarget> existingTarget) throws IOException {
     Optional<Instant> expires = isMove ? source.times().expires() : Optional.empty();
-    return present.isPresent()
-        && source.hasDigest(present.get().digest())
-        && present.get().expires().equals(expires.map(RemoteCopy::inSeconds))
-        && present.get().fields().equals(fieldsOfSource())
-        && (!isMove || isListed());
+    return existingTarget.isPresent()
+        && source.hasDigest(existingTarget.get().digest())
+        && existingTarget.get().expires().equals(expires.map(RemoteCopy::truncatedToSeconds))
+        && existingTarget.get().fields().equals(fieldsOfSource())
+        && (!isMove || isConfirmedByListing());
   }
 
   /** Confirms the copy by a list before its source is deleted; a proxy may cache a HEAD. */
-  private boolean isListed() throws IOException {
+  private boolean isConfirmedByListing() throws IOException {
     return keys.find(target)
         .filter(it -> it.digest().equals(source.digest()))
         .filter(it -> it.times().expires().equals(source.times().expires()))

@@ -80,7 +80,9 @@ public final class TargetFile {
 
   /** Replaces a file in one step, unless that would change its links or its owner. */
   private static boolean tryToRename(PartFile part, Path file) throws IOException {
-    if (Files.isSymbolicLink(file) || hasHardLinks(file) || !tryToCopyAccess(file, part.path())) {
+    if (Files.isSymbolicLink(file)
+        || hasHardLinks(file)
+        || !tryToCopyPermissionsAndOwner(file, part.path())) {
       return false;
     }
     try {
@@ -97,7 +99,7 @@ public final class TargetFile {
   }
 
   /** Gives a file the mode, group and owner of another; false if it did not get all. */
-  public static boolean tryToCopyAccess(Path from, Path to) throws IOException {
+  public static boolean tryToCopyPermissionsAndOwner(Path from, Path to) throws IOException {
     if (!hasUnixAttributes(from)) {
       return false;
     }

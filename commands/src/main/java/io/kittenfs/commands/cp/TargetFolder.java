@@ -31,7 +31,7 @@ public final class TargetFolder {
           "(?is)(CON|PRN|AUX|NUL|CONIN\\$|CONOUT\\$|(COM|LPT)[0-9¹²³]) *(\\..*)?|.*[. ]");
 
   /** Writes a file, and returns whether that was needed. */
-  public interface Write {
+  public interface FileWrite {
     boolean run() throws IOException;
   }
 
@@ -44,9 +44,9 @@ public final class TargetFolder {
   }
 
   /** The file with this relative name; empty if no file can have it. */
-  public Optional<Path> fileFor(String name) {
+  public Optional<Path> fileFor(String relativePath) {
     Path file = root;
-    for (String part : Splitter.on('/').split(name)) {
+    for (String part : Splitter.on('/').split(relativePath)) {
       if (!isFileName(part)) {
         return Optional.empty();
       }
@@ -55,17 +55,17 @@ public final class TargetFolder {
     return Optional.of(file);
   }
 
-  private boolean isFileName(String part) {
+  private boolean isFileName(String pathSegment) {
     boolean isWindows = root.getFileSystem().getSeparator().equals("\\");
-    if (List.of("", ".", "..").contains(part)
-        || (isWindows && SPECIAL_ON_WINDOWS.matcher(part).matches())) {
+    if (List.of("", ".", "..").contains(pathSegment)
+        || (isWindows && SPECIAL_ON_WINDOWS.matcher(pathSegment).matches())) {
       return false;
     }
     try {
-      Path name = root.getFileSystem().getPath(part);
+      Path name = root.getFileSystem().getPath(pathSegment);
       return name.getRoot() == null
           && name.getNameCount() == 1
-          && name.toString().equals(part)
+          && name.toString().equals(pathSegment)
           && !PartFile.isPartFile(name);
     } catch (InvalidPathException e) {
       return false;
@@ -86,14 +86,14 @@ public final class TargetFolder {
    * Creates the folders between the root and a result of {@link #fileFor}, and runs the write.
    * Writes of names that may mean the same file never run at the same time.
    */
-  public boolean write(Path file, Write write) throws IOException {
-    Lock lock = locks.get(folded(file.toString()));
+  public boolean write(Path file, FileWrite write) throws IOException {
+    Lock lock = locks.get(foldedFileName(file.toString()));
     lock.lock();
     try {
       NodeDirectories.requireOutside(file);
       if (!isRoot(file)) {
         create(file.getParent());
-        requireOwnName(file);
+        requireNoNameCollision(file);
       }
       boolean isWritten = write.run();
       // On Linux, exFAT drops a final dot without an error.
@@ -131,7 +131,7 @@ public final class TargetFolder {
         throw e;
       }
     }
-    requireOwnName(folder);
+    requireNoNameCollision(folder);
   }
 
   private boolean isRoot(Path path) {
@@ -139,14 +139,14 @@ public final class TargetFolder {
   }
 
   /** A text that is the same for all names that a file system may treat as equal. */
-  static String folded(String name) {
+  static String foldedFileName(String name) {
     return CharMatcher.anyOf(". ")
         .removeFrom(Normalizer.normalize(name, Normalizer.Form.NFD))
         .toUpperCase(Locale.ROOT)
         .toLowerCase(Locale.ROOT);
   }
 
-  private static void requireOwnName(Path file) throws IOException {
+  private static void requireNoNameCollision(Path file) throws IOException {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !hasExactName(file)) {
       throw new CommandFailure(
           "the file system takes " + file + " for another name, which is there already");
@@ -157,7 +157,7 @@ public final class TargetFolder {
   private static boolean hasExactName(Path file) throws IOException {
     String name = file.getFileName().toString();
     if (Files.isSymbolicLink(file)) {
-      return isListed(file);
+      return isInParentListing(file);
     }
     if (!realName(file).equals(name)) {
       return false;
@@ -173,7 +173,7 @@ public final class TargetFolder {
       if (!other.equals(name) && !other.isEmpty()) {
         Path twin = file.resolveSibling(other);
         if (Files.exists(twin) && !realName(twin).equals(name) && Files.isSameFile(twin, file)) {
-          return isListed(file);
+          return isInParentListing(file);
         }
       }
     }
@@ -184,7 +184,7 @@ public final class TargetFolder {
     return String.valueOf(file.toRealPath().getFileName());
   }
 
-  private static boolean isListed(Path file) throws IOException {
+  private static boolean isInParentListing(Path file) throws IOException {
     String name = file.getFileName().toString();
     try (DirectoryStream<Path> all = Files.newDirectoryStream(file.toAbsolutePath().getParent())) {
       return Streams.stream(all).anyMatch(it -> it.getFileName().toString().equals(name));

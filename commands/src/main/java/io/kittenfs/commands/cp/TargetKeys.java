@@ -25,16 +25,18 @@ import java.util.function.Predicate;
  */
 record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isSure) {
   /** Reads an argument; {@code kv:} alone is the top level. */
-  static TargetKeys of(ClientCommand command, RemoteKeys keys, String place, boolean isSure)
+  static TargetKeys of(
+      ClientCommand command, RemoteKeys keys, String targetArgument, boolean skipsConfirmation)
       throws IOException {
-    String to = ClientCommand.key(place).isEmpty() ? "" : command.keyOrFolder(place);
-    if (to.startsWith("//") && !isSure) {
+    String to =
+        ClientCommand.key(targetArgument).isEmpty() ? "" : command.keyOrFolder(targetArgument);
+    if (to.startsWith("//") && !skipsConfirmation) {
       throw command.usageError("Write kv:KEY without //. For keys that do begin so, add --yes.");
     }
-    if (!isSure) {
-      command.requireNoEmptyName(keys, to);
+    if (!skipsConfirmation) {
+      command.requireNoEmptyFolderName(keys, to);
     }
-    return new TargetKeys(command, keys, to, isSure);
+    return new TargetKeys(command, keys, to, skipsConfirmation);
   }
 
   /**
@@ -68,47 +70,49 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
    * may run; the others have failed.
    *
    * @param transfers in the order of the keys that they write
-   * @param target the key that a transfer writes
+   * @param targetKeyOf the key that a transfer writes
    */
-  <T extends Transfers.Transfer> Sequence<T> confirmed(
-      Sequence<T> transfers, Function<T, String> target, FailureLog failures) throws IOException {
+  <T extends Transfers.Transfer> Sequence<T> confirmOverwrites(
+      Sequence<T> transfers, Function<T, String> targetKeyOf, FailureLog failures)
+      throws IOException {
     if (isSure) {
       return transfers;
     }
-    Losses losses = losses(transfers, target);
-    if (losses.positions.isEmpty()
+    IrreversibleOverwrites losses = irreversibleOverwrites(transfers, targetKeyOf);
+    if (losses.transferPositions.isEmpty()
         || command.isConfirmed(
             "Overwrite %,d objects that undo cannot bring back, such as kv:%s?"
                 .formatted(
-                    losses.positions.cardinality(), ClientCommand.printable(losses.first)))) {
+                    losses.transferPositions.cardinality(),
+                    ClientCommand.printable(losses.firstKey)))) {
       return transfers;
     }
-    atPositions(transfers, losses.positions::get)
+    atPositions(transfers, losses.transferPositions::get)
         .forEach(
             transfer ->
                 failures.add(
-                    "kv:" + target.apply(transfer),
+                    "kv:" + targetKeyOf.apply(transfer),
                     "not overwritten, because undo could not bring it back. Add --yes."));
-    return atPositions(transfers, position -> !losses.positions.get(position));
+    return atPositions(transfers, position -> !losses.transferPositions.get(position));
   }
 
   /**
    * The transfers that would overwrite values that undo cannot bring back: a bit for each, and the
    * key of the first.
    */
-  private static final class Losses {
-    private final BitSet positions = new BitSet();
-    private String first = "";
+  private static final class IrreversibleOverwrites {
+    private final BitSet transferPositions = new BitSet();
+    private String firstKey = "";
   }
 
-  private <T extends Transfers.Transfer> Losses losses(
-      Sequence<T> transfers, Function<T, String> target) throws IOException {
-    Losses losses = new Losses();
+  private <T extends Transfers.Transfer> IrreversibleOverwrites irreversibleOverwrites(
+      Sequence<T> transfers, Function<T, String> targetKeyOf) throws IOException {
+    IrreversibleOverwrites losses = new IrreversibleOverwrites();
     AtomicReference<String> prefix = new AtomicReference<>();
     // A key that the user has named itself is overwritten without a question.
     Predicate<String> isBelow = key -> !key.equals(to);
     transfers
-        .map(target)
+        .map(targetKeyOf)
         .filter(isBelow)
         .forEach(
             key ->
@@ -116,15 +120,16 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     if (prefix.get() == null) {
       return losses;
     }
-    KeyVersions.KeyPredicate isUnprotected = new KeyVersions(keys).isUnprotected(prefix.get());
+    KeyVersions.KeyPredicate isUnprotected =
+        new KeyVersions(keys).lacksUndoProtection(prefix.get());
     AtomicInteger next = new AtomicInteger();
     transfers.forEach(
         transfer -> {
           int position = next.getAndIncrement();
-          String key = target.apply(transfer);
+          String key = targetKeyOf.apply(transfer);
           if (isBelow.test(key) && isUnprotected.holdsFor(key) && transfer.isNeeded()) {
-            losses.first = losses.positions.isEmpty() ? key : losses.first;
-            losses.positions.set(position);
+            losses.firstKey = losses.transferPositions.isEmpty() ? key : losses.firstKey;
+            losses.transferPositions.set(position);
           }
         });
     return losses;

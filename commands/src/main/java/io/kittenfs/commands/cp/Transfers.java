@@ -20,15 +20,15 @@ final class Transfers {
   private static final int PARALLELISM = 8;
 
   private final PrintWriter messages;
-  private final AtomicInteger copied = new AtomicInteger();
-  private final AtomicInteger alreadyPresent = new AtomicInteger();
-  private final AtomicInteger skipped = new AtomicInteger();
+  private final AtomicInteger copiedCount = new AtomicInteger();
+  private final AtomicInteger alreadyPresentCount = new AtomicInteger();
+  private final AtomicInteger skippedCount = new AtomicInteger();
 
   private final FailureLog failures;
-  private final String verb;
+  private final String summaryVerb;
 
-  Transfers(PrintWriter messages, FailureLog failures, String verb) {
-    this.verb = verb;
+  Transfers(PrintWriter messages, FailureLog failures, String summaryVerb) {
+    this.summaryVerb = summaryVerb;
     this.failures = failures;
     this.messages = messages;
   }
@@ -60,11 +60,11 @@ final class Transfers {
     }
     messages.printf(
         "%,d %s, %,d there already, %,d failed%n",
-        copied.get(), verb, alreadyPresent.get(), failures.count());
-    if (skipped.get() > 0) {
-      messages.printf("Stopped: %,d more were not tried.%n", skipped.get());
+        copiedCount.get(), summaryVerb, alreadyPresentCount.get(), failures.count());
+    if (skippedCount.get() > 0) {
+      messages.printf("Stopped: %,d more were not tried.%n", skippedCount.get());
     }
-    return copied.get() > 0
+    return copiedCount.get() > 0
         ? CommandFailure.exitCodeAfterChanges(failures.exitCode())
         : failures.exitCode();
   }
@@ -94,11 +94,11 @@ final class Transfers {
    * discarded, and it gets a fixed width so that the library does not look for a terminal to
    * measure.
    */
-  private static ProgressBar progress(long bytes) {
+  private static ProgressBar progress(long totalBytes) {
     ProgressBarBuilder progress =
         new ProgressBarBuilder()
             .setTaskName("copy")
-            .setInitialMax(bytes)
+            .setInitialMax(totalBytes)
             .setUnit(" MB", 1_000_000)
             .showSpeed();
     return Ansi.AUTO.enabled()
@@ -108,7 +108,8 @@ final class Transfers {
 
   private void run(Transfer transfer, ProgressBar progress) {
     try {
-      (failures.isStopped() ? skipped : transfer.run() ? copied : alreadyPresent).incrementAndGet();
+      (failures.isStopped() ? skippedCount : transfer.run() ? copiedCount : alreadyPresentCount)
+          .incrementAndGet();
     } catch (IOException | RuntimeException | Error e) {
       failures.addFromTask(transfer.name(), e);
     } finally {

@@ -33,13 +33,13 @@ final class UploadPlan implements Closeable {
   private final Selection selection;
   private final FailureLog failures;
   private final List<Source> sources = new ArrayList<>();
-  private final SortedSpool<File> found = byKey();
-  private final SortedSpool<File> planned = byKey();
+  private final SortedSpool<FileToUpload> foundFiles = newSpoolSortedByKey();
+  private final SortedSpool<FileToUpload> plannedFiles = newSpoolSortedByKey();
 
   /**
    * The common prefix of the keys of all files that the user has named; null while there are none.
    */
-  private String prefixOfFiles;
+  private String commonKeyPrefixOfNamedFiles;
 
   /**
    * A file or folder that the user has named.
@@ -52,7 +52,7 @@ final class UploadPlan implements Closeable {
    * @param source its position among the sources
    * @param there what the cluster has under the key; null for nothing
    */
-  private record File(String key, int source, long size, RemoteKeys.Spooled there) {}
+  private record FileToUpload(String key, int source, long size, RemoteKeys.JsonEntry there) {}
 
   UploadPlan(RemoteKeys keys, Selection selection, FailureLog failures) {
     this.selection = selection;
@@ -60,22 +60,28 @@ final class UploadPlan implements Closeable {
     this.failures = failures;
   }
 
-  private static SortedSpool<File> byKey() {
-    return new SortedSpool<>(File.class, Comparator.comparing(File::key, KeyLookup.ORDER));
+  private static SortedSpool<FileToUpload> newSpoolSortedByKey() {
+    return new SortedSpool<>(
+        FileToUpload.class, Comparator.comparing(FileToUpload::key, KeyLookup.ORDER));
   }
 
   /** Adds a file or folder that the user has named. It may also be a link, a pipe or a device. */
-  void add(Path source, String target) throws IOException {
+  void add(Path source, String targetKeyOrFolder) throws IOException {
     if (!Files.exists(source)) {
       throw new CommandFailure(source + " does not exist.", CommandFailure.NOT_FOUND);
     }
     if (Files.isDirectory(source)) {
-      sources.add(new Source(source, Optional.of(RemoteKeys.folder(target))));
-      addFolder(source, RemoteKeys.folder(target), "");
+      sources.add(new Source(source, Optional.of(RemoteKeys.folder(targetKeyOrFolder))));
+      addFolder(source, RemoteKeys.folder(targetKeyOrFolder), "");
     } else if (!selection.excludes(source.getFileName().toString())) {
       String key =
-          target.equals(RemoteKeys.folder(target)) ? target + source.getFileName() : target;
-      prefixOfFiles = prefixOfFiles == null ? key : Strings.commonPrefix(prefixOfFiles, key);
+          targetKeyOrFolder.equals(RemoteKeys.folder(targetKeyOrFolder))
+              ? targetKeyOrFolder + source.getFileName()
+              : targetKeyOrFolder;
+      commonKeyPrefixOfNamedFiles =
+          commonKeyPrefixOfNamedFiles == null
+              ? key
+              : Strings.commonPrefix(commonKeyPrefixOfNamedFiles, key);
       sources.add(new Source(source, Optional.empty()));
       addFile(source, key);
     }
@@ -84,13 +90,13 @@ final class UploadPlan implements Closeable {
   /**
    * Adds the files of a folder, but not those in which commands keep their own state.
    *
-   * @param top the prefix for the folder that the user has named
-   * @param below the path from there to this folder, with a final slash unless it is empty
+   * @param keyPrefix the prefix for the folder that the user has named
+   * @param relativePath the path from there to this folder, with a final slash unless it is empty
    */
-  private void addFolder(Path folder, String top, String below) {
+  private void addFolder(Path folder, String keyPrefix, String relativePath) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {
-        addEntry(file, top, below + file.getFileName());
+        addEntry(file, keyPrefix, relativePath + file.getFileName());
       }
     } catch (IOException e) {
       failures.add(folder.toString(), e);
@@ -99,25 +105,25 @@ final class UploadPlan implements Closeable {
     }
   }
 
-  private void addEntry(Path file, String top, String name) {
+  private void addEntry(Path file, String keyPrefix, String relativePath) {
     boolean isFolder = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
-    if (selection.excludes(isFolder ? name + "/" : name)) {
+    if (selection.excludes(isFolder ? relativePath + "/" : relativePath)) {
       return;
     }
     if (!file.getFileSystem().getPath(file.toString()).equals(file)) {
       failures.add(file.toString(), "the name is not valid UTF-8; skipped. Rename it.");
     } else if (isFolder) {
-      addFolder(file, top, name + "/");
+      addFolder(file, keyPrefix, relativePath + "/");
     } else if (!Files.isRegularFile(file)) {
       failures.add(file.toString(), "neither a file nor a folder; skipped");
-    } else if (!TargetFile.isUnfinished(file) && !file.endsWith(InternalKeys.MIRROR_STATE)) {
-      addFile(file, top + name);
+    } else if (!TargetFile.isUnfinished(file) && !file.endsWith(InternalKeys.MIRROR_STATE_NAME)) {
+      addFile(file, keyPrefix + relativePath);
     }
   }
 
   private void addFile(Path file, String key) {
     try {
-      found.add(new File(key, sources.size() - 1, Files.size(file), null));
+      foundFiles.add(new FileToUpload(key, sources.size() - 1, Files.size(file), null));
     } catch (IOException e) {
       failures.add(file.toString(), e);
     }
@@ -135,23 +141,24 @@ final class UploadPlan implements Closeable {
             .concurrencyLevel(1)
             .maximumSize(2)
             .build(CacheLoader.from(new KeyVersions(keys)::lookUpPresent));
-    AtomicReference<File> last = new AtomicReference<>();
-    found.forEach(
+    AtomicReference<FileToUpload> last = new AtomicReference<>();
+    foundFiles.forEach(
         file -> {
           if (last.get() != null && last.get().key().equals(file.key())) {
             refuseDuplicateKey(last.get(), file);
             return;
           }
           last.set(file);
-          String prefix = sources.get(file.source()).top().orElse(prefixOfFiles);
-          Optional<RemoteKeys.Spooled> there =
+          String prefix = sources.get(file.source()).top().orElse(commonKeyPrefixOfNamedFiles);
+          Optional<RemoteKeys.JsonEntry> there =
               lookups
                   .getUnchecked(prefix)
                   .findIfAllowed(file.key())
-                  .map(it -> RemoteKeys.entry(it).spooled());
-          planned.add(new File(file.key(), file.source(), file.size(), there.orElse(null)));
+                  .map(it -> RemoteKeys.entry(it).toJsonEntry());
+          plannedFiles.add(
+              new FileToUpload(file.key(), file.source(), file.size(), there.orElse(null)));
         });
-    return planned.map(
+    return plannedFiles.map(
         file ->
             new Upload(
                 keys,
@@ -161,7 +168,7 @@ final class UploadPlan implements Closeable {
                 file.there() == null ? null : file.there().entry()));
   }
 
-  private void refuseDuplicateKey(File first, File second) {
+  private void refuseDuplicateKey(FileToUpload first, FileToUpload second) {
     try {
       if (!Files.isSameFile(path(first), path(second))) {
         throw new CommandFailure(
@@ -172,7 +179,7 @@ final class UploadPlan implements Closeable {
     }
   }
 
-  private Path path(File file) {
+  private Path path(FileToUpload file) {
     Source source = sources.get(file.source());
     return source
         .top()
@@ -182,8 +189,8 @@ final class UploadPlan implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (planned) {
-      found.close();
+    try (plannedFiles) {
+      foundFiles.close();
     }
   }
 }

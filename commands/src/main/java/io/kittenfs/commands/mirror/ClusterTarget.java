@@ -24,21 +24,21 @@ import java.util.Optional;
  */
 final class ClusterTarget implements MirrorTarget {
   private final RemoteKeys source;
-  private final RemoteKeys keys;
+  private final RemoteKeys targetKeys;
   private final String prefix;
 
   /** Whether the token may set times of modification; null until the cluster was asked. */
-  private Boolean setsModified;
+  private Boolean maySetModifiedTime;
 
   /**
    * The header fields with which a write of the state fails if the state has changed since it was
    * last read.
    */
-  private Map<String, String> stateCondition = Map.of();
+  private Map<String, String> stateWritePreconditions = Map.of();
 
-  ClusterTarget(RemoteKeys source, RemoteKeys keys, String prefix) {
+  ClusterTarget(RemoteKeys source, RemoteKeys targetKeys, String prefix) {
     this.source = source;
-    this.keys = keys;
+    this.targetKeys = targetKeys;
     this.prefix = prefix;
   }
 
@@ -76,13 +76,14 @@ final class ClusterTarget implements MirrorTarget {
     if (!isKey(key)) {
       throw new CommandFailure("its key in the copy must have 1 to " + Key.MAX_BYTES + " bytes");
     }
-    boolean withModified = setsModified();
+    boolean withModified = maySetModifiedTime();
     Optional<Value> present = head(key);
     if (present
         .filter(it -> entry.hasDigest(it.header(ValueHeaders.DIGEST).orElse("")))
         .isPresent()) {
       try (Value wanted = source.send("HEAD", entry.key())) {
-        return fields(wanted, withModified).equals(fields(present.get(), withModified));
+        return fieldsToCompare(wanted, withModified)
+            .equals(fieldsToCompare(present.get(), withModified));
       }
     }
     return false;
@@ -94,17 +95,17 @@ final class ClusterTarget implements MirrorTarget {
       return false;
     }
     try (Value value = source.send("GET", entry.key())) {
-      StoredFields.requireTags(field -> value.header(field).orElse(null));
+      StoredFields.requireTagsNotWithheld(field -> value.header(field).orElse(null));
       // Prefer the times of the feed, which have milliseconds, unless the key has changed since.
       GivenTimes times =
           entry.etag().equals(value.header("ETag").orElse(""))
               ? entry.times()
               : new GivenTimes(
                   value.header("Last-Modified").map(any -> value.modifiedAt()), value.expiresAt());
-      Body body = new Relay(value);
+      Body body = new PassThroughBody(value);
       Map<String, String> headers = StoredFields.putHeaders(StoredFields.of(value), body.length());
       headers.put(ValueHeaders.DIGEST, value.header(ValueHeaders.DIGEST).orElse(""));
-      put(prefix + name, body, headers, setsModified() ? times : times.withoutModified());
+      put(prefix + name, body, headers, maySetModifiedTime() ? times : times.withoutModified());
       return true;
     }
   }
@@ -113,23 +114,24 @@ final class ClusterTarget implements MirrorTarget {
     return !text.isEmpty() && text.getBytes(StandardCharsets.UTF_8).length <= Key.MAX_BYTES;
   }
 
-  private synchronized boolean setsModified() throws IOException {
-    if (setsModified == null) {
-      setsModified = onTargetCluster(() -> keys.maySetModified(prefix + MirrorState.NAME));
+  private synchronized boolean maySetModifiedTime() throws IOException {
+    if (maySetModifiedTime == null) {
+      maySetModifiedTime =
+          onTargetCluster(() -> targetKeys.maySetModified(prefix + MirrorState.FILE_NAME));
     }
-    return setsModified;
+    return maySetModifiedTime;
   }
 
-  private static List<Object> fields(Value value, boolean withModified) {
+  private static List<Object> fieldsToCompare(Value value, boolean includesLastModified) {
     return List.of(
         StoredFields.of(value),
         value.header(ValueHeaders.DIGEST),
         value.header("Expires"),
-        withModified ? value.header("Last-Modified") : Optional.empty());
+        includesLastModified ? value.header("Last-Modified") : Optional.empty());
   }
 
   private Optional<Value> head(String key) throws IOException {
-    try (Value answer = onTargetCluster(() -> keys.send("HEAD", key))) {
+    try (Value answer = onTargetCluster(() -> targetKeys.send("HEAD", key))) {
       return Optional.of(answer);
     } catch (CommandFailure e) {
       if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
@@ -140,12 +142,12 @@ final class ClusterTarget implements MirrorTarget {
   }
 
   /** Passes a value from one cluster to the other. */
-  private static final class Relay implements Body {
+  private static final class PassThroughBody implements Body {
 
     private final Value value;
-    private boolean isSpent;
+    private boolean wasSent;
 
-    Relay(Value value) {
+    PassThroughBody(Value value) {
       this.value = value;
     }
 
@@ -156,12 +158,12 @@ final class ClusterTarget implements MirrorTarget {
 
     @Override
     public boolean canSend() {
-      return !isSpent;
+      return !wasSent;
     }
 
     @Override
     public void writeTo(OutputStream out) throws IOException {
-      isSpent = true;
+      wasSent = true;
       RemoteKeys.copy(value, out);
     }
   }
@@ -171,23 +173,24 @@ final class ClusterTarget implements MirrorTarget {
     if (!contains(name)) {
       return false;
     }
-    onTargetCluster(() -> keys.send("DELETE", prefix + name)).close();
+    onTargetCluster(() -> targetKeys.send("DELETE", prefix + name)).close();
     return true;
   }
 
   @Override
-  public void list(Names names) throws IOException {
-    keys.list(prefix, entry -> names.accept(entry.key().substring(prefix.length())));
+  public void list(NameConsumer names) throws IOException {
+    targetKeys.list(prefix, entry -> names.accept(entry.key().substring(prefix.length())));
   }
 
   @Override
   public Optional<byte[]> readState() throws IOException {
-    if (onTargetCluster(() -> keys.find(prefix + MirrorState.NAME)).isEmpty()) {
-      stateCondition = Map.of("If-None-Match", "*");
+    if (onTargetCluster(() -> targetKeys.find(prefix + MirrorState.FILE_NAME)).isEmpty()) {
+      stateWritePreconditions = Map.of("If-None-Match", "*");
       return Optional.empty();
     }
-    try (Value state = onTargetCluster(() -> keys.send("GET", prefix + MirrorState.NAME))) {
-      stateCondition = Map.of("If-Match", state.header("ETag").orElse(""));
+    try (Value state =
+        onTargetCluster(() -> targetKeys.send("GET", prefix + MirrorState.FILE_NAME))) {
+      stateWritePreconditions = Map.of("If-Match", state.header("ETag").orElse(""));
       try {
         return Optional.of(state.stream().readAllBytes());
       } catch (IOException e) {
@@ -200,10 +203,10 @@ final class ClusterTarget implements MirrorTarget {
   @Override
   public void writeState(byte[] state) throws IOException {
     put(
-        prefix + MirrorState.NAME,
+        prefix + MirrorState.FILE_NAME,
         Body.of(state),
         ImmutableMap.<String, String>builder()
-            .putAll(stateCondition)
+            .putAll(stateWritePreconditions)
             .put("Content-Type", "application/json")
             .buildOrThrow(),
         GivenTimes.NONE);
@@ -215,7 +218,7 @@ final class ClusterTarget implements MirrorTarget {
   private void put(String key, Body body, Map<String, String> headers, GivenTimes times)
       throws IOException {
     try {
-      keys.put(key, body, headers, times);
+      targetKeys.put(key, body, headers, times);
     } catch (CommandFailure e) {
       throw e.withTargetVariableNames();
     }

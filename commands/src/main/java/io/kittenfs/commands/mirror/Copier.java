@@ -35,28 +35,29 @@ final class Copier implements AutoCloseable {
    * Once this many failed names are recorded, further ones that the target lacks are only counted.
    * A later listing of the source finds them again.
    */
-  private static final int MAX_RECORDED_MISSING = 100;
+  private static final int MAX_RECORDED_MISSING_NAMES = 100;
 
-  private static final int MAX_FAILED = 1_000;
+  private static final int MAX_FAILED_NAMES = 1_000;
 
   private final Feed feed;
   private final MirrorTarget target;
   private final Scope scope;
   private final PrintWriter messages;
   private final ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM);
-  private final Set<String> failed = ConcurrentHashMap.newKeySet();
-  private final AtomicLong moreFailed = new AtomicLong();
-  private final LongAdder copied = new LongAdder();
-  private final LongAdder deleted = new LongAdder();
+  private final Set<String> failedNames = ConcurrentHashMap.newKeySet();
+  private final AtomicLong unrecordedFailureCount = new AtomicLong();
+  private final LongAdder copiedCount = new LongAdder();
+  private final LongAdder deletedCount = new LongAdder();
 
   /** The names that have failed since {@link #markAllForRetry}, and since the last deletion. */
-  private final Set<String> justFailed = ConcurrentHashMap.newKeySet();
+  private final Set<String> recentlyFailedNames = ConcurrentHashMap.newKeySet();
 
   /**
-   * Whether the failures that {@link #moreFailed} counts have happened as recently as those in
-   * {@link #justFailed}. If so, a retry need not list the source to try them again.
+   * Whether the failures that {@link #unrecordedFailureCount} counts have happened as recently as
+   * those in {@link #recentlyFailedNames}. If so, a retry need not list the source to try them
+   * again.
    */
-  private boolean isCountFresh;
+  private boolean areUnrecordedFailuresRecent;
 
   private volatile boolean hasUnknownOutcome;
 
@@ -65,8 +66,8 @@ final class Copier implements AutoCloseable {
     this.target = target;
     this.scope = scope;
     this.messages = messages;
-    state.failed().stream().filter(name -> !scope.skips(name)).forEach(failed::add);
-    moreFailed.set(state.moreFailed());
+    state.failed().stream().filter(name -> !scope.skips(name)).forEach(failedNames::add);
+    unrecordedFailureCount.set(state.moreFailed());
   }
 
   /**
@@ -80,13 +81,13 @@ final class Copier implements AutoCloseable {
   }
 
   void delete(Collection<String> names) throws IOException {
-    long before = deleted.sum();
-    Set<String> older = new HashSet<>(justFailed);
-    forEach(names, name -> deleted.add(scope.deletes() && target.delete(name) ? 1 : 0));
-    if (deleted.sum() > before) {
-      justFailed.removeAll(older);
+    long before = deletedCount.sum();
+    Set<String> older = new HashSet<>(recentlyFailedNames);
+    forEach(names, name -> deletedCount.add(scope.deletes() && target.delete(name) ? 1 : 0));
+    if (deletedCount.sum() > before) {
+      recentlyFailedNames.removeAll(older);
     }
-    isCountFresh &= names.isEmpty() || moreFailed.get() == 0;
+    areUnrecordedFailuresRecent &= names.isEmpty() || unrecordedFailureCount.get() == 0;
   }
 
   private void copy(Map<String, RemoteKeys.Entry> entries) throws IOException {
@@ -95,7 +96,7 @@ final class Copier implements AutoCloseable {
 
   private void copy(RemoteKeys.Entry entry, String name) throws IOException {
     try {
-      copied.add(target.copy(entry, name) ? 1 : 0);
+      copiedCount.add(target.copy(entry, name) ? 1 : 0);
     } catch (CommandFailure e) {
       // Ignore the failure if the key was deleted or has expired meanwhile, because the feed will
       // report that change too.
@@ -108,49 +109,49 @@ final class Copier implements AutoCloseable {
 
   /** Makes the next {@link #retry} include all that has failed until now. */
   void markAllForRetry() {
-    justFailed.clear();
-    isCountFresh = moreFailed.get() == 0;
+    recentlyFailedNames.clear();
+    areUnrecordedFailuresRecent = unrecordedFailureCount.get() == 0;
   }
 
   /**
    * Tries again what has failed, unless it has just been tried.
    *
-   * @param trustsSource whether a key that the source lacks was deleted, and not lost
+   * @param treatsMissingAsDeleted whether a key that the source lacks was deleted, and not lost
    */
-  void retry(boolean trustsSource) throws IOException {
+  void retry(boolean treatsMissingAsDeleted) throws IOException {
     Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
-    for (String name : failed()) {
-      if (!justFailed.contains(name)) {
+    for (String name : failedNames()) {
+      if (!recentlyFailedNames.contains(name)) {
         Optional<RemoteKeys.Entry> entry = feed.keys().find(feed.prefix() + name);
-        if (entry.isPresent() || trustsSource) {
+        if (entry.isPresent() || treatsMissingAsDeleted) {
           changes.put(name, entry);
         } else {
-          failed.remove(name);
+          failedNames.remove(name);
         }
       }
     }
     apply(changes);
-    if (!isCountFresh) {
+    if (!areUnrecordedFailuresRecent) {
       copyMissing();
     }
-    if (moreFailed.get() > 0) {
+    if (unrecordedFailureCount.get() > 0) {
       messages.printf(
           "%,d more objects cannot be copied. Rename them, or leave them out with --exclude.%n",
-          moreFailed.get());
+          unrecordedFailureCount.get());
     }
   }
 
   private void copyMissing() throws IOException {
     // Keys that fail again are counted anew. Subtract the old count only after the whole listing,
     // so that an interrupted one forgets no failure.
-    long before = moreFailed.get();
+    long before = unrecordedFailureCount.get();
     Map<String, RemoteKeys.Entry> batch = new HashMap<>();
     feed.keys()
         .list(
             feed.prefix(),
             entry -> {
               String name = entry.key().substring(feed.prefix().length());
-              if (!scope.skips(name) && !failed.contains(name) && mayBeMissing(name)) {
+              if (!scope.skips(name) && !failedNames.contains(name) && mayBeMissingInTarget(name)) {
                 batch.put(name, entry);
               }
               if (batch.size() == BATCH_SIZE) {
@@ -159,14 +160,14 @@ final class Copier implements AutoCloseable {
               }
             });
     copy(batch);
-    moreFailed.addAndGet(-before);
+    unrecordedFailureCount.addAndGet(-before);
   }
 
   /**
    * Whether the target may lack this name. Always true for a name that ends in a slash: a local
    * folder of that name may exist although its folder marker was never copied.
    */
-  private boolean mayBeMissing(String name) throws IOException {
+  private boolean mayBeMissingInTarget(String name) throws IOException {
     return name.endsWith("/") || !target.contains(name);
   }
 
@@ -174,7 +175,8 @@ final class Copier implements AutoCloseable {
    * Runs an action for all names in parallel. A name that fails is recorded, and stops no other. A
    * failure that all names would have is thrown.
    */
-  private void forEach(Collection<String> names, MirrorTarget.Names action) throws IOException {
+  private void forEach(Collection<String> names, MirrorTarget.NameConsumer action)
+      throws IOException {
     AtomicReference<CommandFailure> common = new AtomicReference<>();
     CompletableFuture.allOf(
             names.stream()
@@ -189,18 +191,18 @@ final class Copier implements AutoCloseable {
   }
 
   private void attempt(
-      String name, MirrorTarget.Names action, AtomicReference<CommandFailure> common) {
+      String name, MirrorTarget.NameConsumer action, AtomicReference<CommandFailure> fatalFailure) {
     try {
-      if (common.get() == null) {
+      if (fatalFailure.get() == null) {
         action.accept(name);
-        failed.remove(name);
-        justFailed.remove(name);
+        failedNames.remove(name);
+        recentlyFailedNames.remove(name);
       }
     } catch (IOException | RuntimeException e) {
       try {
         recordFailure(name, CommandFailure.of(e));
       } catch (IOException ofAll) {
-        common.set(CommandFailure.of(ofAll));
+        fatalFailure.set(CommandFailure.of(ofAll));
       }
     }
   }
@@ -209,56 +211,57 @@ final class Copier implements AutoCloseable {
     if (failure.isTransient() || failure.concernsAllKeys()) {
       throw failure;
     }
-    hasUnknownOutcome |= failure.exitCode() == CommandFailure.UNKNOWN;
-    if (!failed.contains(name)) {
-      if (failed.size() >= MAX_RECORDED_MISSING && mayBeMissing(name)) {
-        moreFailed.incrementAndGet();
+    hasUnknownOutcome |= failure.exitCode() == CommandFailure.OUTCOME_UNKNOWN;
+    if (!failedNames.contains(name)) {
+      if (failedNames.size() >= MAX_RECORDED_MISSING_NAMES && mayBeMissingInTarget(name)) {
+        unrecordedFailureCount.incrementAndGet();
         return;
       }
-      if (failed.size() >= MAX_FAILED) {
+      if (failedNames.size() >= MAX_FAILED_NAMES) {
         throw failure;
       }
     }
-    failed.add(name);
-    justFailed.add(name);
+    failedNames.add(name);
+    recentlyFailedNames.add(name);
     messages.println(
         ClientCommand.printable("kv:" + feed.prefix() + name + ": " + failure.getMessage()));
   }
 
   /** Lists the names that exist in the mirror's target, but not in the source. */
-  void listExtras(MirrorTarget.Names extras) throws IOException {
+  void listNamesOnlyInTarget(MirrorTarget.NameConsumer consumer) throws IOException {
     target.list(
         name -> {
           if (!scope.skips(name) && !feed.keys().exists(feed.prefix() + name)) {
-            extras.accept(name);
+            consumer.accept(name);
           }
         });
   }
 
-  List<String> failed() {
-    return List.copyOf(failed);
+  List<String> failedNames() {
+    return List.copyOf(failedNames);
   }
 
-  long moreFailed() {
-    return moreFailed.get();
+  long unrecordedFailureCount() {
+    return unrecordedFailureCount.get();
   }
 
-  long failures() {
-    return failed.size() + moreFailed.get();
+  long failureCount() {
+    return failedNames.size() + unrecordedFailureCount.get();
   }
 
   /** The exit code of a run that has left something undone. */
-  int failureCode() {
-    return hasUnknownOutcome ? CommandFailure.UNKNOWN : CommandFailure.FAILED;
+  int failureExitCode() {
+    return hasUnknownOutcome ? CommandFailure.OUTCOME_UNKNOWN : CommandFailure.FAILED;
   }
 
   boolean hasChangedAny() {
-    return copied.sum() + deleted.sum() > 0;
+    return copiedCount.sum() + deletedCount.sum() > 0;
   }
 
   /** What was done since the start. */
   String report() {
-    return "%,d copied, %,d deleted, %,d failed".formatted(copied.sum(), deleted.sum(), failures());
+    return "%,d copied, %,d deleted, %,d failed"
+        .formatted(copiedCount.sum(), deletedCount.sum(), failureCount());
   }
 
   @Override

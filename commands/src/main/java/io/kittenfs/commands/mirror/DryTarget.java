@@ -13,25 +13,25 @@ import java.util.concurrent.ConcurrentHashMap;
  * making them.
  */
 final class DryTarget implements MirrorTarget {
-  private final MirrorTarget real;
+  private final MirrorTarget realTarget;
   private final PrintWriter out;
 
   /**
    * The names whose deletion was printed. Both the feed and the listing of the copy may have the
    * same name.
    */
-  private final Set<String> deleted = ConcurrentHashMap.newKeySet();
+  private final Set<String> deletedNames = ConcurrentHashMap.newKeySet();
 
-  private Optional<byte[]> written = Optional.empty();
+  private Optional<byte[]> writtenState = Optional.empty();
 
-  DryTarget(MirrorTarget real, PrintWriter out) {
-    this.real = real;
+  DryTarget(MirrorTarget realTarget, PrintWriter out) {
+    this.realTarget = realTarget;
     this.out = out;
   }
 
   @Override
   public String describe(String name) {
-    return real.describe(name);
+    return realTarget.describe(name);
   }
 
   @Override
@@ -39,12 +39,12 @@ final class DryTarget implements MirrorTarget {
 
   @Override
   public boolean contains(String name) throws IOException {
-    return real.contains(name);
+    return realTarget.contains(name);
   }
 
   @Override
   public boolean isCurrent(RemoteKeys.Entry entry, String name) throws IOException {
-    return real.isCurrent(entry, name);
+    return realTarget.isCurrent(entry, name);
   }
 
   @Override
@@ -57,17 +57,17 @@ final class DryTarget implements MirrorTarget {
 
   @Override
   public boolean delete(String name) throws IOException {
-    if (contains(name) && deleted.add(name)) {
+    if (contains(name) && deletedNames.add(name)) {
       out.println("would delete " + ClientCommand.printable(describe(name)));
     }
     return false;
   }
 
   @Override
-  public void list(Names names) throws IOException {
-    real.list(
+  public void list(NameConsumer names) throws IOException {
+    realTarget.list(
         name -> {
-          if (!deleted.contains(name)) {
+          if (!deletedNames.contains(name)) {
             names.accept(name);
           }
         });
@@ -75,16 +75,16 @@ final class DryTarget implements MirrorTarget {
 
   @Override
   public Optional<byte[]> readState() throws IOException {
-    return written.isPresent() ? written : real.readState();
+    return writtenState.isPresent() ? writtenState : realTarget.readState();
   }
 
   @Override
   public void writeState(byte[] state) {
-    written = Optional.of(state);
+    writtenState = Optional.of(state);
   }
 
   @Override
   public void close() throws IOException {
-    real.close();
+    realTarget.close();
   }
 }

@@ -15,17 +15,17 @@ import java.util.regex.Pattern;
 
 /** The changes below a prefix, page by page. */
 record Feed(RemoteKeys keys, String prefix) {
-  static final String START = "start";
+  static final String START_CURSOR = "start";
 
-  private static final Pattern UPLOAD =
+  private static final Pattern UPLOAD_KEY_PATTERN =
       Pattern.compile(Pattern.quote(PartKey.PREFIX) + "((done/)?[0-9a-f]{32}|events)(/.*)?");
 
   /**
    * Whether a key belongs to an S3 upload, whose object appears in the feed when the upload is
    * complete.
    */
-  static boolean isOfUpload(String key) {
-    return UPLOAD.matcher(key).matches();
+  static boolean isUploadKey(String key) {
+    return UPLOAD_KEY_PATTERN.matcher(key).matches();
   }
 
   /**
@@ -41,12 +41,13 @@ record Feed(RemoteKeys keys, String prefix) {
   }
 
   /** The page after a cursor. Optionally waits up to twenty seconds for a change. */
-  Page next(String since, boolean waits) throws IOException {
+  Page next(String afterCursor, boolean waitsForChange) throws IOException {
     ChangePage page;
     try {
       page =
           keys.withClient(
-              client -> client.changes(prefix, since, Duration.ofSeconds(waits ? 20 : 0)));
+              client ->
+                  client.changes(prefix, afterCursor, Duration.ofSeconds(waitsForChange ? 20 : 0)));
     } catch (CommandFailure e) {
       throw e.hasStatusOf(ErrorCode.NOT_FOUND)
           ? new CommandFailure(

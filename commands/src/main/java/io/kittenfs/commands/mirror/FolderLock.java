@@ -14,13 +14,13 @@ import java.nio.file.StandardOpenOption;
  * two mirrors.
  */
 final class FolderLock implements Closeable {
-  static final String NAME = MirrorState.NAME + ".lock";
+  static final String FILE_NAME = MirrorState.FILE_NAME + ".lock";
 
   private final Path file;
   private final FileChannel channel;
 
   FolderLock(Path folder) throws IOException {
-    file = folder.resolve(NAME);
+    file = folder.resolve(FILE_NAME);
     channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (isTaken()) {
       channel.close();

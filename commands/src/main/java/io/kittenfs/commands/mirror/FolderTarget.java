@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
  * time.
  */
 final class FolderTarget implements MirrorTarget {
-  private static final Pattern RESERVED =
-      Pattern.compile("(?is)" + Pattern.quote(MirrorState.NAME) + "(\\.next|\\.lock)?(/.*)?");
+  private static final Pattern RESERVED_NAME_PATTERN =
+      Pattern.compile("(?is)" + Pattern.quote(MirrorState.FILE_NAME) + "(\\.next|\\.lock)?(/.*)?");
 
   private final Path root;
   private final TargetFolder folder;
@@ -87,7 +87,7 @@ final class FolderTarget implements MirrorTarget {
 
   /** The file with a name; empty for a name that no file can have. */
   private Optional<Path> file(String name) {
-    if (RESERVED.matcher(name).matches()) {
+    if (RESERVED_NAME_PATTERN.matcher(name).matches()) {
       return Optional.empty();
     }
     return name.isEmpty()
@@ -142,7 +142,7 @@ final class FolderTarget implements MirrorTarget {
   @Override
   public boolean copy(RemoteKeys.Entry entry, String name) throws IOException {
     Path file = file(entry, name);
-    requireState();
+    requireStateFile();
     boolean isCopied = folder.write(file, () -> store(entry, name, file));
     for (Path changed = file; isBelowRoot(changed); changed = changed.getParent()) {
       Directories.sync(changed.getParent());
@@ -173,7 +173,7 @@ final class FolderTarget implements MirrorTarget {
       Download.write(source.keys(), entry.call("GET"), part.out());
       Files.setLastModifiedTime(part.path(), modified);
       if (replaces) {
-        boolean unused = TargetFile.tryToCopyAccess(file, part.path());
+        boolean unused = TargetFile.tryToCopyPermissionsAndOwner(file, part.path());
       }
       part.sync();
       part.moveTo(file);
@@ -185,8 +185,8 @@ final class FolderTarget implements MirrorTarget {
    * Fails if the state file is gone. The folder is then no longer the copy, but perhaps the mount
    * point of its disk.
    */
-  private void requireState() throws CommandFailure {
-    if (!Files.exists(root.resolve(MirrorState.NAME))) {
+  private void requireStateFile() throws CommandFailure {
+    if (!Files.exists(root.resolve(MirrorState.FILE_NAME))) {
       throw CommandFailure.unavailable("The copy in " + root + " is gone.");
     }
   }
@@ -197,7 +197,7 @@ final class FolderTarget implements MirrorTarget {
    */
   @Override
   public synchronized boolean delete(String name) throws IOException {
-    requireState();
+    requireStateFile();
     Path file = file(name).orElse(root);
     if (contains(name)) {
       NodeDirectories.requireOutside(file);
@@ -225,7 +225,7 @@ final class FolderTarget implements MirrorTarget {
 
   private void removeEmptyFoldersAbove(Path file) throws IOException {
     Path left = file.getParent();
-    while (isBelowRoot(left) && isEmpty(left) && !hasMarker(left)) {
+    while (isBelowRoot(left) && isEmpty(left) && !hasFolderMarkerInSource(left)) {
       Files.delete(left);
       left = left.getParent();
     }
@@ -234,7 +234,7 @@ final class FolderTarget implements MirrorTarget {
     }
   }
 
-  private boolean hasMarker(Path path) throws IOException {
+  private boolean hasFolderMarkerInSource(Path path) throws IOException {
     return source
         .keys()
         .find(source.prefix() + Joiner.on('/').join(root.relativize(path)) + "/")
@@ -251,11 +251,11 @@ final class FolderTarget implements MirrorTarget {
   }
 
   @Override
-  public void list(Names names) throws IOException {
+  public void list(NameConsumer names) throws IOException {
     if (Files.isDirectory(root)) {
       new FolderWalk(
               (path, name) -> {
-                if (!PartFile.isPartFile(path) && !RESERVED.matcher(name).matches()) {
+                if (!PartFile.isPartFile(path) && !RESERVED_NAME_PATTERN.matcher(name).matches()) {
                   names.accept(name);
                 }
               },
@@ -266,12 +266,12 @@ final class FolderTarget implements MirrorTarget {
 
   @Override
   public Optional<byte[]> readState() throws IOException {
-    return SyncedFile.read(root.resolve(MirrorState.NAME));
+    return SyncedFile.read(root.resolve(MirrorState.FILE_NAME));
   }
 
   @Override
   public void writeState(byte[] state) throws IOException {
-    SyncedFile.replace(root.resolve(MirrorState.NAME), state);
+    SyncedFile.replace(root.resolve(MirrorState.FILE_NAME), state);
   }
 
   @Override

@@ -26,7 +26,7 @@ record LastChanges(List<KeyState> all) {
    * How many stored values are remembered, and how many deletions. A change is forgotten when its
    * key changes again, so one alone would not be enough.
    */
-  private static final int MAX_REMEMBERED = 16;
+  private static final int MAX_REMEMBERED_CHANGES = 16;
 
   /** A later value has a greater number in its ETag. */
   private static final Comparator<KeyState> BY_AGE =
@@ -75,13 +75,13 @@ record LastChanges(List<KeyState> all) {
                 both.stream()
                     .filter(it -> !it.etag().isEmpty())
                     .sorted(BY_AGE.reversed())
-                    .limit(MAX_REMEMBERED),
-                both.stream().filter(it -> it.etag().isEmpty()).limit(MAX_REMEMBERED))
+                    .limit(MAX_REMEMBERED_CHANGES),
+                both.stream().filter(it -> it.etag().isEmpty()).limit(MAX_REMEMBERED_CHANGES))
             .toList());
   }
 
   /** Fails if the feed reports an older value than before. */
-  void requireNoOlder(List<Change> changes) throws CommandFailure {
+  void requireNoOlderValues(List<Change> changes) throws CommandFailure {
     for (Change reported : changes) {
       KeyState change = of(reported);
       if (!change.etag().isEmpty()

@@ -32,33 +32,33 @@ public final class Mirror extends ClientCommand {
       index = "0",
       paramLabel = "kv:FROM",
       description = "Such as kv:photos/; kv: for all objects.")
-  private String from;
+  private String sourceArgument;
 
   @Parameters(
       index = "1",
       paramLabel = "TO",
       description =
           "A local folder, or kv:FOLDER in the store of KITTEN_TO_URL, KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA.")
-  private String to;
+  private String targetArgument;
 
   @Option(
       names = {"-f", "--follow"},
       description = "Go on until Ctrl-C, also through outages, and print the lag each minute.")
-  private boolean follows;
+  private boolean followsChanges;
 
   @Option(names = "--delete", description = "Delete from the copy what the source does not have.")
-  private boolean deletes;
+  private boolean deletesFromCopy;
 
   @Option(
       names = "--reset",
       description =
           "Compare all objects, and take the source as right even if it is new or has lost data.")
-  private boolean resets;
+  private boolean resetsState;
 
   @Option(
       names = {"-y", "--yes"},
       description = "Do not ask before the first run into a place that has other content.")
-  private boolean isSure;
+  private boolean skipsConfirmation;
 
   @Mixin private final Selection selection = new Selection();
 
@@ -68,58 +68,58 @@ public final class Mirror extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (!isRemote(from) || to.isEmpty()) {
+    if (!isRemote(sourceArgument) || targetArgument.isEmpty()) {
       throw usageError(
           "Name a folder of the store and a place for its copy, as in: kittenfs mirror kv:photos/ photos");
     }
-    if (follows && selection.isDryRun()) {
+    if (followsChanges && selection.isDryRun()) {
       throw usageError("--dry-run and --follow exclude each other.");
     }
     new PatternCheck(this, keys, selection)
-        .requireRelativePatterns(List.of(from), List.of(from, to));
-    Feed feed = new Feed(keys, RemoteKeys.folder(key(from)));
-    Scope scope = new Scope(feed.prefix(), selection, deletes);
+        .requireRelativePatterns(List.of(sourceArgument), List.of(sourceArgument, targetArgument));
+    Feed feed = new Feed(keys, RemoteKeys.folder(key(sourceArgument)));
+    Scope scope = new Scope(feed.prefix(), selection, deletesFromCopy);
     try (MirrorTarget target =
         selection.isDryRun() ? new DryTarget(target(feed), out()) : target(feed)) {
       SavedState saved = new SavedState(target);
       MirrorState state = state(saved, feed.prefix());
       if (!saved.exists()) {
-        allowFirstRun(feed, scope, target);
+        confirmFirstRun(feed, scope, target);
       }
       target.open();
       try (Copier copier = new Copier(feed, target, scope, state, messages())) {
         MirrorSteps steps =
             new MirrorSteps(feed, saved, state, copier, scope, messages(), context().clock());
-        return follows ? follow(steps) : catchUp(steps, copier);
+        return followsChanges ? follow(steps) : catchUp(steps, copier);
       }
     }
   }
 
-  private void allowFirstRun(Feed feed, Scope scope, MirrorTarget target) throws IOException {
+  private void confirmFirstRun(Feed feed, Scope scope, MirrorTarget target) throws IOException {
     if (feed.keys().isEmpty(feed.prefix())) {
       CommandFailure nothing = CommandFailure.nothingUnder(printable(feed.prefix()));
-      if (!follows) {
+      if (!followsChanges) {
         throw nothing;
       }
       messages().println(nothing.getMessage() + " Waiting for objects.");
     }
-    if (isSure || selection.isDryRun()) {
+    if (skipsConfirmation || selection.isDryRun()) {
       return;
     }
     Optional<String> content = new OtherContent(feed, scope, target).describe();
     if (content.isPresent()
         && !isConfirmed(
             "%s is no mirror yet, and has other content:%n%sThis run and later ones may overwrite all of it, or delete it with --delete. Go on?"
-                .formatted(printable(to), content.get()))) {
+                .formatted(printable(targetArgument), content.get()))) {
       throw new CommandFailure("Nothing was changed. Choose an empty place, or add --yes.");
     }
   }
 
   private MirrorTarget target(Feed source) throws IOException {
-    if (!isRemote(to)) {
-      return FolderTarget.at(localPath(to), source, messages());
+    if (!isRemote(targetArgument)) {
+      return FolderTarget.at(localPath(targetArgument), source, messages());
     }
-    String prefix = RemoteKeys.folder(key(to));
+    String prefix = RemoteKeys.folder(key(targetArgument));
     RemoteKeys second;
     String id;
     try {
@@ -128,8 +128,8 @@ public final class Mirror extends ClientCommand {
     } catch (CommandFailure e) {
       throw e.withTargetVariableNames();
     }
-    if (!isSure) {
-      requireNoEmptyName(second, prefix);
+    if (!skipsConfirmation) {
+      requireNoEmptyFolderName(second, prefix);
     }
     if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
         && Objects.equals(id, source.keys().nodeInfo().cluster())) {
@@ -141,13 +141,14 @@ public final class Mirror extends ClientCommand {
   private MirrorState state(SavedState saved, String prefix) throws IOException {
     MirrorState state;
     try {
-      state = resets || !saved.exists() ? MirrorState.first(prefix) : saved.parse();
+      state = resetsState || !saved.exists() ? MirrorState.initial(prefix) : saved.parse();
     } catch (IOException e) {
-      throw new CommandFailure(MirrorState.NAME + " in " + to + " is damaged. Add --reset.");
+      throw new CommandFailure(
+          MirrorState.FILE_NAME + " in " + targetArgument + " is damaged. Add --reset.");
     }
     if (!state.prefix().equals(prefix)) {
       throw new CommandFailure(
-          to
+          targetArgument
               + " is the copy of kv:"
               + printable(state.prefix())
               + ". To change that, add --reset.");
@@ -164,7 +165,7 @@ public final class Mirror extends ClientCommand {
       if (page.delayed().isPresent()) {
         throw new CommandFailure("The copy is not complete. " + page.delayed().get());
       }
-      return steps.hasDoneAll() ? ExitCode.OK : copier.failureCode();
+      return steps.hasDoneAll() ? ExitCode.OK : copier.failureExitCode();
     } catch (CommandFailure e) {
       throw e.isTransient() && copier.hasChangedAny()
           ? e.afterPartialWork("The copy is not complete.")
@@ -183,7 +184,7 @@ public final class Mirror extends ClientCommand {
               >= 0;
       try {
         Feed.Page page = steps.step(!isReportDue, isReportDue);
-        retries.succeeded();
+        retries.resetPause();
         if (isReportDue) {
           messages().println(steps.report() + page.delayed().map(why -> " " + why).orElse(""));
           reportedAt = context().clock().instant();
@@ -192,7 +193,7 @@ public final class Mirror extends ClientCommand {
         if (!e.isTransient()) {
           throw e;
         }
-        retries.failed(steps.report() + " " + e.getMessage());
+        retries.reportAndPause(steps.report() + " " + e.getMessage());
       }
     }
   }

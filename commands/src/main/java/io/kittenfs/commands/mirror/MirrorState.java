@@ -29,7 +29,7 @@ record MirrorState(
     List<LastChanges.KeyState> lastChanges,
     Instant completeAt) {
   /** The name of the state's file or key in the copy. */
-  static final String NAME = InternalKeys.MIRROR_STATE;
+  static final String FILE_NAME = InternalKeys.MIRROR_STATE_NAME;
 
   /** Whether the copy has names that the source lacks, and that the feed will not report. */
   enum Extras implements WireName {
@@ -49,8 +49,8 @@ record MirrorState(
     lastChanges = Objects.requireNonNullElse(lastChanges, List.of());
   }
 
-  static MirrorState first(String prefix) {
+  static MirrorState initial(String prefix) {
     return new MirrorState(
-        "", prefix, Feed.START, Extras.POSSIBLE, List.of(), 0L, List.of(), List.of(), null);
+        "", prefix, Feed.START_CURSOR, Extras.POSSIBLE, List.of(), 0L, List.of(), List.of(), null);
   }
 }

@@ -24,77 +24,81 @@ import java.util.concurrent.atomic.LongAdder;
  */
 final class MirrorSteps {
   private final Feed feed;
-  private final SavedState saved;
+  private final SavedState savedState;
   private final Copier copier;
   private final Scope scope;
   private final PrintWriter messages;
   private final InstantSource clock;
 
   // The members of MirrorState.
-  private String cluster;
+  private String sourceClusterId;
   private String cursor;
   private Extras extras;
-  private List<String> excluded;
+  private List<String> excludePatterns;
   private LastChanges lastChanges;
-  private Instant completeAt;
+  private Instant lastCompleteAt;
 
   private boolean isRetryDue;
 
   /** How many names that only the copy has were kept, because the source may have lost them. */
-  private long keptBecauseOfDoubt;
+  private long withheldDeletionCount;
 
   MirrorSteps(
       Feed feed,
-      SavedState saved,
+      SavedState savedState,
       MirrorState state,
       Copier copier,
       Scope scope,
       PrintWriter messages,
       InstantSource clock) {
     this.feed = feed;
-    this.saved = saved;
+    this.savedState = savedState;
     this.copier = copier;
     this.scope = scope;
     this.messages = messages;
     this.clock = clock;
-    cluster = state.cluster();
+    sourceClusterId = state.cluster();
     cursor = state.cursor();
     extras = state.extras();
-    excluded = state.excluded();
+    excludePatterns = state.excluded();
     lastChanges = new LastChanges(state.lastChanges());
-    completeAt = state.completeAt();
+    lastCompleteAt = state.completeAt();
   }
 
   /** Applies the next page, and returns it. After a failure it can be called again. */
-  Feed.Page step(boolean waits, boolean retriesFailed) throws IOException {
+  Feed.Page step(boolean waitsForChange, boolean retriesFailed) throws IOException {
     if (retriesFailed) {
       isRetryDue = true;
       copier.markAllForRetry();
     }
     Instant askedAt = clock.instant();
-    Feed.Page page = next(waits);
+    Feed.Page page = nextPage(waitsForChange);
     Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
     for (Change change : changesInScope(page)) {
-      changes.put(name(change), change.value().map(RemoteKeys::entry));
+      changes.put(relativeNameOf(change), change.value().map(RemoteKeys::entry));
     }
     // Without --delete, deleted keys stay in the copy as extra names. A failed name may also be a
     // deletion that was not carried out.
-    if (!scope.deletes() && (changes.containsValue(Optional.empty()) || copier.failures() > 0)) {
-      expectExtras();
+    if (!scope.deletes()
+        && (changes.containsValue(Optional.empty()) || copier.failureCount() > 0)) {
+      expectNamesOnlyInCopy();
     }
-    if (!changes.isEmpty() || !saved.exists()) {
+    if (!changes.isEmpty() || !savedState.exists()) {
       saveStateBeforeChanges(changes);
     }
     copier.apply(changes);
-    if (page.isComplete() && scope.deletes() && extras != Extras.NONE && keptBecauseOfDoubt == 0) {
-      prune(page.cursor());
+    if (page.isComplete()
+        && scope.deletes()
+        && extras != Extras.NONE
+        && withheldDeletionCount == 0) {
+      pruneNamesOnlyInCopy(page.cursor());
     }
     if (page.isComplete() && isRetryDue) {
-      saved.verify();
+      savedState.requireUnchanged();
       copier.retry(extras != Extras.MAYBE_LOST);
       isRetryDue = false;
     }
-    save(page.cursor(), page.isComplete() && copier.failures() == 0 ? askedAt : completeAt);
+    save(page.cursor(), page.isComplete() && copier.failureCount() == 0 ? askedAt : lastCompleteAt);
     return page;
   }
 
@@ -105,53 +109,53 @@ final class MirrorSteps {
   private void saveStateBeforeChanges(Map<String, Optional<RemoteKeys.Entry>> changes)
       throws IOException {
     try {
-      save(cursor, completeAt);
+      save(cursor, lastCompleteAt);
     } catch (IOException e) {
-      if (!scope.deletes() || !saved.exists() || !changes.containsValue(Optional.empty())) {
+      if (!scope.deletes() || !savedState.exists() || !changes.containsValue(Optional.empty())) {
         throw e;
       }
       // A full disk has room for the state only after the deletions.
-      saved.verify();
+      savedState.requireUnchanged();
       copier.delete(Maps.filterValues(changes, Optional::isEmpty).keySet());
-      save(cursor, completeAt);
+      save(cursor, lastCompleteAt);
     }
   }
 
-  private String name(Change change) {
+  private String relativeNameOf(Change change) {
     return change.key().substring(feed.prefix().length());
   }
 
   private List<Change> changesInScope(Feed.Page page) {
-    return page.changes().stream().filter(change -> !scope.skips(name(change))).toList();
+    return page.changes().stream().filter(change -> !scope.skips(relativeNameOf(change))).toList();
   }
 
   private void save(String newCursor, Instant newCompleteAt) throws IOException {
-    saved.save(
+    savedState.save(
         new MirrorState(
-            cluster,
+            sourceClusterId,
             feed.prefix(),
             newCursor,
             extras,
-            copier.failed(),
-            copier.moreFailed(),
-            excluded,
+            copier.failedNames(),
+            copier.unrecordedFailureCount(),
+            excludePatterns,
             lastChanges.all(),
             newCompleteAt));
     cursor = newCursor;
-    completeAt = newCompleteAt;
+    lastCompleteAt = newCompleteAt;
   }
 
-  private void expectExtras() {
+  private void expectNamesOnlyInCopy() {
     if (extras == Extras.NONE) {
       extras = Extras.POSSIBLE;
     }
   }
 
   /** The next page, or the first if all keys must be compared again. */
-  private Feed.Page next(boolean waits) throws IOException {
+  private Feed.Page nextPage(boolean waitsForChange) throws IOException {
     Feed.Page page;
     try {
-      page = read(waits);
+      page = readPage(waitsForChange);
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.GONE)) {
         throw e;
@@ -159,34 +163,34 @@ final class MirrorSteps {
       messages.println(
           "The source does not know all changes since the last run, so all objects must be compared.");
       extras = Extras.MAYBE_LOST;
-      keptBecauseOfDoubt = 0;
-      cursor = Feed.START;
-      page = read(false);
+      withheldDeletionCount = 0;
+      cursor = Feed.START_CURSOR;
+      page = readPage(false);
     }
-    if (!scope.selection().patterns().containsAll(excluded)) {
+    if (!scope.selection().patterns().containsAll(excludePatterns)) {
       messages.println("Less is excluded than before, so all objects must be compared.");
-      expectExtras();
-      cursor = Feed.START;
-      page = read(false);
+      expectNamesOnlyInCopy();
+      cursor = Feed.START_CURSOR;
+      page = readPage(false);
     }
-    excluded = scope.selection().patterns();
+    excludePatterns = scope.selection().patterns();
     return page;
   }
 
   /** The page after the cursor, if the source is still the one that the copy was made of. */
-  private Feed.Page read(boolean waits) throws IOException {
-    Feed.Page page = feed.next(cursor, waits);
-    if (!cluster.isEmpty() && !cluster.equals(page.cluster())) {
+  private Feed.Page readPage(boolean waitsForChange) throws IOException {
+    Feed.Page page = feed.next(cursor, waitsForChange);
+    if (!sourceClusterId.isEmpty() && !sourceClusterId.equals(page.cluster())) {
       throw new CommandFailure(
           "This is the copy of another store, so it stays as it is. If the source was lost, fill the new one from the copy first. Then add --reset.");
     }
-    cluster = page.cluster();
-    if (!cursor.equals(Feed.START)) {
-      lastChanges.requireNoOlder(page.changes());
+    sourceClusterId = page.cluster();
+    if (!cursor.equals(Feed.START_CURSOR)) {
+      lastChanges.requireNoOlderValues(page.changes());
     }
     // A feed that is read from the start reports no deletions.
     LastChanges older =
-        cursor.equals(Feed.START) ? LastChanges.NONE : lastChanges.without(page.changes());
+        cursor.equals(Feed.START_CURSOR) ? LastChanges.NONE : lastChanges.without(page.changes());
     try {
       if (page.delayed().isEmpty()) {
         older.requireNotRolledBack(feed, page.cursor());
@@ -204,45 +208,45 @@ final class MirrorSteps {
   }
 
   /** Deletes what only the copy has, unless the source is empty or may have lost it. */
-  private void prune(String position) throws IOException {
+  private void pruneNamesOnlyInCopy(String feedCursor) throws IOException {
     boolean isSafe = extras == Extras.POSSIBLE && !feed.keys().isEmpty(feed.prefix());
     LongAdder found = new LongAdder();
     List<String> batch = new ArrayList<>();
-    copier.listExtras(
+    copier.listNamesOnlyInTarget(
         name -> {
           found.increment();
           if (isSafe && batch.add(name) && batch.size() == Copier.BATCH_SIZE) {
-            deleteExtras(batch, position);
+            deleteNamesOnlyInCopy(batch, feedCursor);
           }
         });
-    deleteExtras(batch, position);
-    keptBecauseOfDoubt = isSafe ? 0 : found.sum();
-    extras = keptBecauseOfDoubt == 0 ? Extras.NONE : Extras.MAYBE_LOST;
-    if (keptBecauseOfDoubt > 0) {
+    deleteNamesOnlyInCopy(batch, feedCursor);
+    withheldDeletionCount = isSafe ? 0 : found.sum();
+    extras = withheldDeletionCount == 0 ? Extras.NONE : Extras.MAYBE_LOST;
+    if (withheldDeletionCount > 0) {
       messages.printf(
           "%,d objects are only in the copy. They stay, because the source is empty or may have lost them. If it has all that it should, add --reset.%n",
-          keptBecauseOfDoubt);
+          withheldDeletionCount);
     }
   }
 
-  private void deleteExtras(List<String> names, String position) throws IOException {
+  private void deleteNamesOnlyInCopy(List<String> names, String feedCursor) throws IOException {
     if (names.isEmpty()) {
       return;
     }
     // The names were not found in the source. Before deleting them, check that the source is still
     // the same cluster, is fully readable, and has not lost data.
-    if (feed.next(position, false).delayed().isPresent()) {
+    if (feed.next(feedCursor, false).delayed().isPresent()) {
       throw CommandFailure.unavailable("A part of the source cannot be read.");
     }
-    lastChanges.requireNotRolledBack(feed, position);
-    saved.verify();
+    lastChanges.requireNotRolledBack(feed, feedCursor);
+    savedState.requireUnchanged();
     copier.delete(names);
     names.clear();
   }
 
   /** Whether no failed name is left, and no deletion was withheld. */
   boolean hasDoneAll() {
-    return copier.failures() == 0 && keptBecauseOfDoubt == 0;
+    return copier.failureCount() == 0 && withheldDeletionCount == 0;
   }
 
   /** What was done since the start, and how far the copy is behind. */
@@ -250,10 +254,10 @@ final class MirrorSteps {
     return "%s; %s."
         .formatted(
             copier.report(),
-            completeAt == null
+            lastCompleteAt == null
                 ? "the first copy is not complete"
                 : "lag at most "
-                    + (Duration.between(completeAt, clock.instant()).toSeconds() + 1)
+                    + (Duration.between(lastCompleteAt, clock.instant()).toSeconds() + 1)
                     + " s");
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 interface MirrorTarget extends Closeable {
   /** Receives names. */
-  interface Names {
+  interface NameConsumer {
     void accept(String name) throws IOException;
   }
 
@@ -40,9 +40,9 @@ interface MirrorTarget extends Closeable {
   boolean delete(String name) throws IOException;
 
   /** Lists all names in the target. The receiver may delete names during the listing. */
-  void list(Names names) throws IOException;
+  void list(NameConsumer names) throws IOException;
 
-  /** The content of {@link MirrorState#NAME}. */
+  /** The content of {@link MirrorState#FILE_NAME}. */
   Optional<byte[]> readState() throws IOException;
 
   /** Replaces the state that was last read. Fails if another mirror has written one since. */

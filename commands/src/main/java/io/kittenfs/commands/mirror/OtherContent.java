@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** Finds the content of a target that a new mirror could overwrite or delete. For a single use. */
 final class OtherContent {
-  private static final int MAX_NAMED = 20;
+  private static final int MAX_LISTED_NAMES = 20;
 
   private final Feed source;
   private final Scope scope;
@@ -17,9 +17,9 @@ final class OtherContent {
    * The lines for the objects that the first run would overwrite or delete. They are printed before
    * those that it keeps.
    */
-  private final Lines changed = new Lines();
+  private final ReportLines linesOfChangedObjects = new ReportLines();
 
-  private final Lines kept = new Lines();
+  private final ReportLines linesOfKeptObjects = new ReportLines();
 
   OtherContent(Feed source, Scope scope, MirrorTarget target) {
     this.source = source;
@@ -30,7 +30,8 @@ final class OtherContent {
   /** Lines for the user; empty if the source has everything that the target has. */
   Optional<String> describe() throws IOException {
     target.list(this::examine);
-    return Optional.of(changed.text() + kept.text()).filter(text -> !text.isEmpty());
+    return Optional.of(linesOfChangedObjects.text() + linesOfKeptObjects.text())
+        .filter(text -> !text.isEmpty());
   }
 
   private void examine(String name) throws IOException {
@@ -47,25 +48,28 @@ final class OtherContent {
       return;
     }
     if (scope.skips(name) || (entry.isEmpty() && !scope.deletes())) {
-      kept.add("keep for now", target.describe(name));
+      linesOfKeptObjects.add("keep for now", target.describe(name));
     } else {
-      changed.add(entry.isPresent() ? "overwrite" : "delete", target.describe(name));
+      linesOfChangedObjects.add(entry.isPresent() ? "overwrite" : "delete", target.describe(name));
     }
   }
 
-  private static final class Lines {
-    private final StringBuilder first = new StringBuilder();
-    private long count;
+  private static final class ReportLines {
+    private final StringBuilder firstLines = new StringBuilder();
+    private long lineCount;
 
     void add(String verb, String name) {
-      count++;
-      if (count <= MAX_NAMED) {
-        first.append("  %s %s%n".formatted(verb, ClientCommand.printable(name)));
+      lineCount++;
+      if (lineCount <= MAX_LISTED_NAMES) {
+        firstLines.append("  %s %s%n".formatted(verb, ClientCommand.printable(name)));
       }
     }
 
     String text() {
-      return first + (count > MAX_NAMED ? "  and %,d more%n".formatted(count - MAX_NAMED) : "");
+      return firstLines
+          + (lineCount > MAX_LISTED_NAMES
+              ? "  and %,d more%n".formatted(lineCount - MAX_LISTED_NAMES)
+              : "");
     }
   }
 }

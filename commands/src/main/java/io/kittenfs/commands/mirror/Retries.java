@@ -13,25 +13,26 @@ final class Retries {
 
   private final PrintWriter messages;
   private final Consumer<Duration> sleep;
-  private Duration pause = BACKOFF.first();
+  private Duration nextPause = BACKOFF.first();
 
   Retries(PrintWriter messages, Consumer<Duration> sleep) {
     this.messages = messages;
     this.sleep = sleep;
   }
 
-  void failed(String why) {
-    failed(why, Duration.ZERO);
+  void reportAndPause(String reason) {
+    reportAndPause(reason, Duration.ZERO);
   }
 
-  void failed(String why, Duration atLeast) {
-    Duration time = Comparators.max(pause, atLeast);
-    messages.println(ClientCommand.printable(why) + " Next attempt in " + time.toSeconds() + " s.");
+  void reportAndPause(String reason, Duration minPause) {
+    Duration time = Comparators.max(nextPause, minPause);
+    messages.println(
+        ClientCommand.printable(reason) + " Next attempt in " + time.toSeconds() + " s.");
     sleep.accept(time);
-    pause = BACKOFF.after(pause);
+    nextPause = BACKOFF.pauseAfter(nextPause);
   }
 
-  void succeeded() {
-    pause = BACKOFF.first();
+  void resetPause() {
+    nextPause = BACKOFF.first();
   }
 }

@@ -14,52 +14,52 @@ import java.util.Optional;
  */
 final class SavedState {
   private final MirrorTarget target;
-  private Optional<byte[]> known;
+  private Optional<byte[]> lastKnownState;
 
   /**
    * The state of the last write. The copy has it instead of the known state if that write has
    * failed after it took effect.
    */
-  private Optional<byte[]> attempted;
+  private Optional<byte[]> lastAttemptedState;
 
   SavedState(MirrorTarget target) throws IOException {
     this.target = target;
-    known = target.readState();
-    attempted = known;
+    lastKnownState = target.readState();
+    lastAttemptedState = lastKnownState;
   }
 
   boolean exists() {
-    return known.isPresent();
+    return lastKnownState.isPresent();
   }
 
   MirrorState parse() throws IOException {
-    return WireJson.read(known.orElseThrow(), MirrorState.class);
+    return WireJson.read(lastKnownState.orElseThrow(), MirrorState.class);
   }
 
   /** Fails unless the copy has the state that this mirror last read or wrote. */
-  void verify() throws IOException {
+  void requireUnchanged() throws IOException {
     Optional<byte[]> present = target.readState();
-    if (!Arrays.equals(present.orElse(null), known.orElse(null))
-        && !Arrays.equals(present.orElse(null), attempted.orElse(null))) {
+    if (!Arrays.equals(present.orElse(null), lastKnownState.orElse(null))
+        && !Arrays.equals(present.orElse(null), lastAttemptedState.orElse(null))) {
       throw stateChangedFailure();
     }
-    known = present;
+    lastKnownState = present;
   }
 
   void save(MirrorState state) throws IOException {
-    verify();
-    attempted = Optional.of(WireJson.write(state));
+    requireUnchanged();
+    lastAttemptedState = Optional.of(WireJson.write(state));
     try {
-      target.writeState(attempted.get());
+      target.writeState(lastAttemptedState.get());
     } catch (CommandFailure e) {
       throw e.hasStatusOf(ErrorCode.PRECONDITION_FAILED) ? stateChangedFailure() : e;
     }
-    known = attempted;
+    lastKnownState = lastAttemptedState;
   }
 
   private CommandFailure stateChangedFailure() {
     return new CommandFailure(
-        target.describe(MirrorState.NAME)
+        target.describe(MirrorState.FILE_NAME)
             + " is gone or has changed: the copy is away or was replaced, or a second mirror runs. When the right copy is there, repeat the command.");
   }
 }

@@ -10,9 +10,9 @@ import io.kittenfs.commands.selection.Selection;
 record Scope(String prefix, Selection selection, boolean deletes) {
   /** Whether a name is the state of a mirror, or belongs to an S3 upload. */
   boolean isInternal(String name) {
-    return name.equals(MirrorState.NAME)
-        || name.equals(MirrorState.NAME + ".next")
-        || Feed.isOfUpload(prefix + name);
+    return name.equals(MirrorState.FILE_NAME)
+        || name.equals(MirrorState.FILE_NAME + ".next")
+        || Feed.isUploadKey(prefix + name);
   }
 
   /** Whether a name is neither copied nor deleted. */

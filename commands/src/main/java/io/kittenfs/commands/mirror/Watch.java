@@ -34,10 +34,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class Watch extends ClientCommand {
   @Parameters(paramLabel = "kv:PREFIX", description = "Such as kv:photos/.")
-  private String place;
+  private String prefixArgument;
 
   @Option(names = "--all", description = "Without a saved cursor, begin with all present objects.")
-  private boolean wantsAll;
+  private boolean startsWithAllObjects;
 
   @Option(names = "--json", description = "Print a line of JSON for each change.")
   private boolean isJson;
@@ -46,7 +46,7 @@ public final class Watch extends ClientCommand {
       names = "--cursor",
       paramLabel = "FILE",
       description = "Save the position in this file, and continue there.")
-  private Path file;
+  private Path cursorFile;
 
   @Option(
       names = "--post",
@@ -61,23 +61,23 @@ public final class Watch extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (webhook != null && (file == null || HttpUrl.parse(webhook) == null)) {
+    if (webhook != null && (cursorFile == null || HttpUrl.parse(webhook) == null)) {
       throw usageError(
           "--post needs a URL with http:// or https://, and --cursor FILE, so that a restart loses no change.");
     }
-    if (file != null) {
-      NodeDirectories.requireOutside(file);
+    if (cursorFile != null) {
+      NodeDirectories.requireOutside(cursorFile);
     }
     Retries retries = new Retries(messages(), context().pause());
     Optional<Webhook> receiver =
         Optional.ofNullable(webhook)
             .map(
                 url -> new HttpWebhook(new WebhookTarget(HttpUrl.get(url), ""), context().clock()));
-    Feed feed = new Feed(keys, key(place));
+    Feed feed = new Feed(keys, key(prefixArgument));
     String since =
-        file != null && Files.exists(file)
-            ? TextFile.read(file).strip()
-            : wantsAll ? Feed.START : "now";
+        cursorFile != null && Files.exists(cursorFile)
+            ? TextFile.read(cursorFile).strip()
+            : startsWithAllObjects ? Feed.START_CURSOR : "now";
     for (boolean hasBegun = false; ; hasBegun = true) {
       Feed.Page page = next(feed, since, hasBegun, retries);
       if (!hasBegun) {
@@ -85,7 +85,7 @@ public final class Watch extends ClientCommand {
       }
       page.delayed().ifPresent(messages()::println);
       for (Change change : page.changes()) {
-        if (Feed.isOfUpload(change.key()) && !feed.prefix().startsWith(PartKey.PREFIX)) {
+        if (Feed.isUploadKey(change.key()) && !feed.prefix().startsWith(PartKey.PREFIX)) {
           continue;
         }
         receiver.ifPresent(it -> deliver(it, change, retries));
@@ -93,33 +93,33 @@ public final class Watch extends ClientCommand {
       }
       out().flush();
       StandardOutput.check();
-      if (file != null && !page.cursor().equals(since)) {
-        SyncedFile.replace(file, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
+      if (cursorFile != null && !page.cursor().equals(since)) {
+        SyncedFile.replace(cursorFile, (page.cursor() + "\n").getBytes(StandardCharsets.US_ASCII));
       }
       since = page.cursor();
     }
   }
 
-  private Feed.Page next(Feed feed, String since, boolean hasBegun, Retries retries)
+  private Feed.Page next(Feed feed, String sinceCursor, boolean hasBegun, Retries retries)
       throws IOException {
     while (true) {
       try {
-        Feed.Page page = feed.next(since, hasBegun);
-        retries.succeeded();
+        Feed.Page page = feed.next(sinceCursor, hasBegun);
+        retries.resetPause();
         return page;
       } catch (CommandFailure e) {
         if (e.hasStatusOf(ErrorCode.GONE)
-            || (file != null && e.hasStatusOf(ErrorCode.INVALID_REQUEST))) {
+            || (cursorFile != null && e.hasStatusOf(ErrorCode.INVALID_REQUEST))) {
           throw new CommandFailure(
               e.getMessage()
                   + " To start over, "
-                  + (file == null ? "" : "delete " + file + " and ")
+                  + (cursorFile == null ? "" : "delete " + cursorFile + " and ")
                   + "add --all.");
         }
         if (!hasBegun || !e.isTransient()) {
           throw e;
         }
-        retries.failed(e.getMessage());
+        retries.reportAndPause(e.getMessage());
       }
     }
   }
@@ -143,10 +143,10 @@ public final class Watch extends ClientCommand {
                       + it.why());
       if (rejection.isEmpty() || rejection.get().isFinal()) {
         message.ifPresent(text -> messages().println(printable(text)));
-        retries.succeeded();
+        retries.resetPause();
         return;
       }
-      retries.failed(message.orElseThrow(), rejection.get().retryAfter());
+      retries.reportAndPause(message.orElseThrow(), rejection.get().retryAfter());
     }
   }
 }

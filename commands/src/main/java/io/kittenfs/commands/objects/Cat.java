@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "cat", description = "Prints objects, one after another.")
 public final class Cat extends ClientCommand {
   @Parameters(arity = "1..*", paramLabel = "kv:KEY", description = "Such as kv:notes.txt.")
-  private List<String> places;
+  private List<String> keyArguments;
 
   @Option(
       names = "--version-id",
@@ -32,11 +32,11 @@ public final class Cat extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (version != null && places.size() > 1) {
+    if (version != null && keyArguments.size() > 1) {
       throw usageError("--version-id is for one object.");
     }
     FailureLog failures = new FailureLog(messages());
-    for (String key : places.stream().map(this::keyOrFolder).toList()) {
+    for (String key : keyArguments.stream().map(this::keyOrFolder).toList()) {
       try (Value value =
           keys.send(
               version == null ? Call.ofKey("GET", key) : Call.ofVersion("GET", key, version))) {

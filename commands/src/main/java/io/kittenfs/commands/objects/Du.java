@@ -25,12 +25,12 @@ public final class Du extends ClientCommand {
       paramLabel = "kv:FOLDER",
       defaultValue = "kv:",
       description = "Such as kv:photos/.")
-  private String place;
+  private String folderArgument;
 
   @Option(
       names = {"-s", "--summarize"},
       description = "Show only the total.")
-  private boolean isOnlyTotal;
+  private boolean showsOnlyTotal;
 
   @Option(
       names = {"-b", "--bytes"},
@@ -44,7 +44,7 @@ public final class Du extends ClientCommand {
    * The folder that the listing has reached; empty text for none. The keys of a folder are listed
    * together.
    */
-  private String current = "";
+  private String currentFolder = "";
 
   private LongSummaryStatistics currentFolderSizes = new LongSummaryStatistics();
 
@@ -54,7 +54,7 @@ public final class Du extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    String top = prefix(place);
+    String top = prefix(folderArgument);
     LongSummaryStatistics total = new LongSummaryStatistics();
     keys.walk(
         top,
@@ -69,7 +69,7 @@ public final class Du extends ClientCommand {
     enter("");
     if (total.getCount() == 0 && !top.isEmpty()) {
       if (top.equals("/")) {
-        throw emptyNameError(place);
+        throw emptyNameError(folderArgument);
       }
       throw CommandFailure.nothingUnder(top);
     }
@@ -78,11 +78,11 @@ public final class Du extends ClientCommand {
   }
 
   private void enter(String folder) {
-    if (!folder.equals(current)) {
-      if (!current.isEmpty() && !isOnlyTotal) {
-        print(currentFolderSizes, current);
+    if (!folder.equals(currentFolder)) {
+      if (!currentFolder.isEmpty() && !showsOnlyTotal) {
+        print(currentFolderSizes, currentFolder);
       }
-      current = folder;
+      currentFolder = folder;
       currentFolderSizes = new LongSummaryStatistics();
     }
   }

@@ -39,7 +39,7 @@ public final class Ls extends ClientCommand {
       paramLabel = "kv:PREFIX",
       defaultValue = "kv:",
       description = "Prefix of the keys, such as kv:photos/.")
-  private String place;
+  private String prefixArgument;
 
   @Option(
       names = {"-r", "-R", "--recursive"},
@@ -49,7 +49,7 @@ public final class Ls extends ClientCommand {
   @Option(
       names = {"-l", "--long"},
       description = "Also show when each object was stored, and when it expires.")
-  private boolean isLong;
+  private boolean usesLongFormat;
 
   @Option(
       names = "--deleted",
@@ -68,7 +68,7 @@ public final class Ls extends ClientCommand {
       paramLabel = "TIME",
       description =
           "List the objects as they were at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'.")
-  private TimeOption at;
+  private TimeOption pastTime;
 
   @Option(names = "--json", description = "Print a line of JSON for each object or folder.")
   private boolean isJson;
@@ -88,8 +88,8 @@ public final class Ls extends ClientCommand {
     if (listsDeleted) {
       parameters.put("deleted", "true");
     }
-    String wanted = prefix(place);
-    if (wanted.isEmpty() && !isRecursive && !listsDeleted && !listsVersions && at == null) {
+    String wanted = prefix(prefixArgument);
+    if (wanted.isEmpty() && !isRecursive && !listsDeleted && !listsVersions && pastTime == null) {
       try {
         return list(keys, wanted, parameters);
       } catch (CommandFailure e) {
@@ -97,11 +97,12 @@ public final class Ls extends ClientCommand {
         return ExitCode.OK;
       }
     }
-    if (Stream.of(listsDeleted, listsVersions, at != null).filter(given -> given).count() > 1) {
+    if (Stream.of(listsDeleted, listsVersions, pastTime != null).filter(given -> given).count()
+        > 1) {
       throw usageError("Give only one of --deleted, --versions and --at.");
     }
-    if (listsVersions || at != null) {
-      Optional.ofNullable(at)
+    if (listsVersions || pastTime != null) {
+      Optional.ofNullable(pastTime)
           .ifPresent(time -> parameters.put("at", time.time(context().clock()).toString()));
       FailureLog failures = new FailureLog(messages());
       listHistory(new KeyVersions(keys), wanted, parameters, failures);
@@ -145,7 +146,7 @@ public final class Ls extends ClientCommand {
           && after.isEmpty()
           && page.keys().isEmpty()
           && page.prefixes().isEmpty()) {
-        throw emptyNameError(place);
+        throw emptyNameError(prefixArgument);
       }
       page.prefixes().forEach(this::printFolder);
       page.keys().forEach(this::printKey);
@@ -155,22 +156,22 @@ public final class Ls extends ClientCommand {
   }
 
   private void listHistory(
-      KeyVersions versions, String wanted, Map<String, String> parameters, FailureLog failures)
+      KeyVersions versions, String keyPrefix, Map<String, String> parameters, FailureLog failures)
       throws IOException {
     versions
-        .pages(wanted, parameters)
+        .pages(keyPrefix, parameters)
         .forEach(
             page -> {
               if (page.versions().isEmpty()
-                  && page.prefixes().equals(List.of(wanted + "/"))
-                  && !wanted.endsWith("/")) {
-                listHistory(versions, wanted + "/", parameters, failures);
+                  && page.prefixes().equals(List.of(keyPrefix + "/"))
+                  && !keyPrefix.endsWith("/")) {
+                listHistory(versions, keyPrefix + "/", parameters, failures);
                 return;
               }
               page.prefixes().forEach(this::printFolder);
               page.versions().forEach(entry -> printVersion(entry, failures));
-              if (at != null && page.next() == null) {
-                PastKeys.report(page.gapsBelow(wanted), failures);
+              if (pastTime != null && page.next() == null) {
+                PastKeys.report(page.gapsBelow(keyPrefix), failures);
               }
             });
   }
@@ -180,7 +181,7 @@ public final class Ls extends ClientCommand {
       failures.add("kv:" + entry.key(), PastKeys.LOST_MESSAGE);
     } else if (isJson) {
       out().println(WireJson.text(entry));
-    } else if (at != null) {
+    } else if (pastTime != null) {
       printKey(entry.value());
     } else {
       out()
@@ -189,13 +190,13 @@ public final class Ls extends ClientCommand {
               entry.value() == null ? "" : sizes.format(entry.value().size()),
               Display.timeInSeconds(entry.storedAt()),
               entry.version(),
-              state(entry),
+              stateText(entry),
               printable(entry.key()),
-              lock(entry) + tokens(entry));
+              lockText(entry) + authorsText(entry));
     }
   }
 
-  private static String state(VersionEntry entry) {
+  private static String stateText(VersionEntry entry) {
     return switch (entry.kind()) {
       case MARKER -> "deleted";
       case UNDO -> entry.held() ? "held" : "kept";
@@ -203,13 +204,13 @@ public final class Ls extends ClientCommand {
     };
   }
 
-  private static String lock(VersionEntry entry) {
+  private static String lockText(VersionEntry entry) {
     return entry.lock() == null
         ? ""
         : "  locked " + ListedKey.lockOf(entry).describe(entry.latest());
   }
 
-  private static String tokens(VersionEntry entry) {
+  private static String authorsText(VersionEntry entry) {
     // Only undo entries show who ended them. For a version, the next entry of the history shows
     // that.
     boolean showsEnd = entry.endedBy() != null && entry.kind() == VersionEntry.Kind.UNDO;
@@ -222,10 +223,10 @@ public final class Ls extends ClientCommand {
   }
 
   /** Whether the prefix names a folder without its slash, and the page has only that folder. */
-  private static boolean isFolder(KeyPage page, String wanted) {
+  private static boolean isFolder(KeyPage page, String keyPrefix) {
     return page.keys().isEmpty()
         && page.prefixes().size() == 1
-        && page.prefixes().get(0).equals(wanted + "/");
+        && page.prefixes().get(0).equals(keyPrefix + "/");
   }
 
   /**
@@ -233,7 +234,7 @@ public final class Ls extends ClientCommand {
    * whole store is listed, except with {@code --json}.
    */
   private boolean isHidden(String key) {
-    return !isJson && key(place).isEmpty() && key.startsWith(PartKey.PREFIX);
+    return !isJson && key(prefixArgument).isEmpty() && key.startsWith(PartKey.PREFIX);
   }
 
   private void printFolder(String prefix) {
@@ -261,7 +262,7 @@ public final class Ls extends ClientCommand {
     if (isHidden(key)) {
       return;
     }
-    if (isLong) {
+    if (usesLongFormat) {
       out()
           .printf(
               "%15s  %20s  %s%s%n",

@@ -22,16 +22,16 @@ import picocli.CommandLine.Parameters;
         "Lets anyone read the objects below a folder, without a token and from any web site. Replaces"
             + " what was set for folders below it. Without a folder, lists the public ones.")
 public final class Public extends ClientCommand {
-  private static final String PATH = "/kv:public";
+  private static final String PUBLIC_FOLDERS_ROUTE = "/kv:public";
 
   @Parameters(arity = "0..1", paramLabel = "kv:FOLDER/", description = "Such as kv:photos/.")
-  private String place;
+  private String folderArgument;
 
   @Option(names = "--list", description = "Let anyone list its objects, too.")
-  private boolean isListed;
+  private boolean allowsListing;
 
   @Option(names = "--off", description = "Make it private again.")
-  private boolean isOff;
+  private boolean makesPrivate;
 
   public Public(CommandContext context) {
     super(context);
@@ -39,10 +39,10 @@ public final class Public extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (place == null ? isListed || isOff : isListed && isOff) {
+    if (folderArgument == null ? allowsListing || makesPrivate : allowsListing && makesPrivate) {
       throw usageError("Name a folder, with at most one of --list and --off.");
     }
-    if (place == null) {
+    if (folderArgument == null) {
       publicRightsByPrefix(keys)
           .asMap()
           .forEach(
@@ -50,9 +50,10 @@ public final class Public extends ClientCommand {
                   out().printf("%-9s  kv:%s%n", String.join(",", rights), printable(prefix)));
       return ExitCode.OK;
     }
-    String folder = keyOrFolder(place);
-    Call call = Call.of(isOff ? "DELETE" : "PUT", PATH).with("prefix", folder);
-    if (isOff) {
+    String folder = keyOrFolder(folderArgument);
+    Call call =
+        Call.of(makesPrivate ? "DELETE" : "PUT", PUBLIC_FOLDERS_ROUTE).with("prefix", folder);
+    if (makesPrivate) {
       boolean wasOpen =
           publicRightsByPrefix(keys).keySet().stream()
               .anyMatch(prefix -> prefix.startsWith(folder));
@@ -63,16 +64,18 @@ public final class Public extends ClientCommand {
       }
     } else {
       warnIfNoBucket(keys, folder, "");
-      keys.ask(call.with("list", isListed));
+      keys.ask(call.with("list", allowsListing));
       messages()
-          .println("Anyone can read the objects below " + keys.liveUrl(KeyPath.target(folder)));
+          .println(
+              "Anyone can read the objects below "
+                  + keys.urlOnLastAnsweringNode(KeyPath.target(folder)));
     }
     return ExitCode.OK;
   }
 
   /** What anyone may do, by prefix. */
   private static Multimap<String, String> publicRightsByPrefix(RemoteKeys keys) throws IOException {
-    PublicPrefixes open = keys.ask(PATH, PublicPrefixes.class);
+    PublicPrefixes open = keys.ask(PUBLIC_FOLDERS_ROUTE, PublicPrefixes.class);
     Multimap<String, String> rights = MultimapBuilder.treeKeys().arrayListValues().build();
     open.read().forEach(prefix -> rights.put(prefix, "read"));
     open.list().forEach(prefix -> rights.put(prefix, "list"));

@@ -26,7 +26,7 @@ public final class Share extends ClientCommand {
   private static final Duration CLOCK_SKEW_TOLERANCE = Duration.ofMinutes(1);
 
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
-  private String place;
+  private String keyArgument;
 
   @Option(
       names = "--for",
@@ -43,7 +43,7 @@ public final class Share extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    String key = keyOrFolder(place);
+    String key = keyOrFolder(keyArgument);
     if (key.endsWith("/")) {
       throw usageError("A folder has no URL. Share its objects one by one.");
     }
@@ -58,7 +58,7 @@ public final class Share extends ClientCommand {
         throw e;
       }
       // The key can be read without a token, so anyone can read it.
-      out().println(keys.liveUrl(KeyPath.target(key)));
+      out().println(keys.urlOnLastAnsweringNode(KeyPath.target(key)));
       messages()
           .println(
               isPublic

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Shows the size, times, digest and fields of an object, and what undo keeps for it.")
 public final class Stat extends ClientCommand {
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
-  private String place;
+  private String keyArgument;
 
   public Stat(CommandContext context) {
     super(context);
@@ -33,8 +33,8 @@ public final class Stat extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    String key = keyOrFolder(place);
-    Optional<String> kept = kept(keys, key).map(Stat::describe);
+    String key = keyOrFolder(keyArgument);
+    Optional<String> kept = keptValueOf(keys, key).map(Stat::describe);
     try (Value head = keys.send("HEAD", key)) {
       print(key, head);
     } catch (CommandFailure e) {
@@ -60,7 +60,7 @@ public final class Stat extends ClientCommand {
     value.expiresAt().ifPresent(end -> print("Expires", Display.timeInSeconds(end)));
     print("ETag", value.etag());
     print("SHA-256", Metadata.parseReprDigest(digest).toString());
-    for (String name : RepresentationFields.NAMES) {
+    for (String name : RepresentationFields.STORED_FIELD_NAMES) {
       value
           .header(name)
           .filter(any -> !name.equals(RepresentationFields.LOCK))
@@ -78,7 +78,8 @@ public final class Stat extends ClientCommand {
   }
 
   /** The value that undo keeps for a key; empty also if the token may not list. */
-  private static Optional<ListingEntry> kept(RemoteKeys keys, String key) throws IOException {
+  private static Optional<ListingEntry> keptValueOf(RemoteKeys keys, String key)
+      throws IOException {
     try {
       return new KeyVersions(keys).undoValueOf(key);
     } catch (CommandFailure e) {
@@ -89,11 +90,11 @@ public final class Stat extends ClientCommand {
     }
   }
 
-  private static String describe(ListingEntry kept) {
+  private static String describe(ListingEntry keptValue) {
     return "%d bytes from %s, deleted or replaced at %s"
         .formatted(
-            kept.size(),
-            Display.timeInSeconds(kept.modifiedAt()),
-            Display.timeInSeconds(kept.deletedAt()));
+            keptValue.size(),
+            Display.timeInSeconds(keptValue.modifiedAt()),
+            Display.timeInSeconds(keptValue.deletedAt()));
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record AmbiguousPatterns(ClientCommand command, Selection selection) {
   /** Matches a word in brackets, such as [draft] or [2019], but not [ch] or [a-z]. */
-  private static final Pattern WORD = Pattern.compile("\\[[\\p{L}\\p{N} _]{3,}]");
+  private static final Pattern BRACKETED_WORD = Pattern.compile("\\[[\\p{L}\\p{N} _]{3,}]");
 
   /**
    * Refuses each pattern that is ambiguous for these names.
@@ -24,8 +24,8 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
    * @param names relative to the folder that the user has named; read only for patterns with a
    *     choice
    */
-  public void refuseFor(Sequence<String> names) throws IOException {
-    for (ExcludePattern pattern : selection.excluded()) {
+  public void refuseIfAmbiguousFor(Sequence<String> names) throws IOException {
+    for (ExcludePattern pattern : selection.excludePatterns()) {
       if (!pattern.choices().isEmpty()) {
         check(pattern, names);
       }
@@ -34,9 +34,10 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
 
   private void check(ExcludePattern pattern, Sequence<String> names) throws IOException {
     ExcludePattern literal =
-        ExcludePattern.parse(pattern.rewritten(choice -> "\\" + choice.replace(",*", "\\,*")));
+        ExcludePattern.parse(
+            pattern.withChoicesRewritten(choice -> "\\" + choice.replace(",*", "\\,*")));
     AtomicBoolean mayBeLiteral =
-        new AtomicBoolean(pattern.choices().stream().anyMatch(WORD.asMatchPredicate()));
+        new AtomicBoolean(pattern.choices().stream().anyMatch(BRACKETED_WORD.asMatchPredicate()));
     AtomicReference<String> further = new AtomicReference<>();
     names.forEach(
         name -> {
@@ -55,7 +56,8 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
                             pattern.choices().get(0),
                             ClientCommand.quoted(literal.text()),
                             ClientCommand.quoted(
-                                pattern.rewritten(AmbiguousPatterns::unambiguousSpelling)))));
+                                pattern.withChoicesRewritten(
+                                    AmbiguousPatterns::unambiguousSpelling)))));
           }
         });
   }
@@ -63,7 +65,7 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
   /** The same choice, rewritten so that it no longer looks like a part of a file name. */
   private static String unambiguousSpelling(String choice) {
     String inner = choice.substring(1, choice.length() - 1);
-    if (WORD.matcher(choice).matches() || inner.matches("[\\p{L}\\p{N}]{2}")) {
+    if (BRACKETED_WORD.matcher(choice).matches() || inner.matches("[\\p{L}\\p{N}]{2}")) {
       return inner
           .codePoints()
           .mapToObj(Character::toString)

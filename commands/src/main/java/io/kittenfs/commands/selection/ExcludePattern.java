@@ -21,7 +21,7 @@ import picocli.CommandLine.TypeConversionException;
  * @param text as it was typed
  */
 public record ExcludePattern(String text, Pattern regex) {
-  private static final Pattern PART =
+  private static final Pattern GLOB_PART_PATTERN =
       Pattern.compile(
           "(?s)\\*\\*+/?|\\*|\\?|\\\\.|\\[[!^]?+.[^]/]*]|\\{[^{}]*,[^{}]*}|.[^*?\\\\\\[{]*");
 
@@ -90,7 +90,8 @@ public record ExcludePattern(String text, Pattern regex) {
   }
 
   private static String regexOf(String glob) {
-    return PART.matcher(glob)
+    return GLOB_PART_PATTERN
+        .matcher(glob)
         .results()
         .map(MatchResult::group)
         .map(ExcludePattern::regexOfPart)
@@ -141,7 +142,8 @@ public record ExcludePattern(String text, Pattern regex) {
    * The parts of this pattern that stand for a choice, such as {@code [a-z]} or <code>{a,b}</code>.
    */
   List<String> choices() {
-    return PART.matcher(text)
+    return GLOB_PART_PATTERN
+        .matcher(text)
         .results()
         .map(MatchResult::group)
         .filter(ExcludePattern::isChoice)
@@ -153,12 +155,13 @@ public record ExcludePattern(String text, Pattern regex) {
   }
 
   /** Rewrites each of its {@link #choices}. */
-  String rewritten(UnaryOperator<String> change) {
-    return PART.matcher(text)
+  String withChoicesRewritten(UnaryOperator<String> rewriteChoice) {
+    return GLOB_PART_PATTERN
+        .matcher(text)
         .replaceAll(
             part ->
                 Matcher.quoteReplacement(
-                    isChoice(part.group()) ? change.apply(part.group()) : part.group()));
+                    isChoice(part.group()) ? rewriteChoice.apply(part.group()) : part.group()));
   }
 
   /**

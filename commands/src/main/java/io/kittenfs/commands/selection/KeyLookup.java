@@ -26,7 +26,7 @@ public final class KeyLookup {
   /** The order of lists: that of the bytes in UTF-8. */
   public static final Comparator<String> ORDER = KeyLookup::compare;
 
-  private static final int MIN_ENTRIES = 8;
+  private static final int MIN_PAGE_ENTRIES = 8;
   private static final int ENTRIES_PER_LOOKUP = 16;
 
   private final RemoteKeys keys;
@@ -35,7 +35,7 @@ public final class KeyLookup {
   private final Deque<ListingEntry> page = new ArrayDeque<>();
 
   /** Where the next page begins; empty after the last one. */
-  private Optional<String> next = Optional.of("");
+  private Optional<String> nextPageStart = Optional.of("");
 
   /** How many lookups the present page has served. */
   private int lookupsOnPage;
@@ -51,18 +51,18 @@ public final class KeyLookup {
   }
 
   public Optional<ListingEntry> find(String key) throws IOException {
-    if (!Key.fits(key)) {
+    if (!Key.isWithinMaxLength(key)) {
       return Optional.empty();
     }
     while (true) {
       while (!page.isEmpty() && compare(page.element().key(), key) < 0) {
         page.remove();
       }
-      if (!page.isEmpty() || next.isEmpty()) {
+      if (!page.isEmpty() || nextPageStart.isEmpty()) {
         lookupsOnPage++;
         return Optional.ofNullable(page.peek()).filter(entry -> entry.key().equals(key));
       }
-      fetch(Comparators.max(next.get(), shortlyBefore(key), ORDER));
+      fetchPage(Comparators.max(nextPageStart.get(), keyShortlyBefore(key), ORDER));
     }
   }
 
@@ -77,21 +77,21 @@ public final class KeyLookup {
       if (!e.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw e;
       }
-      next = Optional.empty();
+      nextPageStart = Optional.empty();
       return Optional.empty();
     }
   }
 
-  private void fetch(String after) throws IOException {
+  private void fetchPage(String afterKey) throws IOException {
     Map<String, String> query = new HashMap<>(parameters);
     int limit =
         lookupsOnPage <= 1
-            ? MIN_ENTRIES
+            ? MIN_PAGE_ENTRIES
             : Math.min(RemoteKeys.PAGE_SIZE, lookupsOnPage * ENTRIES_PER_LOOKUP);
     query.put("limit", Integer.toString(limit));
-    KeyPage fetched = keys.page(prefix, Optional.of(after).filter(it -> !it.isEmpty()), query);
+    KeyPage fetched = keys.page(prefix, Optional.of(afterKey).filter(it -> !it.isEmpty()), query);
     page.addAll(fetched.keys());
-    next = Optional.ofNullable(fetched.next());
+    nextPageStart = Optional.ofNullable(fetched.next());
     lookupsOnPage = 0;
   }
 
@@ -99,7 +99,7 @@ public final class KeyLookup {
    * Returns a key that sorts just before this one, so that a listing that starts after it reaches
    * this key almost at once. Returns an empty string if there is no such key.
    */
-  private static String shortlyBefore(String key) {
+  private static String keyShortlyBefore(String key) {
     if (key.isEmpty()) {
       return key;
     }
@@ -111,7 +111,7 @@ public final class KeyLookup {
     int previous = last - 1 == Character.MAX_SURROGATE ? Character.MIN_SURROGATE - 1 : last - 1;
     String lower = start + Character.toString(previous);
     String closer = lower + Character.toString(Character.MAX_CODE_POINT);
-    return Key.fits(closer) ? closer : lower;
+    return Key.isWithinMaxLength(closer) ? closer : lower;
   }
 
   private static int compare(String one, String other) {

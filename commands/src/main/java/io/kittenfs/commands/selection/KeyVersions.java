@@ -38,19 +38,19 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   public static Call firstCall(String prefix, Map<String, String> parameters) {
-    return Call.of("GET", KvProtocol.VERSIONS)
+    return Call.of("GET", KvProtocol.VERSIONS_ROUTE)
         .with("prefix", prefix)
         .with("limit", RemoteKeys.PAGE_SIZE)
         .withAll(parameters);
   }
 
-  private Sequence<HistoryPage> pages(Call first) {
+  private Sequence<HistoryPage> pages(Call firstPageCall) {
     return visitor -> {
       Optional<Map<String, String>> place = Optional.of(Map.of());
       while (place.isPresent()) {
-        HistoryPage page = read(first.withAll(place.get()));
+        HistoryPage page = read(firstPageCall.withAll(place.get()));
         visitor.visit(page);
-        place = page.following();
+        place = page.nextPageParameters();
       }
     };
   }
@@ -66,7 +66,9 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   static Call firstCallOf(String key) {
-    return Call.of("GET", KvProtocol.VERSIONS).with("key", key).with("limit", RemoteKeys.PAGE_SIZE);
+    return Call.of("GET", KvProtocol.VERSIONS_ROUTE)
+        .with("key", key)
+        .with("limit", RemoteKeys.PAGE_SIZE);
   }
 
   private static Sequence<VersionEntry> entries(Sequence<HistoryPage> pages) {
@@ -83,7 +85,7 @@ public record KeyVersions(RemoteKeys keys) {
   public void requireHistories(String prefix) throws IOException {
     HistoryPage unused =
         read(
-            Call.of("GET", KvProtocol.VERSIONS)
+            Call.of("GET", KvProtocol.VERSIONS_ROUTE)
                 .with("prefix", prefix)
                 .with("former", true)
                 .with("limit", 1));
@@ -102,7 +104,7 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** Whether any key with a prefix has a value or a history. */
   public boolean hasAny(String prefix) throws IOException {
-    return !read(Call.of("GET", KvProtocol.VERSIONS).with("prefix", prefix).with("limit", 1))
+    return !read(Call.of("GET", KvProtocol.VERSIONS_ROUTE).with("prefix", prefix).with("limit", 1))
         .versions()
         .isEmpty();
   }
@@ -111,7 +113,7 @@ public record KeyVersions(RemoteKeys keys) {
    * The first entry of one key in a list of histories. Empty also if the token may list only the
    * folder of that name.
    */
-  public Optional<VersionEntry> first(String key, Map<String, String> parameters)
+  public Optional<VersionEntry> firstEntry(String key, Map<String, String> parameters)
       throws IOException {
     return firstPage(key, parameters).flatMap(page -> entryOf(key, page));
   }
@@ -125,7 +127,7 @@ public record KeyVersions(RemoteKeys keys) {
       throws IOException {
     try {
       Call call =
-          Call.of("GET", KvProtocol.VERSIONS)
+          Call.of("GET", KvProtocol.VERSIONS_ROUTE)
               .with("prefix", key)
               .with("limit", 1)
               .withAll(parameters);
@@ -138,8 +140,8 @@ public record KeyVersions(RemoteKeys keys) {
     }
   }
 
-  public static boolean isHeld(ListingEntry kept) {
-    return kept.held() != null && kept.held();
+  public static boolean isHeld(ListingEntry formerValue) {
+    return formerValue.held() != null && formerValue.held();
   }
 
   /** Looks up present values in key order. */
@@ -151,7 +153,7 @@ public record KeyVersions(RemoteKeys keys) {
    * Tests whether a key has a value that undo would not keep. If it is unknown whether undo is on,
    * it counts as off. For a token that may not list, the test is false.
    */
-  public KeyPredicate isUnprotected(String prefix) throws IOException {
+  public KeyPredicate lacksUndoProtection(String prefix) throws IOException {
     KeyLookup present = lookUpPresent(prefix);
     return isUndoOff().orElse(true)
         ? key ->

@@ -42,7 +42,7 @@ public final class PastKeys {
    * The keys of a folder that had a value at that time. An entry lacks its value if that is no
    * longer kept.
    */
-  Sequence<VersionEntry> below(String folder) {
+  Sequence<VersionEntry> entriesInFolder(String folder) {
     return visitor ->
         versions
             .pages(folder, parameters)
@@ -74,7 +74,7 @@ public final class PastKeys {
    * Whether a gap in the history covers this key, so that it may have had a value at that time
    * although no entry was found.
    */
-  boolean isUnknown(String key) {
+  boolean isInGap(String key) {
     return gaps.stream().anyMatch(gap -> gap.concerns(key));
   }
 
@@ -87,7 +87,7 @@ public final class PastKeys {
 
   /** Whether a gap is all the time before the store began to record its history. */
   public static boolean isBeforeHistory(Gap gap) {
-    return gap.from().equals(Instant.EPOCH) && gap.span().to() != Span.OPEN;
+    return gap.from().equals(Instant.EPOCH) && gap.span().to() != Span.OPEN_END_MILLIS;
   }
 
   private static String describe(Collection<Gap> gaps) {
@@ -97,7 +97,7 @@ public final class PastKeys {
           + last.to();
     }
     return "objects of that time may be missing, because the history is incomplete until "
-        + (last.span().to() == Span.OPEN ? "all machines are upgraded" : last.to());
+        + (last.span().to() == Span.OPEN_END_MILLIS ? "all machines are upgraded" : last.to());
   }
 
   private CommandFailure unknownStateFailure(String key) {
@@ -121,7 +121,7 @@ public final class PastKeys {
       String folder = RemoteKeys.folder(key);
       Optional<VersionEntry> itself = key.equals(folder) ? Optional.empty() : find(key);
       Sequence.of(itself).forEach(visitor);
-      below(folder).forEach(visitor);
+      entriesInFolder(folder).forEach(visitor);
       if (found.sum() == 0 && !gaps.isEmpty()) {
         throw unknownStateFailure(key);
       }
@@ -133,12 +133,12 @@ public final class PastKeys {
   }
 
   /** The id of the value of a key. Fails if it had none, or if that is unknown. */
-  public String idOf(String key) throws IOException {
+  public String versionIdOf(String key) throws IOException {
     VersionEntry then =
         find(key)
             .orElseThrow(
                 () ->
-                    isUnknown(key)
+                    isInGap(key)
                         ? unknownStateFailure(key)
                         : new CommandFailure(
                             "This object did not exist at that time.", CommandFailure.NOT_FOUND));

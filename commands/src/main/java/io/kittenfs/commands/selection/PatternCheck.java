@@ -38,26 +38,26 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
   /**
    * Checks the patterns of a command whose patterns also protect what is in its target.
    *
-   * @param places the sources and that target
+   * @param sourcesAndTarget the sources and that target
    */
-  public void requireRelativePatterns(List<String> sources, List<String> places)
+  public void requireRelativePatterns(List<String> sources, List<String> sourcesAndTarget)
       throws IOException {
     new AmbiguousPatterns(command, selection)
-        .refuseFor(
+        .refuseIfAmbiguousFor(
             visitor -> {
               for (String source : sources) {
                 visitNames(source, visitor);
               }
             });
-    for (ExcludePattern pattern : selection.excluded()) {
-      for (String place : places) {
-        Optional<String> below = partBelow(pattern, place);
+    for (ExcludePattern pattern : selection.excludePatterns()) {
+      for (String place : sourcesAndTarget) {
+        Optional<String> below = patternRelativeTo(pattern, place);
         // The pattern is valid after all if a source has a subfolder with that name, such as
         // photos/photos/.
         if (below.isPresent() && !anyHasFolder(sources, pattern.segments().get(0))) {
           throw refusal(pattern, place, below.get());
         }
-        if (sources.size() > 1 && matchesItself(pattern, place)) {
+        if (sources.size() > 1 && matchesFolderItself(pattern, place)) {
           throw command.usageError(
               ClientCommand.printable(
                   "--exclude %s applies only below %s, not to that folder itself. Nothing was changed. Do not name the folder."
@@ -68,17 +68,17 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
   }
 
   /** Visits the names below a place, including the keys that only the history has. */
-  private void visitNames(String place, Sequence.Visitor<? super String> visitor)
+  private void visitNames(String keyOrPath, Sequence.Visitor<? super String> visitor)
       throws IOException {
-    if (ClientCommand.isRemote(place)) {
-      String folder = RemoteKeys.folder(ClientCommand.key(place));
+    if (ClientCommand.isRemote(keyOrPath)) {
+      String folder = RemoteKeys.folder(ClientCommand.key(keyOrPath));
       new KeyVersions(keys)
           .history(folder, Map.of())
           .map(entry -> entry.key().substring(folder.length()))
           .forEach(visitor);
       return;
     }
-    Path named = command.localPath(place);
+    Path named = command.localPath(keyOrPath);
     if (!Files.isDirectory(named)) {
       return;
     }
@@ -101,23 +101,24 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
         });
   }
 
-  private ParameterException refusal(ExcludePattern pattern, String place, String below) {
+  private ParameterException refusal(
+      ExcludePattern pattern, String keyOrPath, String relativePattern) {
     return command.usageError(
         ClientCommand.printable(
             "--exclude %s would spare nothing, because patterns begin below %s. Nothing was changed. Write --exclude /%s"
-                .formatted(pattern.text(), place, below)));
+                .formatted(pattern.text(), keyOrPath, relativePattern)));
   }
 
   /** The rest of a pattern that begins with the name or the path of a place. */
-  private Optional<String> partBelow(ExcludePattern pattern, String place) {
+  private Optional<String> patternRelativeTo(ExcludePattern pattern, String keyOrPath) {
     List<String> segments = pattern.segments();
-    List<String> names = namesOf(place);
+    List<String> names = segmentsOf(keyOrPath);
     for (int count = segments.size() - 1; count > 0; count--) {
       List<String> start = segments.subList(0, count);
       boolean isItsPath =
           (count <= names.size() && start.equals(names.subList(names.size() - count, names.size())))
               || isSameFolder(
-                  place, (pattern.text().startsWith("/") ? "/" : "") + String.join("/", start));
+                  keyOrPath, (pattern.text().startsWith("/") ? "/" : "") + String.join("/", start));
       if (isItsPath) {
         return Optional.of(String.join("/", segments.subList(count, segments.size())));
       }
@@ -125,10 +126,10 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
     return Optional.empty();
   }
 
-  private List<String> namesOf(String place) {
-    return ClientCommand.isRemote(place)
-        ? Splitter.on('/').omitEmptyStrings().splitToList(ClientCommand.key(place))
-        : Streams.stream(command.localPath(place).toAbsolutePath().normalize())
+  private List<String> segmentsOf(String keyOrPath) {
+    return ClientCommand.isRemote(keyOrPath)
+        ? Splitter.on('/').omitEmptyStrings().splitToList(ClientCommand.key(keyOrPath))
+        : Streams.stream(command.localPath(keyOrPath).toAbsolutePath().normalize())
             .map(Path::toString)
             .toList();
   }
@@ -137,24 +138,25 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
    * Whether a path is the folder of a local place. Unlike a comparison of names, this handles links
    * and drive letters.
    */
-  private boolean isSameFolder(String place, String path) {
+  private boolean isSameFolder(String keyOrPath, String path) {
     try {
-      return !ClientCommand.isRemote(place)
-          && Files.isSameFile(command.localPath(place), command.context().files().getPath(path));
+      return !ClientCommand.isRemote(keyOrPath)
+          && Files.isSameFile(
+              command.localPath(keyOrPath), command.context().files().getPath(path));
     } catch (IOException | InvalidPathException e) {
       return false;
     }
   }
 
-  private boolean matchesItself(ExcludePattern pattern, String place) throws IOException {
-    List<String> names = namesOf(place);
+  private boolean matchesFolderItself(ExcludePattern pattern, String keyOrPath) throws IOException {
+    List<String> names = segmentsOf(keyOrPath);
     return !names.isEmpty()
         && pattern.matches(names.get(names.size() - 1) + "/")
-        && hasFolder(place, "");
+        && hasFolder(keyOrPath, "");
   }
 
-  private boolean anyHasFolder(List<String> places, String name) throws IOException {
-    for (String place : places) {
+  private boolean anyHasFolder(List<String> keysOrPaths, String name) throws IOException {
+    for (String place : keysOrPaths) {
       if (hasFolder(place, name)) {
         return true;
       }
@@ -163,12 +165,12 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
   }
 
   /** Whether a place has a folder of this name, also if only undo has its keys. */
-  private boolean hasFolder(String place, String name) throws IOException {
+  private boolean hasFolder(String keyOrPath, String name) throws IOException {
     try {
-      if (!ClientCommand.isRemote(place)) {
-        return Files.isDirectory(command.localPath(place).resolve(name));
+      if (!ClientCommand.isRemote(keyOrPath)) {
+        return Files.isDirectory(command.localPath(keyOrPath).resolve(name));
       }
-      String folder = RemoteKeys.folder(ClientCommand.key(place)) + RemoteKeys.folder(name);
+      String folder = RemoteKeys.folder(ClientCommand.key(keyOrPath)) + RemoteKeys.folder(name);
       return !keys.isEmpty(folder)
           || !keys.page(folder, Optional.empty(), Map.of("limit", "1", "deleted", "true"))
               .keys()

@@ -27,7 +27,7 @@ import java.util.Set;
  */
 public final class RemoteLists implements FolderLists {
   private final RemoteKeys keys;
-  private final String place;
+  private final String keyOrFolder;
   private final Set<Gap> gaps = new LinkedHashSet<>();
 
   /**
@@ -47,15 +47,15 @@ public final class RemoteLists implements FolderLists {
   }
 
   /**
-   * @param place a key, or a folder with its slash
+   * @param keyOrFolder a key, or a folder with its slash
    */
-  public RemoteLists(RemoteKeys keys, String place) {
+  public RemoteLists(RemoteKeys keys, String keyOrFolder) {
     this.keys = keys;
-    this.place = place;
+    this.keyOrFolder = keyOrFolder;
   }
 
   private boolean isFolder() {
-    return place.endsWith("/");
+    return keyOrFolder.endsWith("/");
   }
 
   @Override
@@ -67,9 +67,9 @@ public final class RemoteLists implements FolderLists {
     return entries(
         position -> {
           if (!isFolder()) {
-            return Page.last(new KeyLookup(keys, place, which).find(place));
+            return Page.last(new KeyLookup(keys, keyOrFolder, which).find(keyOrFolder));
           }
-          KeyPage page = keys.page(place, Optional.ofNullable(position.get("after")), which);
+          KeyPage page = keys.page(keyOrFolder, Optional.ofNullable(position.get("after")), which);
           return new Page<>(
               page.keys(), Optional.ofNullable(page.next()).map(key -> Map.of("after", key)));
         });
@@ -80,31 +80,31 @@ public final class RemoteLists implements FolderLists {
     Call first =
         isFolder()
             ? KeyVersions.firstCall(
-                place, kind == ListScope.Kind.FORMER ? Map.of("former", "true") : Map.of())
-            : KeyVersions.firstCallOf(place);
+                keyOrFolder, kind == ListScope.Kind.FORMER ? Map.of("former", "true") : Map.of())
+            : KeyVersions.firstCallOf(keyOrFolder);
     return Iterators.filter(
         entries(
             position -> {
               HistoryPage page = new KeyVersions(keys).read(first.withAll(position));
-              return new Page<>(page.versions(), page.following());
+              return new Page<>(page.versions(), page.nextPageParameters());
             }),
         entry -> kind != ListScope.Kind.VERSIONS || entry.kind() != VersionEntry.Kind.UNDO);
   }
 
   @Override
   public Iterator<VersionEntry> at(Instant time) {
-    Call first = KeyVersions.firstCall(place, Map.of("at", time.toString()));
+    Call first = KeyVersions.firstCall(keyOrFolder, Map.of("at", time.toString()));
     return entries(
         position -> {
           if (!isFolder()) {
             PastKeys past = new PastKeys(keys, time);
-            Optional<VersionEntry> entry = past.find(place);
+            Optional<VersionEntry> entry = past.find(keyOrFolder);
             gaps.addAll(past.gaps());
             return Page.last(entry);
           }
           HistoryPage page = new KeyVersions(keys).read(first.withAll(position));
-          gaps.addAll(page.gapsBelow(place));
-          return new Page<>(page.versions(), page.following());
+          gaps.addAll(page.gapsBelow(keyOrFolder));
+          return new Page<>(page.versions(), page.nextPageParameters());
         });
   }
 
@@ -116,7 +116,9 @@ public final class RemoteLists implements FolderLists {
   /** The gaps of the pages that {@link #at} has read so far, except those of excluded folders. */
   public List<Gap> gaps(Selection selection) {
     return gaps.stream()
-        .filter(gap -> !selection.excludes(gap.prefix(), place) || gap.prefix().equals(place))
+        .filter(
+            gap ->
+                !selection.excludes(gap.prefix(), keyOrFolder) || gap.prefix().equals(keyOrFolder))
         .toList();
   }
 

@@ -19,7 +19,7 @@ public final class Selection {
           "Leave out files and folders with such a name, as in '*.tmp'. A pattern with a slash"
               + " inside begins below the folder that you name; ** also matches slashes, and [a-z] and"
               + " {a,b} work as in shells. Repeat it for several.")
-  private List<ExcludePattern> excluded = List.of();
+  private List<ExcludePattern> excludePatterns = List.of();
 
   public boolean isDryRun() {
     return isDryRun;
@@ -35,7 +35,7 @@ public final class Selection {
 
   /** Whether {@code --exclude} was given. */
   public boolean excludesAny() {
-    return !excluded.isEmpty();
+    return !excludePatterns.isEmpty();
   }
 
   /**
@@ -44,15 +44,16 @@ public final class Selection {
    * @param name relative to the folder that the user has named, with slashes
    */
   public boolean excludes(String name) {
-    return excluded.stream().anyMatch(pattern -> pattern.matches(name));
+    return excludePatterns.stream().anyMatch(pattern -> pattern.matches(name));
   }
 
   /**
    * Whether a key is excluded. Patterns are matched against the key's path below the folder {@code
-   * named}. If the user has named the key itself, they are matched against its last segment.
+   * sourceKeyOrFolder}. If the user has named the key itself, they are matched against its last
+   * segment.
    */
-  public boolean excludes(String key, String named) {
-    String folder = RemoteKeys.folder(named);
+  public boolean excludes(String key, String sourceKeyOrFolder) {
+    String folder = RemoteKeys.folder(sourceKeyOrFolder);
     return excludes(
         key.substring(key.startsWith(folder) ? folder.length() : key.lastIndexOf('/') + 1));
   }
@@ -64,12 +65,16 @@ public final class Selection {
 
   /** The patterns, as text that is equal for equal lists. */
   public List<String> patterns() {
-    return excluded.stream().map(pattern -> pattern.regex().pattern()).sorted().distinct().toList();
+    return excludePatterns.stream()
+        .map(pattern -> pattern.regex().pattern())
+        .sorted()
+        .distinct()
+        .toList();
   }
 
   /** The patterns of {@code --exclude}. */
-  public List<ExcludePattern> excluded() {
-    return excluded;
+  public List<ExcludePattern> excludePatterns() {
+    return excludePatterns;
   }
 
   static final class Glob implements ITypeConverter<ExcludePattern> {

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 public record Account(
     long revision,
     String parent,
-    List<Grant.Given> grants,
+    List<Grant.PrefixAndVerbs> grants,
     List<String> policies,
     String policy,
     Set<Flag> flags,

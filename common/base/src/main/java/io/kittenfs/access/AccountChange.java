@@ -47,7 +47,7 @@ public record AccountChange(
   }
 
   /** A copy of this change that records whether its sender is an admin. */
-  public AccountChange by(Credential sender) {
+  public AccountChange sentBy(Credential sender) {
     return withByUser(!sender.has(Credential.Right.ADMIN));
   }
 }

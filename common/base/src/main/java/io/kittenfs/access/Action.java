@@ -83,7 +83,7 @@ public enum Action {
   }
 
   /** Whether its resource is an object. */
-  public boolean isOfObject() {
+  public boolean appliesToObject() {
     return compareTo(LIST_BUCKET) < 0;
   }
 

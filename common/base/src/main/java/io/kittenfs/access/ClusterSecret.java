@@ -81,8 +81,8 @@ public final class ClusterSecret {
   }
 
   /** Derives a secret for one purpose. The derived secret reveals nothing about this one. */
-  public ClusterSecret forPurpose(String name) {
-    return new ClusterSecret(sign(name));
+  public ClusterSecret forPurpose(String purpose) {
+    return new ClusterSecret(sign(purpose));
   }
 
   /** The HMAC of a text, in hex. */
@@ -91,9 +91,9 @@ public final class ClusterSecret {
   }
 
   /** Whether this is the SHA-256 of the secret itself. */
-  public boolean hasHash(HashCode other) {
+  public boolean hasHash(HashCode hash) {
     // A constant-time comparison, so that the timing reveals nothing.
-    return sha256.equals(other);
+    return sha256.equals(hash);
   }
 
   /**

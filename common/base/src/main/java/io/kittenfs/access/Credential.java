@@ -47,7 +47,8 @@ public record Credential(
     Instant createdAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys,
-    @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoAccount.class) Account account,
+    @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = EmptyAccountFilter.class)
+        Account account,
     @JsonIgnore Grants grants,
     @JsonIgnore Session.Keys session)
     implements CredentialBuilder.With {
@@ -60,7 +61,7 @@ public record Credential(
    * A Jackson filter that omits an empty account, so that the JSON of such a token stays as it is
    * in data format 5.
    */
-  static final class NoAccount {
+  static final class EmptyAccountFilter {
     @Override
     public boolean equals(Object account) {
       return Account.NONE.equals(account);
@@ -144,16 +145,16 @@ public record Credential(
    * is never shown.
    */
   public static Credential ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
-    return withoutRights(asName(keys.accessKey()), createdAt, random).with(keys);
+    return withoutRights(toValidTokenName(keys.accessKey()), createdAt, random).with(keys);
   }
 
   /**
    * The tombstone that stays when this token is deleted.
    *
-   * @param until when the tombstone may be forgotten
+   * @param keepUntil when the tombstone may be forgotten
    */
-  public Credential tombstone(Instant until) {
-    Instant end = isExpired(until) ? expiresAt : until;
+  public Credential tombstone(Instant keepUntil) {
+    Instant end = isExpired(keepUntil) ? expiresAt : keepUntil;
     return new Credential(id, name, null, List.of(), List.of(), createdAt, end, null)
         .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
   }
@@ -191,31 +192,31 @@ public record Credential(
   }
 
   /** A copy of this token with another name. */
-  public Credential named(String other) {
-    return with().name(other).grants(null).build();
+  public Credential named(String newName) {
+    return with().name(newName).grants(null).build();
   }
 
   /** A copy of this token with another account. */
-  public Credential with(Account other) {
-    return with().account(other).grants(null).build();
+  public Credential with(Account newAccount) {
+    return with().account(newAccount).grants(null).build();
   }
 
   /** A copy of this token with another expiry time; null for never. */
-  public Credential expiringAt(Instant end) {
-    return with().expiresAt(end).grants(null).build();
+  public Credential expiringAt(Instant expiry) {
+    return with().expiresAt(expiry).grants(null).build();
   }
 
   /**
    * A copy of this token with its effective grants and expiry time, which include what its account
    * adds and what its parent takes away.
    */
-  public Credential resolved(Grants effective, Instant end) {
-    return with().expiresAt(end).grants(effective).build();
+  public Credential resolved(Grants effectiveGrants, Instant effectiveExpiry) {
+    return with().expiresAt(effectiveExpiry).grants(effectiveGrants).build();
   }
 
   /** A copy of this token for the holder of a session, who signs with the session's secret key. */
-  public Credential forSession(Session.Keys held) {
-    return with().sha256(held.secretKey()).session(held).build();
+  public Credential forSession(Session.Keys sessionKeys) {
+    return with().sha256(sessionKeys.secretKey()).session(sessionKeys).build();
   }
 
   /**
@@ -251,7 +252,7 @@ public record Credential(
   }
 
   /** Converts an access key to a valid token name. */
-  private static String asName(String text) {
+  private static String toValidTokenName(String text) {
     return shortened(text.replaceAll("[^\\w.@-]", "_"));
   }
 
@@ -275,13 +276,13 @@ public record Credential(
    */
   public Credential withPassword(String password, RandomGenerator random) {
     ChosenKeys next = new ChosenKeys(accessKey(), password);
-    return next.equals(keys) ? this : renewed(random).with(next);
+    return next.equals(keys) ? this : withNewTokenText(random).with(next);
   }
 
   /**
    * A copy of this token with a new text that nobody knows, so that its signed URLs stop working.
    */
-  public Credential renewed(RandomGenerator random) {
+  public Credential withNewTokenText(RandomGenerator random) {
     return with().sha256(hashOf(newTokenText(random)).toString()).grants(null).build();
   }
 
@@ -321,8 +322,8 @@ public record Credential(
    * The prefixes for which this token is granted a matching action; empty if it has the action for
    * all keys, or for none.
    */
-  public List<String> prefixesFor(Predicate<Action> wanted) {
-    List<String> all = grants.prefixes(wanted);
+  public List<String> prefixesFor(Predicate<Action> actionFilter) {
+    List<String> all = grants.prefixes(actionFilter);
     return all.contains("") ? List.of() : all;
   }
 
@@ -360,8 +361,8 @@ public record Credential(
   }
 
   /** Whether its owner may use any key with this prefix. */
-  public boolean mayUseAnyKeyUnder(String start) {
-    return grants.allowAny(any -> true, start);
+  public boolean mayUseAnyKeyUnder(String prefix) {
+    return grants.allowAny(any -> true, prefix);
   }
 
   /**

@@ -27,7 +27,7 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   public static final FormerOwners NONE = new FormerOwners(Set.of());
 
   private static final Set<Action> ACTIONS_ON_KEYS =
-      Action.all(it -> it.isOfObject() || it.isList());
+      Action.all(it -> it.appliesToObject() || it.isList());
 
   /** Copies the set. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -57,7 +57,7 @@ public record FormerOwners(@JsonValue Set<String> digests) {
   }
 
   /** The owners that are in both sets. */
-  public FormerOwners within(FormerOwners others) {
+  public FormerOwners intersection(FormerOwners others) {
     return new FormerOwners(Sets.intersection(digests, others.digests));
   }
 
@@ -76,8 +76,8 @@ public record FormerOwners(@JsonValue Set<String> digests) {
 
   private static List<String> describe(List<Grant> grants, Grant bucket) {
     return grants.stream()
-        .filter(grant -> grant.touches(bucket.prefix()))
-        .flatMap(grant -> grant.within(bucket).stream())
+        .filter(grant -> grant.mayCoverKeysUnder(bucket.prefix()))
+        .flatMap(grant -> grant.intersection(bucket).stream())
         .flatMap(
             grant ->
                 grant.actions().stream()

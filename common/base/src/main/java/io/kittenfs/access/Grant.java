@@ -35,7 +35,7 @@ public record Grant(
 
   /** The grant for the keys that match a pattern. */
   public static Grant of(KeyPattern pattern, Set<Action> actions) {
-    if (pattern.part() == KeyPattern.Part.OBJECT) {
+    if (pattern.part() == KeyPattern.KeyPart.OBJECT) {
       return new Grant("", false, actions).withPatterns(List.of(pattern));
     }
     Grant plain = new Grant(pattern.literalPrefix(), pattern.isExact(), actions);
@@ -43,9 +43,9 @@ public record Grant(
   }
 
   /** A grant as people write it: a prefix and some verbs. */
-  public record Given(String prefix, List<Action.Verb> actions) {
+  public record PrefixAndVerbs(String prefix, List<Action.Verb> actions) {
     /** Validates a grant that was received. */
-    public Given {
+    public PrefixAndVerbs {
       Objects.requireNonNull(prefix, "prefix");
       actions = List.copyOf(actions);
     }
@@ -56,19 +56,20 @@ public record Grant(
     }
   }
 
-  boolean covers(String start, boolean isOne) {
-    return contains(start, isOne)
-        && (patterns.isEmpty() || patterns.stream().allMatch(it -> it.covers(start, isOne)));
+  boolean covers(String keyOrPrefix, boolean isWholeKey) {
+    return contains(keyOrPrefix, isWholeKey)
+        && (patterns.isEmpty()
+            || patterns.stream().allMatch(it -> it.covers(keyOrPrefix, isWholeKey)));
   }
 
-  private boolean contains(String start, boolean isOne) {
-    return isExact ? isOne && start.equals(prefix) : start.startsWith(prefix);
+  private boolean contains(String keyOrPrefix, boolean isWholeKey) {
+    return isExact ? isWholeKey && keyOrPrefix.equals(prefix) : keyOrPrefix.startsWith(prefix);
   }
 
   /** Whether it may cover any key with this prefix. */
-  boolean touches(String start) {
-    return (contains(start, false) || prefix.startsWith(start))
-        && patterns.stream().allMatch(it -> it.touches(start));
+  boolean mayCoverKeysUnder(String keyPrefix) {
+    return (contains(keyPrefix, false) || prefix.startsWith(keyPrefix))
+        && patterns.stream().allMatch(it -> it.mayMatchKeysUnder(keyPrefix));
   }
 
   /**
@@ -80,7 +81,7 @@ public record Grant(
   }
 
   /** The intersection of two grants; empty if they clearly have nothing in common. */
-  public Optional<Grant> within(Grant other) {
+  public Optional<Grant> intersection(Grant other) {
     Grant inner =
         contains(other.prefix, other.isExact)
             ? other

@@ -56,16 +56,16 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   /**
    * Whether these grants allow an action. The access checks of all routes end here.
    *
-   * @param start a key, or the prefix of all keys that the request is about
-   * @param isKey true if {@code start} is a key, false if it is a prefix
+   * @param keyOrPrefix a key, or the prefix of all keys that the request is about
+   * @param isKey true if {@code keyOrPrefix} is a key, false if it is a prefix
    */
-  public boolean allow(Action action, String start, boolean isKey) {
+  public boolean allow(Action action, String keyOrPrefix, boolean isKey) {
     boolean isOne = isKey || action.isList();
     for (Grant grant : all) {
-      if (grant.covers(start, isOne)
+      if (grant.covers(keyOrPrefix, isOne)
           && grant.actions().contains(action)
           && grant.delimiters().isEmpty()) {
-        return !deny(action, start, isKey);
+        return !deny(action, keyOrPrefix, isKey);
       }
     }
     return false;
@@ -74,14 +74,16 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   /**
    * Whether a Deny forbids a request, or a part of it. The parameters are those of {@link #allow}.
    */
-  public boolean deny(Action action, String start, boolean isKey) {
+  public boolean deny(Action action, String keyOrPrefix, boolean isKey) {
     // A listing whose prefix has no slash spans several buckets, so a Deny for any of these
     // buckets forbids it.
     boolean isOne =
-        isKey || (action.isList() && start.contains("/")) || action == Action.LIST_ALL_MY_BUCKETS;
+        isKey
+            || (action.isList() && keyOrPrefix.contains("/"))
+            || action == Action.LIST_ALL_MY_BUCKETS;
     for (Grant grant : denied) {
       if (grant.actions().contains(action)
-          && (isOne ? grant.covers(start, true) : grant.touches(start))) {
+          && (isOne ? grant.covers(keyOrPrefix, true) : grant.mayCoverKeysUnder(keyOrPrefix))) {
         return true;
       }
     }
@@ -113,30 +115,30 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   }
 
   /** Whether a matching action may be allowed for some keys with this prefix. */
-  public boolean allowAny(Predicate<Action> wanted, String start) {
+  public boolean allowAny(Predicate<Action> actionFilter, String keyPrefix) {
     return all.stream()
-        .filter(grant -> grant.touches(start))
+        .filter(grant -> grant.mayCoverKeysUnder(keyPrefix))
         .flatMap(grant -> grant.actions().stream())
-        .anyMatch(action -> wanted.test(action) && !denyAll(action, start));
+        .anyMatch(action -> actionFilter.test(action) && !denyAll(action, keyPrefix));
   }
 
-  private boolean denyAll(Action action, String start) {
+  private boolean denyAll(Action action, String keyPrefix) {
     return denied.stream()
         .anyMatch(
             it ->
                 it.actions().contains(action)
                     && !it.needsPrefix()
                     && it.delimiters().isEmpty()
-                    && it.covers(start, false));
+                    && it.covers(keyPrefix, false));
   }
 
   /**
    * The prefixes of the grants that have a matching action; the empty prefix stands for all keys.
    * Patterns and a Deny may allow less.
    */
-  public List<String> prefixes(Predicate<Action> wanted) {
+  public List<String> prefixes(Predicate<Action> actionFilter) {
     return all.stream()
-        .filter(grant -> grant.actions().stream().anyMatch(wanted))
+        .filter(grant -> grant.actions().stream().anyMatch(actionFilter))
         .map(Grant::prefix)
         .distinct()
         .toList();
@@ -152,10 +154,10 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   }
 
   /** The intersection of these grants and others. */
-  public Grants within(Grants other) {
+  public Grants intersection(Grants other) {
     return new Grants(
         all.stream()
-            .flatMap(own -> other.all.stream().flatMap(theirs -> own.within(theirs).stream()))
+            .flatMap(own -> other.all.stream().flatMap(theirs -> own.intersection(theirs).stream()))
             .distinct()
             .toList(),
         isAdmin && other.isAdmin,

@@ -8,17 +8,17 @@ import java.nio.charset.StandardCharsets;
  * A pattern of a policy, for a key or a part of it. A star stands for any text, slashes included,
  * and a question mark for one byte. Immutable.
  *
- * @param symbols bytes of UTF-8, {@link #ANY} and {@link #ONE}
+ * @param symbols bytes of UTF-8, {@link #STAR_SYMBOL} and {@link #QUESTION_MARK_SYMBOL}
  */
-public record KeyPattern(Part part, ImmutableIntArray symbols) {
+public record KeyPattern(KeyPart part, ImmutableIntArray symbols) {
   /** The symbol of a star. */
-  public static final int ANY = -1;
+  public static final int STAR_SYMBOL = -1;
 
   /** The symbol of a question mark. */
-  public static final int ONE = -2;
+  public static final int QUESTION_MARK_SYMBOL = -2;
 
   /** The part of a key with which a pattern is compared. */
-  public enum Part {
+  public enum KeyPart {
     KEY,
     /** The name of the bucket, with its slash. */
     BUCKET,
@@ -48,55 +48,57 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
   /** Whether it has no wildcard but stars at its end. */
   public boolean isPrefix() {
     return !isExact()
-        && symbols.subArray(firstWildcard(), symbols.length()).stream().allMatch(it -> it == ANY);
+        && symbols.subArray(firstWildcard(), symbols.length()).stream()
+            .allMatch(it -> it == STAR_SYMBOL);
   }
 
   /**
-   * Whether this pattern matches the key {@code start} or, if {@code start} is a prefix, every key
-   * with that prefix.
+   * Whether this pattern matches the key {@code keyOrPrefix} or, if {@code keyOrPrefix} is a
+   * prefix, every key with that prefix.
    *
-   * @param isOne whether {@code start} is complete, and not a prefix
+   * @param isWholeKey whether {@code keyOrPrefix} is complete, and not a prefix
    */
-  public boolean covers(String start, boolean isOne) {
-    return (part == Part.KEY || start.contains("/"))
-        && (isOne
-            || part == Part.BUCKET
-            || (!symbols.isEmpty() && symbols.get(symbols.length() - 1) == ANY))
-        && matches(partOf(start));
+  public boolean covers(String keyOrPrefix, boolean isWholeKey) {
+    return (part == KeyPart.KEY || keyOrPrefix.contains("/"))
+        && (isWholeKey
+            || part == KeyPart.BUCKET
+            || (!symbols.isEmpty() && symbols.get(symbols.length() - 1) == STAR_SYMBOL))
+        && matches(comparedPartOf(keyOrPrefix));
   }
 
   /** Whether it may match any key with this prefix. */
-  boolean touches(String start) {
-    if (part != Part.KEY && !start.contains("/")) {
+  boolean mayMatchKeysUnder(String keyPrefix) {
+    if (part != KeyPart.KEY && !keyPrefix.contains("/")) {
       return true;
     }
-    byte[] text = partOf(start);
-    if (part == Part.BUCKET) {
+    byte[] text = comparedPartOf(keyPrefix);
+    if (part == KeyPart.BUCKET) {
       return matches(text);
     }
     for (int i = 0; i < text.length; i++) {
-      if (i == symbols.length() || !(symbols.get(i) == ANY || symbolMatches(i, text[i]))) {
+      if (i == symbols.length() || !(symbols.get(i) == STAR_SYMBOL || symbolMatches(i, text[i]))) {
         return false;
-      } else if (symbols.get(i) == ANY) {
+      } else if (symbols.get(i) == STAR_SYMBOL) {
         return true;
       }
     }
     return true;
   }
 
-  private byte[] partOf(String start) {
-    int end = start.indexOf('/') + 1;
+  private byte[] comparedPartOf(String keyOrPrefix) {
+    int end = keyOrPrefix.indexOf('/') + 1;
     String text =
         switch (part) {
-          case KEY -> start;
-          case BUCKET -> start.substring(0, end);
-          case OBJECT -> start.substring(end);
+          case KEY -> keyOrPrefix;
+          case BUCKET -> keyOrPrefix.substring(0, end);
+          case OBJECT -> keyOrPrefix.substring(end);
         };
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  private boolean symbolMatches(int index, byte next) {
-    return symbols.get(index) == ONE || symbols.get(index) == Byte.toUnsignedInt(next);
+  private boolean symbolMatches(int index, byte keyByte) {
+    return symbols.get(index) == QUESTION_MARK_SYMBOL
+        || symbols.get(index) == Byte.toUnsignedInt(keyByte);
   }
 
   /**
@@ -108,7 +110,7 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
     int lastStar = -1;
     int endOfStar = 0;
     for (int position = 0; position < text.length; ) {
-      if (index < symbols.length() && symbols.get(index) == ANY) {
+      if (index < symbols.length() && symbols.get(index) == STAR_SYMBOL) {
         lastStar = index++;
         endOfStar = position;
       } else if (index < symbols.length() && symbolMatches(index, text[position])) {
@@ -121,7 +123,7 @@ public record KeyPattern(Part part, ImmutableIntArray symbols) {
         return false;
       }
     }
-    while (index < symbols.length() && symbols.get(index) == ANY) {
+    while (index < symbols.length() && symbols.get(index) == STAR_SYMBOL) {
       index++;
     }
     return index == symbols.length();

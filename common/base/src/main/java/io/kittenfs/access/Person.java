@@ -25,7 +25,7 @@ import java.util.Optional;
 public record Person(
     String provider, String subject, String claim, List<String> groups, long since) {
   /** The prefix of the token name of every person. Other names cannot have a colon. */
-  public static final String PREFIX = "sso:";
+  public static final String TOKEN_NAME_PREFIX = "sso:";
 
   static Optional<Person> fromNotes(Map<String, String> notes) {
     return Optional.ofNullable(notes.get("subject"))
@@ -58,7 +58,7 @@ public record Person(
 
   /** The token name for a person, whose name may be in any script. */
   public static String tokenName(String name) {
-    return PREFIX
+    return TOKEN_NAME_PREFIX
         + Credential.shortened(
             Normalizer.normalize(name, Normalizer.Form.NFC)
                 .replaceAll("[^\\p{L}\\p{M}\\p{N}.@+-]", "_"));

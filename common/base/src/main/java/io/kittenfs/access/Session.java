@@ -14,10 +14,10 @@ import java.time.Duration;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Session(Owner owner, String policy, long start, long end) {
   /** The maximum length of a token's session. */
-  public static final Duration MAX_LENGTH = Duration.ofHours(12);
+  public static final Duration MAX_DURATION = Duration.ofHours(12);
 
   /** The maximum length of a person's session. */
-  public static final Duration MAX_LENGTH_FOR_PERSON = Duration.ofDays(7);
+  public static final Duration MAX_DURATION_FOR_PERSON = Duration.ofDays(7);
 
   /** The kind of credentials on which a session is based. */
   public enum Kind implements WireName {

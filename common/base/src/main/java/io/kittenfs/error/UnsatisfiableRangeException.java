@@ -4,15 +4,15 @@ package io.kittenfs.error;
 public final class UnsatisfiableRangeException extends KittenException {
   private static final long serialVersionUID = 1L;
 
-  private final long size;
+  private final long valueSize;
 
-  public UnsatisfiableRangeException(long size) {
+  public UnsatisfiableRangeException(long valueSize) {
     super(ErrorCode.RANGE_NOT_SATISFIABLE, "No byte of the value lies in the requested range.");
-    this.size = size;
+    this.valueSize = valueSize;
   }
 
   /** The size of the value in bytes. */
-  public long size() {
-    return size;
+  public long valueSize() {
+    return valueSize;
   }
 }

@@ -51,15 +51,15 @@ public final class Directories {
    * The failure of a node whose directory, given by a flag, cannot be created or used: FORBIDDEN
    * when only another value of the flag helps, UNAVAILABLE when its disk may not be mounted yet.
    *
-   * @param what the subject of the message, such as "The data directory"
+   * @param messageSubject the subject of the message, such as "The data directory"
    * @param flag the flag that names the directory
    */
-  public static KittenException unusable(
-      String what, Path directory, String flag, FileSystemException cause) {
+  public static KittenException unusableError(
+      String messageSubject, Path directory, String flag, FileSystemException cause) {
     String where = directory.toString().equals(cause.getFile()) ? "" : " (" + cause.getFile() + ")";
     return new KittenException(
         isNoDirectory(cause) ? ErrorCode.FORBIDDEN : ErrorCode.UNAVAILABLE,
-        what
+        messageSubject
             + " "
             + directory
             + " cannot be used: "
@@ -104,7 +104,7 @@ public final class Directories {
    * nothing may be created below that path.
    */
   @CanIgnoreReturnValue
-  public static Path require(Path directory) throws FileSystemException {
+  public static Path requireExisting(Path directory) throws FileSystemException {
     if (!Files.isDirectory(directory)) {
       throw new FileSystemException(directory.toString(), null, "this directory is gone");
     }

@@ -30,14 +30,14 @@ public final class DirectoryLock implements Closeable {
    * Locks a directory, creating it when missing.
    *
    * @throws KittenException CONFLICT when another process, or another node in this one, uses it;
-   *     otherwise as {@link Directories#unusable} when it cannot be made or written
+   *     otherwise as {@link Directories#unusableError} when it cannot be made or written
    * @throws IOException when the disk fails
    */
   public static DirectoryLock acquire(Path directory) throws IOException {
     try {
       return tryAcquire(directory).orElseThrow(() -> inUse(directory));
     } catch (FileSystemException e) {
-      throw Directories.unusable("The data directory", directory, "--data", e);
+      throw Directories.unusableError("The data directory", directory, "--data", e);
     }
   }
 

@@ -16,10 +16,10 @@ public interface FileSystems {
   FileSystems OF_SYSTEM = directory -> directory.toFile().getUsableSpace();
 
   /** The free bytes of the directory's file system. */
-  long free(Path directory);
+  long freeBytes(Path directory);
 
   /** The size of the directory's file system, in bytes. */
-  default long size(Path directory) {
+  default long totalBytes(Path directory) {
     return directory.toFile().getTotalSpace();
   }
 
@@ -33,17 +33,17 @@ public interface FileSystems {
 
   /**
    * Tests the disk by opening an existing file for writing, without writing to it; see {@link
-   * TrialWrite#dryRun}.
+   * TrialWrite#openWithoutWriting}.
    */
   default void tryOpen(Path file) throws IOException {
-    TrialWrite.dryRun(file);
+    TrialWrite.openWithoutWriting(file);
   }
 
   /**
    * The name of the btrfs or ZFS pool whose free space a mount shares with other mounts; empty for
    * other types of file system.
    */
-  static Optional<String> pool(String type, String source) {
+  static Optional<String> sharedPoolName(String type, String source) {
     return switch (type) {
       case "btrfs" -> Optional.of(source);
       case "zfs" -> Optional.of(source.replaceFirst("/.*", ""));
@@ -55,10 +55,10 @@ public interface FileSystems {
    * A name that is equal for the directories of this machine that share their free space, and for
    * no others.
    */
-  default String name(Path directory) {
+  default String fileSystemName(Path directory) {
     try {
       FileStore mount = Files.getFileStore(directory);
-      return pool(mount.type(), mount.name()).orElseGet(() -> device(directory));
+      return sharedPoolName(mount.type(), mount.name()).orElseGet(() -> device(directory));
     } catch (IOException e) {
       // Some containers do not list their mounts.
       return device(directory);

@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
  * @param limit empty where it is unknown, or there is none
  */
 public record OpenFiles(OptionalInt limit) {
-  private static final Path LIMITS = Path.of("/proc/self/limits");
+  private static final Path PROCESS_LIMITS_FILE = Path.of("/proc/self/limits");
   private static final Pattern SOFT_LIMIT_PATTERN =
       Pattern.compile("Max open files +([0-9]{1,9}) ");
 
   /** The limit of this process; known on Linux only. */
   public static OpenFiles read() {
     try {
-      Matcher soft = SOFT_LIMIT_PATTERN.matcher(Files.readString(LIMITS));
+      Matcher soft = SOFT_LIMIT_PATTERN.matcher(Files.readString(PROCESS_LIMITS_FILE));
       return new OpenFiles(
           soft.find() ? OptionalInt.of(Integer.parseInt(soft.group(1))) : OptionalInt.empty());
     } catch (IOException e) {
@@ -31,7 +31,7 @@ public record OpenFiles(OptionalInt limit) {
   }
 
   /** The most connections that the server accepts; empty without a limit. */
-  public OptionalInt connections() {
+  public OptionalInt maxConnections() {
     return limit.isPresent() ? OptionalInt.of(limit.getAsInt() / 4 * 3) : OptionalInt.empty();
   }
 
@@ -39,7 +39,7 @@ public record OpenFiles(OptionalInt limit) {
    * The number of files that one database may keep open, assuming that the worker is in three
    * groups; 0 if the process has no limit.
    */
-  public int perDatabase() {
+  public int maxFilesPerDatabase() {
     return limit.orElse(0) / 4 / 3;
   }
 }

@@ -15,14 +15,14 @@ public final class PinnedDirectory {
   private final Path path;
 
   /** Device and inode; null on Windows. */
-  private final Object key;
+  private final Object fileKey;
 
   public PinnedDirectory(Path path) throws IOException {
     this.path = path;
-    this.key = keyOf(path);
+    this.fileKey = fileKeyOf(path);
   }
 
-  private static Object keyOf(Path path) throws IOException {
+  private static Object fileKeyOf(Path path) throws IOException {
     return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
   }
 
@@ -32,14 +32,14 @@ public final class PinnedDirectory {
    */
   public boolean isInPlace() {
     try {
-      return Objects.equals(key, keyOf(path));
+      return Objects.equals(fileKey, fileKeyOf(path));
     } catch (IOException e) {
       return !(e instanceof NoSuchFileException);
     }
   }
 
   /** Throws unless the directory is in place. Call this before a write that uses the path. */
-  public void require() throws IOException {
+  public void requireInPlace() throws IOException {
     if (!isInPlace()) {
       throw new NoSuchFileException(path.toString(), null, "its disk is no longer mounted there");
     }

@@ -14,13 +14,13 @@ public final class PrivateDirectory {
   private static final Logger LOGGER = LoggerFactory.getLogger(PrivateDirectory.class);
 
   // These attributes include the setgid bit, which the POSIX view would clear.
-  private static final String MODE = "unix:mode";
-  private static final String GROUP_ID = "unix:gid";
+  private static final String MODE_ATTRIBUTE = "unix:mode";
+  private static final String GROUP_ID_ATTRIBUTE = "unix:gid";
 
   private static final int ALL_MODE_BITS = 07777;
   private static final int SETGID = 02000;
-  private static final int GROUP = 0070;
-  private static final int OTHERS = 0007;
+  private static final int GROUP_MODE_BITS = 0070;
+  private static final int OTHERS_MODE_BITS = 0007;
 
   private PrivateDirectory() {}
 
@@ -35,11 +35,14 @@ public final class PrivateDirectory {
     }
     try {
       int mode = modeOf(directory);
-      if ((mode & OTHERS) != 0) {
-        int removed = hasDeliberateGroupAccess(directory, mode) ? OTHERS : GROUP | OTHERS;
-        Files.setAttribute(directory, MODE, mode & ~removed);
+      if ((mode & OTHERS_MODE_BITS) != 0) {
+        int removed =
+            hasDeliberateGroupAccess(directory, mode)
+                ? OTHERS_MODE_BITS
+                : GROUP_MODE_BITS | OTHERS_MODE_BITS;
+        Files.setAttribute(directory, MODE_ATTRIBUTE, mode & ~removed);
       }
-      if ((modeOf(directory) & OTHERS) == 0) {
+      if ((modeOf(directory) & OTHERS_MODE_BITS) == 0) {
         return;
       }
     } catch (IOException e) {
@@ -52,7 +55,7 @@ public final class PrivateDirectory {
   }
 
   private static int modeOf(Path directory) throws IOException {
-    return (int) Files.getAttribute(directory, MODE) & ALL_MODE_BITS;
+    return (int) Files.getAttribute(directory, MODE_ATTRIBUTE) & ALL_MODE_BITS;
   }
 
   /**
@@ -61,12 +64,13 @@ public final class PrivateDirectory {
    * default for new files, which may include all users, as on macOS.
    */
   private static boolean hasDeliberateGroupAccess(Path directory, int mode) throws IOException {
-    if ((mode & SETGID) != 0 || ((mode >> 3) & ~mode & OTHERS) != 0) {
+    if ((mode & SETGID) != 0 || ((mode >> 3) & ~mode & OTHERS_MODE_BITS) != 0) {
       return true;
     }
     Path probe = Files.createTempFile(directory, "group", null);
     try {
-      return !Files.getAttribute(probe, GROUP_ID).equals(Files.getAttribute(directory, GROUP_ID));
+      return !Files.getAttribute(probe, GROUP_ID_ATTRIBUTE)
+          .equals(Files.getAttribute(directory, GROUP_ID_ATTRIBUTE));
     } finally {
       Files.delete(probe);
     }

@@ -14,10 +14,10 @@ import java.util.Optional;
  * is there. For one thread at a time.
  */
 public final class RunningFile {
-  private static final String NAME = "RUNNING";
+  private static final String FILE_NAME = "RUNNING";
 
   /** Stands for an unknown boot; equals no boot id. */
-  private static final String UNKNOWN = "";
+  private static final String UNKNOWN_BOOT_ID = "";
 
   private final Path file;
   private final Optional<String> bootId;
@@ -29,7 +29,7 @@ public final class RunningFile {
    *     failure
    */
   public RunningFile(Path directory, Optional<String> bootId) {
-    this.file = directory.resolve(NAME);
+    this.file = directory.resolve(FILE_NAME);
     this.bootId = bootId;
   }
 
@@ -51,7 +51,7 @@ public final class RunningFile {
 
   /** Records durably that the database or log is open. Call this before the first write. */
   public void markOpen() throws IOException {
-    SyncedFile.write(file, bootId.orElse(UNKNOWN));
+    SyncedFile.write(file, bootId.orElse(UNKNOWN_BOOT_ID));
   }
 
   /** Records a clean close. If a power failure undoes that, it costs only a needless check. */
@@ -63,6 +63,6 @@ public final class RunningFile {
    * Records that the disk failed, so that the next opening checks as much as after a power failure.
    */
   public void markDiskFailed() throws IOException {
-    SyncedFile.write(file, UNKNOWN);
+    SyncedFile.write(file, UNKNOWN_BOOT_ID);
   }
 }

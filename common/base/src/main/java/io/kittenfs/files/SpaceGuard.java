@@ -33,23 +33,23 @@ public final class SpaceGuard {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
   private final LongSupplier usableBytes;
-  private final long minFree;
-  private final List<Reserve> reserves = new CopyOnWriteArrayList<>();
+  private final long minFreeBytes;
+  private final List<ReclaimableSpace> reclaimableSpaces = new CopyOnWriteArrayList<>();
 
   /**
    * Whether a thread is choosing which of the values kept for undo to erase. Two threads doing so
    * at once would erase twice as many as needed.
    */
-  private final AtomicBoolean isChoosing = new AtomicBoolean();
+  private final AtomicBoolean isChoosingValuesToErase = new AtomicBoolean();
 
   private volatile LongConsumer cacheEvictor = bytes -> {};
 
   private volatile LongConsumer erasedValueListener = size -> {};
 
-  private volatile Health health = new Health() {};
+  private volatile DiskHealthCheck health = new DiskHealthCheck() {};
 
   /** What writes have shown about a disk, however many free bytes it reports. */
-  public enum State {
+  public enum DiskState {
     WORKS,
     /** A trial write has found no space. */
     FULL,
@@ -60,10 +60,10 @@ public final class SpaceGuard {
   }
 
   /** Knows the state of the disk. Safe for many threads. */
-  public interface Health {
+  public interface DiskHealthCheck {
     /** The present state. Does not wait. */
-    default State state() {
-      return State.WORKS;
+    default DiskState state() {
+      return DiskState.WORKS;
     }
 
     /** The error for a write; empty while the disk works. */
@@ -76,7 +76,7 @@ public final class SpaceGuard {
   }
 
   /** The space of one store that can be freed for new values. Safe for many threads. */
-  public interface Reserve {
+  public interface ReclaimableSpace {
     /** The size of the values that are only kept for undo. */
     long keptBytes();
 
@@ -120,39 +120,39 @@ public final class SpaceGuard {
 
   /**
    * @param usableBytes how many bytes the disk can still take, asked at each check
-   * @param minFree below this, writes are refused
+   * @param minFreeBytes below this, writes are refused
    */
-  public SpaceGuard(LongSupplier usableBytes, long minFree) {
+  public SpaceGuard(LongSupplier usableBytes, long minFreeBytes) {
     this.usableBytes = usableBytes;
-    this.minFree = minFree;
+    this.minFreeBytes = minFreeBytes;
   }
 
   /**
    * Creates a guard for the disk of this directory. The free space is cached for a few
    * milliseconds, which is safe because no write can fill the remaining space in that time.
    */
-  public static SpaceGuard of(Path directory, long minFree) {
+  public static SpaceGuard of(Path directory, long minFreeBytes) {
     return new SpaceGuard(
         Suppliers.memoizeWithExpiration(
                 directory.toFile()::getUsableSpace, FREE_SPACE_CACHE_MILLIS, TimeUnit.MILLISECONDS)
             ::get,
-        minFree);
+        minFreeBytes);
   }
 
   /** The free bytes of the disk. */
-  public long free() {
+  public long freeBytes() {
     return usableBytes.getAsLong();
   }
 
   /** How many bytes can be written before writes are refused; negative while they are. */
-  public long room() {
-    return free() - minFree - backlogBytes();
+  public long writableBytes() {
+    return freeBytes() - minFreeBytes - compactionBacklogBytes();
   }
 
   /** The free bytes that overdue compactions need, and that writes may not take. */
-  public long backlogBytes() {
+  public long compactionBacklogBytes() {
     long sum = 0;
-    for (Reserve reserve : reserves) {
+    for (ReclaimableSpace reserve : reclaimableSpaces) {
       sum += reserve.backlogBytes();
     }
     return sum;
@@ -160,30 +160,30 @@ public final class SpaceGuard {
 
   /** Whether writes are refused for lack of bytes. */
   public boolean isFull() {
-    return room() < 0 || health.state() == State.FULL;
+    return writableBytes() < 0 || health.state() == DiskState.FULL;
   }
 
   /** Whether writes are refused for lack of bytes or of inodes. */
   public boolean lacksRoom() {
-    return isFull() || health.state() == State.NO_INODES;
+    return isFull() || health.state() == DiskState.NO_INODES;
   }
 
   /**
-   * Whether space is running low: the {@link #room} left for writes is smaller than the minimum
-   * free space.
+   * Whether space is running low: the {@link #writableBytes} left for writes is smaller than the
+   * minimum free space.
    */
   public boolean isLowOnSpace() {
-    return room() < minFree;
+    return writableBytes() < minFreeBytes;
   }
 
   /** The size of the dead rows of all stores, which are removed before the disk is full. */
   public long deadBytes() {
-    return reserves.stream().mapToLong(Reserve::deadBytes).sum();
+    return reclaimableSpaces.stream().mapToLong(ReclaimableSpace::deadBytes).sum();
   }
 
   /** The size of the values that all stores keep for undo. */
   public long keptBytes() {
-    return reserves.stream().mapToLong(Reserve::keptBytes).sum();
+    return reclaimableSpaces.stream().mapToLong(ReclaimableSpace::keptBytes).sum();
   }
 
   /**
@@ -191,17 +191,19 @@ public final class SpaceGuard {
    *
    * @throws KittenException DISK_FULL otherwise
    */
-  public void check(long more) {
+  public void check(long bytesToWrite) {
     requireHealth();
-    requireRoom(more);
+    requireRoom(bytesToWrite);
   }
 
-  private void requireRoom(long more) {
-    if (room() < more) {
+  private void requireRoom(long bytesToWrite) {
+    if (writableBytes() < bytesToWrite) {
       throw diskFullError(
           "Add disk space, lower --min-free, or delete something",
-          (reserves.stream().anyMatch(Reserve::holdsValues) ? Remedies.removeHeld("BUCKET") : "")
-              + (reserves.stream().anyMatch(Reserve::hasVersions)
+          (reclaimableSpaces.stream().anyMatch(ReclaimableSpace::holdsValues)
+                  ? Remedies.removeHeld("BUCKET")
+                  : "")
+              + (reclaimableSpaces.stream().anyMatch(ReclaimableSpace::hasVersions)
                   ? Remedies.removeOldVersions("BUCKET")
                   : ""));
     }
@@ -212,7 +214,7 @@ public final class SpaceGuard {
    * #check} for a write that makes as much space reclaimable as it takes.
    */
   public void requireHalfOfMinFree() {
-    requireRoom(-minFree / 2);
+    requireRoom(-minFreeBytes / 2);
   }
 
   /**
@@ -221,7 +223,7 @@ public final class SpaceGuard {
    */
   public void awaitHalfOfMinFree(Scheduler scheduler) {
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
-    while (room() < -minFree / 2 && scheduler.nanoTime() - end < 0 && reclaimNow()) {
+    while (writableBytes() < -minFreeBytes / 2 && scheduler.nanoTime() - end < 0 && reclaimNow()) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
     requireHalfOfMinFree();
@@ -229,22 +231,22 @@ public final class SpaceGuard {
 
   /** Returns whether a compaction is about to free space. */
   private boolean reclaimNow() {
-    boolean isReclaiming = backlogBytes() > 0;
-    for (Reserve reserve : reserves) {
+    boolean isReclaiming = compactionBacklogBytes() > 0;
+    for (ReclaimableSpace reserve : reclaimableSpaces) {
       isReclaiming |= reserve.reclaimNow();
     }
     return isReclaiming;
   }
 
-  private KittenException diskFullError(String remedy, String destructive) {
+  private KittenException diskFullError(String remedy, String destructiveRemedies) {
     return new KittenException(
         ErrorCode.DISK_FULL,
         "The disk that would store this is nearly full (less than "
-            + minFree / MEBIBYTE
+            + minFreeBytes / MEBIBYTE
             + " MiB would be left), so nothing was stored. "
             + remedy
             + "; reads and deletes still work."
-            + destructive);
+            + destructiveRemedies);
   }
 
   /**
@@ -252,23 +254,23 @@ public final class SpaceGuard {
    * that it never causes a warning.
    */
   public long bytesForCache() {
-    long room = lacksRoom() ? Math.min(0, room()) : room();
-    return LongMath.saturatedSubtract(room, LongMath.saturatedMultiply(2, minFree));
+    long room = lacksRoom() ? Math.min(0, writableBytes()) : writableBytes();
+    return LongMath.saturatedSubtract(room, LongMath.saturatedMultiply(2, minFreeBytes));
   }
 
   /**
    * Registers the cache on this disk, with a function that frees the given number of bytes at once.
    */
-  public void onShortage(LongConsumer free) {
-    cacheEvictor = free;
+  public void setCacheEvictor(LongConsumer evictBytes) {
+    cacheEvictor = evictBytes;
   }
 
   /**
    * Evicts from the cache until the disk has the free space that a cache must leave, even after
    * this many more bytes are written.
    */
-  public void shrinkCache(long more) {
-    long missing = LongMath.saturatedSubtract(more, bytesForCache());
+  public void shrinkCache(long bytesToWrite) {
+    long missing = LongMath.saturatedSubtract(bytesToWrite, bytesForCache());
     if (missing > 0) {
       cacheEvictor.accept(missing);
     }
@@ -285,8 +287,8 @@ public final class SpaceGuard {
   }
 
   /** Sets the health check of the disk, which can also refuse writes. */
-  public void setHealthCheck(Health ofDisk) {
-    health = ofDisk;
+  public void setHealthCheck(DiskHealthCheck diskHealth) {
+    health = diskHealth;
   }
 
   private void requireHealth() {
@@ -311,13 +313,13 @@ public final class SpaceGuard {
   }
 
   /** Adds the reserve of a store on this disk. */
-  public void add(Reserve reserve) {
-    reserves.add(reserve);
+  public void add(ReclaimableSpace reserve) {
+    reclaimableSpaces.add(reserve);
   }
 
   /** Removes the reserve of a store that closes. */
-  public void remove(Reserve reserve) {
-    reserves.remove(reserve);
+  public void remove(ReclaimableSpace reserve) {
+    reclaimableSpaces.remove(reserve);
   }
 
   /**
@@ -325,13 +327,13 @@ public final class SpaceGuard {
    * kept values, beginning with the oldest. Kept values stay if erasing them would not be enough.
    * May wait for some seconds.
    */
-  public void makeRoom(long more, Scheduler scheduler) {
+  public void makeRoom(long bytesToWrite, Scheduler scheduler) {
     requireHealth();
-    shrinkCache(more);
+    shrinkCache(bytesToWrite);
     long end = scheduler.nanoTime() + MAKE_ROOM_TIMEOUT.toNanos();
-    while (room() < more) {
-      if (!runUnlessAlreadyChoosing(() -> makeRoom(more))) {
-        check(more);
+    while (writableBytes() < bytesToWrite) {
+      if (!runUnlessAlreadyChoosing(() -> makeRoom(bytesToWrite))) {
+        check(bytesToWrite);
         return;
       }
       if (scheduler.nanoTime() - end >= 0) {
@@ -352,51 +354,55 @@ public final class SpaceGuard {
   public boolean freeSpaceInAdvance() {
     shrinkCache(0);
     return isLowOnSpace()
-        && shortage(0) > 0
+        && missingBytes(0) > 0
         && keptBytes() > 0
-        && wouldTakeWrites()
+        && wouldAcceptWritesAfterErasing()
         && runUnlessAlreadyChoosing(
             () ->
                 isRemoving()
                     || eraseOldestKeptValues(
-                        shortage(reserves.stream().mapToLong(Reserve::temporaryBytes).sum())));
+                        missingBytes(
+                            reclaimableSpaces.stream()
+                                .mapToLong(ReclaimableSpace::temporaryBytes)
+                                .sum())));
   }
 
-  private boolean wouldTakeWrites() {
+  private boolean wouldAcceptWritesAfterErasing() {
     return switch (health.state()) {
-      case WORKS, FULL -> free() + deadBytes() + keptBytes() > minFree;
+      case WORKS, FULL -> freeBytes() + deadBytes() + keptBytes() > minFreeBytes;
       case NO_INODES, FAILED -> false;
     };
   }
 
-  private long shortage(long temporary) {
+  private long missingBytes(long temporaryBytes) {
     long dead = deadBytes();
-    long free = LongMath.saturatedAdd(free(), temporary);
+    long free = LongMath.saturatedAdd(freeBytes(), temporaryBytes);
     // Removing dead rows needs some room, too.
-    return Math.max(LongMath.saturatedAdd(minFree, minFree - free - dead), minFree / 4 - free);
+    return Math.max(
+        LongMath.saturatedAdd(minFreeBytes, minFreeBytes - free - dead), minFreeBytes / 4 - free);
   }
 
   /**
    * Runs the choice of kept values to give up, and returns its result. Returns true without running
    * it while another thread is choosing.
    */
-  private boolean runUnlessAlreadyChoosing(BooleanSupplier choice) {
-    if (!isChoosing.compareAndSet(false, true)) {
+  private boolean runUnlessAlreadyChoosing(BooleanSupplier chooseValuesToErase) {
+    if (!isChoosingValuesToErase.compareAndSet(false, true)) {
       return true;
     }
     try {
-      return choice.getAsBoolean();
+      return chooseValuesToErase.getAsBoolean();
     } finally {
-      isChoosing.set(false);
+      isChoosingValuesToErase.set(false);
     }
   }
 
   private boolean isRemoving() {
-    return reserves.stream().anyMatch(Reserve::isRemoving);
+    return reclaimableSpaces.stream().anyMatch(ReclaimableSpace::isRemoving);
   }
 
   /** Returns whether space is about to become free. */
-  private boolean makeRoom(long more) {
+  private boolean makeRoom(long bytesToWrite) {
     // An erased value is first counted as kept, then as being removed, then as a dead row. The
     // figures are read in that order, so that a value that moves on meanwhile is counted at least
     // once.
@@ -404,9 +410,9 @@ public final class SpaceGuard {
     if (isRemoving()) {
       return true;
     }
-    long backlog = backlogBytes();
+    long backlog = compactionBacklogBytes();
     long dead = deadBytes() + backlog;
-    long missing = LongMath.saturatedSubtract(more, room());
+    long missing = LongMath.saturatedSubtract(bytesToWrite, writableBytes());
     if (missing <= 0 || missing > dead + kept) {
       return false;
     }
@@ -422,7 +428,8 @@ public final class SpaceGuard {
     if (bytes <= 0) {
       return false;
     }
-    List<Reserve> keeping = reserves.stream().filter(reserve -> reserve.keptBytes() > 0).toList();
+    List<ReclaimableSpace> keeping =
+        reclaimableSpaces.stream().filter(reserve -> reserve.keptBytes() > 0).toList();
     OptionalLong upTo =
         keeping.stream()
             .flatMapToLong(

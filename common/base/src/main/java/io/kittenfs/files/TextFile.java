@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /** Reads short text files that were saved with any editor. */
 public final class TextFile {
-  private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+  private static final String UTF_8_BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
   private TextFile() {}
 
@@ -36,10 +36,12 @@ public final class TextFile {
       return new String(bytes, StandardCharsets.UTF_16);
     }
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    return text.startsWith(UTF_8_MARK) ? text.substring(UTF_8_MARK.length()) : text;
+    return text.startsWith(UTF_8_BYTE_ORDER_MARK)
+        ? text.substring(UTF_8_BYTE_ORDER_MARK.length())
+        : text;
   }
 
-  private static boolean startsWith(byte[] bytes, int first, int second) {
-    return bytes.length > 1 && bytes[0] == (byte) first && bytes[1] == (byte) second;
+  private static boolean startsWith(byte[] bytes, int firstByte, int secondByte) {
+    return bytes.length > 1 && bytes[0] == (byte) firstByte && bytes[1] == (byte) secondByte;
   }
 }

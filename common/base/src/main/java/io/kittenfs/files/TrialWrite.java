@@ -9,9 +9,9 @@ import java.nio.file.StandardOpenOption;
 /** Finds out whether a disk takes writes. */
 public final class TrialWrite {
   /** How the system reports a lack of bytes or of inodes. */
-  public static final String NO_SPACE = "No space left on device";
+  public static final String NO_SPACE_MESSAGE = "No space left on device";
 
-  private static final String NAME = "trial-write";
+  private static final String FILE_NAME = "trial-write";
   private static final int BLOCK_BYTES = 4096;
 
   private TrialWrite() {}
@@ -21,7 +21,7 @@ public final class TrialWrite {
     private static final long serialVersionUID = 1L;
 
     public FullException(IOException cause) {
-      super(NO_SPACE, cause);
+      super(NO_SPACE_MESSAGE, cause);
     }
   }
 
@@ -31,7 +31,7 @@ public final class TrialWrite {
    */
   public static void run(Path directory, int bytes) throws IOException {
     boolean seemsFull = seemsFull(directory, bytes);
-    Path file = directory.resolve(NAME);
+    Path file = directory.resolve(FILE_NAME);
     try {
       SyncedFile.write(file, new byte[seemsFull ? bytes : BLOCK_BYTES]);
     } catch (IOException e) {
@@ -53,18 +53,18 @@ public final class TrialWrite {
    * Opens an existing file for writing but writes nothing, so an idle disk stays idle. Opening
    * fails on a read-only file system, and waits on a frozen one.
    */
-  public static void dryRun(Path file) throws IOException {
+  public static void openWithoutWriting(Path file) throws IOException {
     removeFile(file.getParent());
     FileChannel.open(file, StandardOpenOption.WRITE).close();
   }
 
   private static void removeFile(Path directory) {
-    boolean unused = directory.resolve(NAME).toFile().delete();
+    boolean unused = directory.resolve(FILE_NAME).toFile().delete();
   }
 
   /** Whether bytes or inodes have run out. Java shows that only in the message. */
   public static boolean isOutOfSpace(IOException failure) {
     String message = String.valueOf(failure.getMessage());
-    return message.contains(NO_SPACE) || message.contains("Disk quota exceeded");
+    return message.contains(NO_SPACE_MESSAGE) || message.contains("Disk quota exceeded");
   }
 }

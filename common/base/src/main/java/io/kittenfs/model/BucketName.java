@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** The names that the buckets of S3 can have. */
 public final class BucketName {
   /** The rule, for messages. */
-  public static final String RULE =
+  public static final String NAMING_RULE_MESSAGE =
       "A bucket has 3 to 63 lower-case letters, digits, dots and hyphens";
 
   private static final int MIN_LENGTH = 3;
@@ -47,7 +47,7 @@ public final class BucketName {
   /** Returns a valid name, and refuses any other with INVALID_REQUEST. */
   public static String require(String name) {
     if (!isValid(name)) {
-      throw KittenException.invalid(RULE + ". Nothing was changed.");
+      throw KittenException.invalid(NAMING_RULE_MESSAGE + ". Nothing was changed.");
     }
     return name;
   }

@@ -25,7 +25,7 @@ public record Crc(int bits, long polynomial) {
   }
 
   /** The CRC of no bytes. */
-  public byte[] empty() {
+  public byte[] crcOfNoBytes() {
     return new byte[bits / Byte.SIZE];
   }
 

@@ -24,30 +24,30 @@ public record IdempotencyKey(String text, Optional<String> fingerprint) {
    *
    * @throws KittenException INVALID_REQUEST when they are malformed
    */
-  public static Optional<IdempotencyKey> parse(List<String> lines) {
-    if (lines.isEmpty()) {
+  public static Optional<IdempotencyKey> parse(List<String> headerValues) {
+    if (headerValues.isEmpty()) {
       return Optional.empty();
     }
-    if (lines.size() > 1 || !lines.get(0).matches("[!-~]{1,255}")) {
+    if (headerValues.size() > 1 || !headerValues.get(0).matches("[!-~]{1,255}")) {
       throw KittenException.invalid(
           "The Idempotency-Key must have 1 to 255 visible ASCII characters. Nothing was stored.");
     }
-    return Optional.of(new IdempotencyKey(lines.get(0)));
+    return Optional.of(new IdempotencyKey(headerValues.get(0)));
   }
 
   /**
    * This key with a fingerprint for a request that copies an object. The fingerprint covers the
    * request and not the value, because the source may change between two attempts.
    *
-   * @param request everything that the client asks for. Its text must be the same in all releases,
-   *     since an attempt may be repeated at another node
+   * @param requestParameters everything that the client asks for. Its text must be the same in all
+   *     releases, since an attempt may be repeated at another node
    */
-  public IdempotencyKey forCopy(List<?> request) {
-    return new IdempotencyKey(text, Optional.of(digest(request.toString())));
+  public IdempotencyKey forCopy(List<?> requestParameters) {
+    return new IdempotencyKey(text, Optional.of(digest(requestParameters.toString())));
   }
 
   /** The key for one line of a batch that has this key. */
-  public IdempotencyKey forLine(int line) {
+  public IdempotencyKey forBatchLine(int line) {
     return new IdempotencyKey(digest(line + " " + text));
   }
 
@@ -56,7 +56,7 @@ public record IdempotencyKey(String text, Optional<String> fingerprint) {
   }
 
   /** The key under which the result of a write to the key with this hash is stored. */
-  public Key id(KeyHash hash) {
+  public Key resultKey(KeyHash hash) {
     return Key.of(hash + " " + text);
   }
 }

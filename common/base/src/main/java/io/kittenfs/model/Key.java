@@ -73,7 +73,7 @@ public final class Key implements Comparable<Key> {
   }
 
   /** Whether a text is not too long for a key. */
-  public static boolean fits(String text) {
+  public static boolean isWithinMaxLength(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
   }
 

@@ -56,21 +56,22 @@ public final class KeyHash {
   }
 
   /**
-   * The slot of this key in a store of {@code slots} slots: the first bits of the hash.
+   * The slot of this key in a store of {@code slotCount} slots: the first bits of the hash.
    *
-   * @param slots a power of two from 1 to 32,768
+   * @param slotCount a power of two from 1 to 32,768
    */
-  public int slot(int slots) {
+  public int slot(int slotCount) {
     int firstBits = (Byte.toUnsignedInt(bytes[0]) << 8) | Byte.toUnsignedInt(bytes[1]);
-    return (firstBits * slots) >>> 16;
+    return (firstBits * slotCount) >>> 16;
   }
 
   /**
    * The address of an entry in the history of this key: this hash with the inverted id as its last
    * eight bytes. So the entries of a key lie together in its slot, the newest first.
    */
-  public KeyHash withId(long id) {
-    return new KeyHash(ByteBuffer.wrap(bytes.clone()).putLong(BYTES - Long.BYTES, ~id).array());
+  public KeyHash withId(long historyEntryId) {
+    return new KeyHash(
+        ByteBuffer.wrap(bytes.clone()).putLong(BYTES - Long.BYTES, ~historyEntryId).array());
   }
 
   @Override

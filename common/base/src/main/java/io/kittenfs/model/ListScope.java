@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param kind of the values that are listed
  * @param salvage whether keys beside a damaged record are listed by name alone; otherwise the list
  *     fails
- * @param before only entries of a history with a lower {@link Metadata#id}
+ * @param before only entries of a history with a lower {@link Metadata#historyId}
  */
 public record ListScope(String prefix, String delimiter, Kind kind, boolean salvage, long before) {
   /** Which value of a key is listed. */
@@ -80,12 +80,12 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
   }
 
   /** The entries of one key below an id. */
-  public ListScope below(Key key, long id) {
-    return new ListScope(key.text(), "", kind, false, Math.min(id, Long.MAX_VALUE - 1));
+  public ListScope ofKeyBeforeId(Key key, long historyEntryId) {
+    return new ListScope(key.text(), "", kind, false, Math.min(historyEntryId, Long.MAX_VALUE - 1));
   }
 
   /** Whether this scope lists values that are kept for undo. */
-  public boolean deleted() {
+  public boolean listsKeptValues() {
     return kind == Kind.DELETED || kind == Kind.KEPT;
   }
 
@@ -118,8 +118,8 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
    * The stored key behind an entry of the listing. It differs from the listed name only for
    * uploads, where it is the key of the upload's description.
    */
-  public Key storedKeyOf(Key listed) {
-    return kind == Kind.UPLOADS ? UploadName.parse(listed).description() : listed;
+  public Key storedKeyOf(Key listedKey) {
+    return kind == Kind.UPLOADS ? UploadName.parse(listedKey).descriptionKey() : listedKey;
   }
 
   /**
@@ -127,10 +127,10 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
    * prefix, after all keys with that prefix. Appending 0xff skips those keys, because UTF-8 never
    * contains that byte.
    */
-  public byte[] positionAfter(Key listed) {
-    return commonPrefixOf(listed)
+  public byte[] positionAfter(Key listedKey) {
+    return commonPrefixOf(listedKey)
         .map(beginning -> Bytes.concat(beginning.utf8(), new byte[] {(byte) 0xff}))
-        .orElseGet(() -> Bytes.concat(listed.utf8(), new byte[1]));
+        .orElseGet(() -> Bytes.concat(listedKey.utf8(), new byte[1]));
   }
 
   /**
@@ -140,7 +140,7 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
   public Optional<Key> commonPrefixOf(Key key) {
     String text =
         kind == Kind.UPLOADS
-            ? key.text().substring(0, UploadName.endOfHead(key.text()))
+            ? key.text().substring(0, UploadName.endOfTargetKey(key.text()))
             : key.text();
     if (delimiter.isEmpty() || !text.startsWith(prefix)) {
       return Optional.empty();

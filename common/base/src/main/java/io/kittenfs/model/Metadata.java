@@ -55,7 +55,7 @@ public record Metadata(
    * The id that orders the history of the key: the version at which this value became the present
    * one.
    */
-  public long id() {
+  public long historyId() {
     return origin.born() == 0 ? version : origin.born();
   }
 
@@ -74,7 +74,7 @@ public record Metadata(
 
   /** What S3 calls this version. */
   public VersionId versionId() {
-    return hasId() ? new VersionId(id()) : VersionId.NULL;
+    return hasId() ? new VersionId(historyId()) : VersionId.NULL;
   }
 
   /**
@@ -119,9 +119,9 @@ public record Metadata(
         Base64.getDecoder().decode(text.substring(DIGEST_PREFIX.length(), end)));
   }
 
-  /** When the value got its {@link #id}. */
+  /** When the value got its {@link #historyId}. */
   public Instant stored() {
-    return hasOwnDates() ? Instant.ofEpochMilli(origin.dates().stored()) : timeOf(id());
+    return hasOwnDates() ? Instant.ofEpochMilli(origin.dates().stored()) : timeOf(historyId());
   }
 
   /**
@@ -136,15 +136,19 @@ public record Metadata(
    * version do not show these times.
    */
   public boolean hasOwnDates() {
-    return !origin.dates().equals(Origin.Dates.NONE);
+    return !origin.dates().equals(Origin.WriteTimes.NONE);
   }
 
   /** A copy with these times, in milliseconds since 1970. */
-  public Metadata withDates(long stored, long written) {
+  public Metadata withDates(long storedAtMillis, long writtenAtMillis) {
     boolean areShown =
-        stored == id() / VERSIONS_PER_MILLI && written == version / VERSIONS_PER_MILLI;
+        storedAtMillis == historyId() / VERSIONS_PER_MILLI
+            && writtenAtMillis == version / VERSIONS_PER_MILLI;
     return withOrigin(
-        origin.withDates(areShown ? Origin.Dates.NONE : new Origin.Dates(stored, written)));
+        origin.withDates(
+            areShown
+                ? Origin.WriteTimes.NONE
+                : new Origin.WriteTimes(storedAtMillis, writtenAtMillis)));
   }
 
   /** The entity tag (RFC 9110, section 8.8.3) of this value, quotes included. */

@@ -23,11 +23,12 @@ import java.util.stream.Stream;
  * @param daysAfter if positive, the version is locked while it is the present value, and its period
  *     is renewed for so many days when it is deleted or replaced
  */
-public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, int daysAfter) {
+public record ObjectLock(
+    Optional<RetentionPeriod> period, Optional<Boolean> legalHold, int daysAfter) {
   /** No lock. */
   public static final ObjectLock NONE = new ObjectLock(Optional.empty(), Optional.empty(), 0);
 
-  private static final Pattern TEXT =
+  private static final Pattern TEXT_PATTERN =
       Pattern.compile(
           "(?:(governance|compliance)=([0-9T:.Z-]{20,30}); )?(?:legal-hold=(on|off); )?(?:days-after=([1-9][0-9]{0,5}); )?");
 
@@ -40,9 +41,9 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
   }
 
   /** A retention period. */
-  public record Period(Mode mode, Instant until) {
+  public record RetentionPeriod(Mode mode, Instant until) {
     /** Truncates the end to milliseconds, the precision of all stored times. */
-    public Period {
+    public RetentionPeriod {
       until = until.truncatedTo(ChronoUnit.MILLIS);
     }
   }
@@ -64,14 +65,14 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
 
   /** Reads {@link #text}, and refuses anything else with INVALID_REQUEST. */
   public static ObjectLock parse(String text) {
-    Matcher parts = TEXT.matcher(text.isEmpty() ? "" : text + "; ");
+    Matcher parts = TEXT_PATTERN.matcher(text.isEmpty() ? "" : text + "; ");
     try {
       if (parts.matches()) {
         return new ObjectLock(
             Optional.ofNullable(parts.group(1))
                 .map(
                     mode ->
-                        new Period(
+                        new RetentionPeriod(
                             Mode.valueOf(Ascii.toUpperCase(mode)), Instant.parse(parts.group(2)))),
             Optional.ofNullable(parts.group(3)).map("on"::equals),
             Optional.ofNullable(parts.group(4)).map(Integer::parseInt).orElse(0));
@@ -102,12 +103,12 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
   }
 
   /** A human-readable description, such as "until 2027-01-01T00:00:00Z (compliance)". */
-  public String describe(boolean isPresent) {
+  public String describe(boolean isOnPresentValue) {
     return Stream.of(
             Optional.of("while it is the present value, and " + daysAfter + " days after")
-                .filter(any -> isPresent && daysAfter > 0),
+                .filter(any -> isOnPresentValue && daysAfter > 0),
             period
-                .filter(any -> !isPresent || daysAfter == 0)
+                .filter(any -> !isOnPresentValue || daysAfter == 0)
                 .map(
                     it ->
                         "until %s (%s)"
@@ -137,7 +138,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
   }
 
   /** The period, unless it has ended by this time. */
-  public Optional<Period> periodAt(Instant now) {
+  public Optional<RetentionPeriod> periodAt(Instant now) {
     return period.filter(it -> it.until().isAfter(now));
   }
 
@@ -145,7 +146,7 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
    * Whether this lock has a governance period that outlasts the compliance period of another lock.
    * No single lock can then stand for both.
    */
-  public boolean governsBeyond(ObjectLock other) {
+  public boolean governanceOutlastsComplianceOf(ObjectLock other) {
     return other
         .period
         .filter(it -> it.mode() == Mode.COMPLIANCE)
@@ -156,15 +157,15 @@ public record ObjectLock(Optional<Period> period, Optional<Boolean> legalHold, i
 
   /** The weakest lock that protects as long as this one and another one do. */
   public ObjectLock atLeast(ObjectLock other) {
-    Optional<Period> longer =
+    Optional<RetentionPeriod> longer =
         other.period.isEmpty() ? period : periodAt(other.period.get().until()).or(other::period);
     return new ObjectLock(
         longer, other.isHeld() ? other.legalHold : legalHold, Math.max(daysAfter, other.daysAfter));
   }
 
   /** A copy of this lock with another period. */
-  public ObjectLock with(Optional<Period> other) {
-    return new ObjectLock(other, legalHold, daysAfter);
+  public ObjectLock with(Optional<RetentionPeriod> newPeriod) {
+    return new ObjectLock(newPeriod, legalHold, daysAfter);
   }
 
   /**

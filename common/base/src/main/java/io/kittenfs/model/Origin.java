@@ -23,8 +23,8 @@ public record Origin(
     String endedBy,
     Timeline timeline,
     long twin,
-    Added added,
-    Dates dates)
+    BackupRestore added,
+    WriteTimes dates)
     implements OriginBuilder.With {
   /** The origin of all values that earlier releases have stored. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
@@ -59,9 +59,9 @@ public record Origin(
    * @param by names its token
    * @param at in milliseconds since 1970
    */
-  public record Added(String by, long at) {
+  public record BackupRestore(String by, long at) {
     /** For a value that an ordinary write has stored. */
-    public static final Added NONE = new Added("", 0);
+    public static final BackupRestore NONE = new BackupRestore("", 0);
   }
 
   /**
@@ -69,14 +69,22 @@ public record Origin(
    * numbers encode these times. They are recorded separately after a clock has been ahead, because
    * version numbers never decrease and so lie in the future.
    */
-  public record Dates(long stored, long written) {
+  public record WriteTimes(long stored, long written) {
     /** For a value whose id and version show its times. */
-    public static final Dates NONE = new Dates(0, 0);
+    public static final WriteTimes NONE = new WriteTimes(0, 0);
   }
 
   /** The origin of a value that an ordinary write has stored. */
   public Origin(long born, Set<Trait> traits, String storedBy, String endedBy) {
-    this(born, traits, storedBy, endedBy, Timeline.PLAIN, 0, Added.NONE, Dates.NONE);
+    this(
+        born,
+        traits,
+        storedBy,
+        endedBy,
+        Timeline.UNINTERRUPTED,
+        0,
+        BackupRestore.NONE,
+        WriteTimes.NONE);
   }
 
   /** Copies the set. */
@@ -86,7 +94,7 @@ public record Origin(
 
   /** Names the token that has sent the value to this cluster; empty if that is unknown. */
   public String sender() {
-    return added.equals(Added.NONE) ? storedBy : added.by();
+    return added.equals(BackupRestore.NONE) ? storedBy : added.by();
   }
 
   public boolean is(Trait trait) {
@@ -100,15 +108,15 @@ public record Origin(
   }
 
   /**
-   * A copy for a value restored from a backup: {@code by} names the token that originally stored
-   * the value, and {@code request} is the request that restored it.
+   * A copy for a value restored from a backup: {@code storingTokenName} names the token that
+   * originally stored the value, and {@code restore} is the request that restored it.
    */
-  public Origin withBackupOrigin(String by, Added request) {
-    return with().storedBy(by).added(request).build();
+  public Origin withBackupOrigin(String storingTokenName, BackupRestore restore) {
+    return with().storedBy(storingTokenName).added(restore).build();
   }
 
   /** Sets the id of the value, and the token that has deleted or replaced it. */
-  public Origin withEnd(long id, String by) {
-    return with().born(id).endedBy(by).build();
+  public Origin withIdAndEndedBy(long historyId, String endingTokenName) {
+    return with().born(historyId).endedBy(endingTokenName).build();
   }
 }

@@ -20,14 +20,15 @@ public record PartKey(String upload, int number) {
   private static final String QUOTA_CREDIT_PREFIX = "replaces=";
   private static final String CONTENT_TYPE_PREFIX = "application/octet-stream; bucket=";
 
-  private static final Pattern FORM = Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
+  private static final Pattern KEY_PATTERN =
+      Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
 
   /**
    * Parses the key of a part; empty for any other key. The numeric suffix is optional, because
    * earlier releases did not add one.
    */
   public static Optional<PartKey> of(Key key) {
-    Matcher form = FORM.matcher(key.text());
+    Matcher form = KEY_PATTERN.matcher(key.text());
     return form.matches()
         ? Optional.of(new PartKey(form.group(1), Integer.parseInt(form.group(2))))
         : Optional.empty();
@@ -37,11 +38,13 @@ public record PartKey(String upload, int number) {
    * The content type of a part. It names the bucket that the part counts towards, because the key
    * does not.
    */
-  public static String typeFor(String bucket) {
+  public static String contentTypeFor(String bucket) {
     return CONTENT_TYPE_PREFIX + bucket;
   }
 
-  /** The bucket in a content type from {@link #typeFor}. Parts of earlier releases have none. */
+  /**
+   * The bucket in a content type from {@link #contentTypeFor}. Parts of earlier releases have none.
+   */
   public static Optional<String> bucketIn(String contentType) {
     return contentType.startsWith(CONTENT_TYPE_PREFIX)
         ? Optional.of(contentType.substring(CONTENT_TYPE_PREFIX.length()))
@@ -53,17 +56,17 @@ public record PartKey(String upload, int number) {
    * Adds a quota credit to the fields of a part: the size of the object that the upload will
    * replace. The bucket may exceed its quota by that much until the upload completes.
    */
-  public static RepresentationFields withCredit(RepresentationFields fields, long bytes) {
+  public static RepresentationFields withQuotaCredit(RepresentationFields fields, long bytes) {
     return bytes == 0
         ? fields
         : fields.with(RepresentationFields.METADATA, QUOTA_CREDIT_PREFIX + bytes);
   }
 
   /**
-   * The quota credit in bytes that {@link #withCredit} has stored with a part; 0 for any value that
-   * is not a part.
+   * The quota credit in bytes that {@link #withQuotaCredit} has stored with a part; 0 for any value
+   * that is not a part.
    */
-  public static long creditOf(Key key, RepresentationFields fields) {
+  public static long quotaCreditOf(Key key, RepresentationFields fields) {
     String note =
         key.text().startsWith(PREFIX) && of(key).isPresent()
             ? fields.values().get(RepresentationFields.METADATA)
@@ -79,7 +82,7 @@ public record PartKey(String upload, int number) {
   }
 
   /** The place in a list between the keys of this part and those of the next. */
-  public Key end() {
+  public Key keyAfterPart() {
     return Key.of(prefix() + "~");
   }
 

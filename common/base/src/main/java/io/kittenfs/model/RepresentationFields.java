@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
  * The header fields that a client sent with a value, and that every reader gets back: the
  * representation metadata of RFC 9110, section 8, as far as it is kept. Immutable.
  *
- * @param values the values by header field name, spelled and ordered as in {@link #NAMES}
+ * @param values the values by header field name, spelled and ordered as in {@link
+ *     #STORED_FIELD_NAMES}
  */
 public record RepresentationFields(Map<String, String> values) {
   /** The type of the value. Every stored value has one. */
@@ -67,7 +68,7 @@ public record RepresentationFields(Map<String, String> values) {
    * All fields that are kept. Records on the disk refer to them by their position here, so add new
    * ones at the end.
    */
-  public static final List<String> NAMES =
+  public static final List<String> STORED_FIELD_NAMES =
       List.of(
           CONTENT_TYPE,
           "Content-Encoding",
@@ -85,7 +86,8 @@ public record RepresentationFields(Map<String, String> values) {
   /** The fields must fit into a record, and into the headers of a response to GET. */
   public static final int MAX_TOTAL_BYTES = 4096;
 
-  private static final CharMatcher VISIBLE = CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
+  private static final CharMatcher PRINTABLE_ASCII =
+      CharMatcher.inRange(' ', '~').or(CharMatcher.is('\t'));
 
   private static final Pattern BEYOND_ASCII = Pattern.compile("[^\\x00-\\x7f]+");
 
@@ -101,7 +103,7 @@ public record RepresentationFields(Map<String, String> values) {
 
   private static Map<String, String> ordered(Map<String, String> values) {
     Map<String, String> ordered = new LinkedHashMap<>();
-    for (String name : NAMES) {
+    for (String name : STORED_FIELD_NAMES) {
       if (values.containsKey(name)) {
         ordered.put(name, values.get(name));
       }
@@ -115,12 +117,12 @@ public record RepresentationFields(Map<String, String> values) {
    * @throws KittenException INVALID_REQUEST when a value is too long, or has a byte that different
    *     programs read as different characters
    */
-  public static RepresentationFields checked(Map<String, String> sent) {
-    RepresentationFields fields = new RepresentationFields(sent);
+  public static RepresentationFields checked(Map<String, String> clientFields) {
+    RepresentationFields fields = new RepresentationFields(clientFields);
     fields.values.forEach(RepresentationFields::check);
     // The lock field does not count towards the limit, because the worker that owns the key may
     // still add one.
-    if (fields.withoutLock().size() > MAX_TOTAL_BYTES) {
+    if (fields.withoutLock().totalBytes() > MAX_TOTAL_BYTES) {
       throw invalid(
           String.join(", ", fields.values.keySet())
               + " together are longer than "
@@ -143,7 +145,7 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   private static boolean isUtf8(String bytes) {
-    return VISIBLE.or(CharMatcher.inRange((char) 0x80, (char) 0xff)).matchesAllOf(bytes)
+    return PRINTABLE_ASCII.or(CharMatcher.inRange((char) 0x80, (char) 0xff)).matchesAllOf(bytes)
         && Utf8.isWellFormed(bytes.getBytes(StandardCharsets.ISO_8859_1));
   }
 
@@ -155,7 +157,7 @@ public record RepresentationFields(Map<String, String> values) {
       throw invalid(
           "The " + name + " must be 32 hex digits, a hyphen and a number; nothing was stored.");
     }
-    if (!VISIBLE.matchesAllOf(value) && !(name.equals(DISPOSITION) && isUtf8(value))) {
+    if (!PRINTABLE_ASCII.matchesAllOf(value) && !(name.equals(DISPOSITION) && isUtf8(value))) {
       throw invalid(
           "The "
               + name
@@ -179,14 +181,15 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   /** The algorithm of the checksum that a PUT with these fields asks the store to compute. */
-  public Optional<String> wantedChecksum() {
+  public Optional<String> requestedChecksumAlgorithm() {
     return Optional.ofNullable(values.get(S3_CHECKSUM)).filter(text -> !text.contains("="));
   }
 
   /** These fields with the checksum that they ask for. */
   public RepresentationFields withChecksum(byte[] sum) {
     return with(
-        S3_CHECKSUM, wantedChecksum().orElseThrow() + "=" + BaseEncoding.base64().encode(sum));
+        S3_CHECKSUM,
+        requestedChecksumAlgorithm().orElseThrow() + "=" + BaseEncoding.base64().encode(sum));
   }
 
   /** These fields without the object lock, which a copy of the value does not inherit. */
@@ -225,21 +228,24 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   /** The MD5 of the value, or else the MD5 of its parts. */
-  public Optional<String> anyMd5() {
+  public Optional<String> md5OfValueOrParts() {
     return Optional.ofNullable(values.getOrDefault(MD5, values.get(PARTS_MD5)));
   }
 
   /**
-   * The name of the field in which a result of {@link #anyMd5} belongs: the one for a plain MD5, or
-   * the one for the MD5 of a multipart upload.
+   * The name of the field in which a result of {@link #md5OfValueOrParts} belongs: the one for a
+   * plain MD5, or the one for the MD5 of a multipart upload.
    */
-  public static String nameOfMd5(String md5) {
+  public static String fieldNameForMd5(String md5) {
     return md5.indexOf('-') < 0 ? MD5 : PARTS_MD5;
   }
 
-  /** Whether an entity tag is the result of {@link #anyMd5} in quotes, as S3 clients send it. */
+  /**
+   * Whether an entity tag is the result of {@link #md5OfValueOrParts} in quotes, as S3 clients send
+   * it.
+   */
   public boolean isMd5Tag(String tag) {
-    return anyMd5()
+    return md5OfValueOrParts()
         .filter(hex -> tag.length() == hex.length() + 2 && tag.contains(hex))
         .isPresent();
   }
@@ -252,7 +258,7 @@ public record RepresentationFields(Map<String, String> values) {
   }
 
   /** The size of all values together, in bytes. */
-  public int size() {
+  public int totalBytes() {
     int size = 0;
     for (String value : values.values()) {
       size += Utf8.encodedLength(value);

@@ -27,16 +27,16 @@ public final class RequestId {
    *
    * @return empty unless it consists of 1 to 64 visible ASCII characters
    */
-  public static Optional<String> fromClient(String name) {
+  public static Optional<String> fromClient(String id) {
     boolean isUsable =
-        !name.isEmpty()
-            && name.length() <= MAX_LENGTH
-            && name.chars().allMatch(character -> character > ' ' && character <= '~');
-    return isUsable ? Optional.of(name) : Optional.empty();
+        !id.isEmpty()
+            && id.length() <= MAX_LENGTH
+            && id.chars().allMatch(character -> character > ' ' && character <= '~');
+    return isUsable ? Optional.of(id) : Optional.empty();
   }
 
   /** A new id. Only logs depend on it, so no source of randomness is passed in. */
-  public static String make() {
+  public static String generate() {
     return Long.toString(
         ThreadLocalRandom.current().nextLong(MIN_GENERATED_ID, 36 * MIN_GENERATED_ID), 36);
   }

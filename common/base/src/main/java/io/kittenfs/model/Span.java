@@ -5,11 +5,11 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 /**
  * A stretch of time, in milliseconds since 1970. Immutable.
  *
- * @param to the end, exclusive; {@link #OPEN} if the span has not ended
+ * @param to the end, exclusive; {@link #OPEN_END_MILLIS} if the span has not ended
  */
 public record Span(long from, long to) {
   /** The end of a span that goes on: the last second of the year 9999. */
-  public static final long OPEN = 253_402_300_799_000L;
+  public static final long OPEN_END_MILLIS = 253_402_300_799_000L;
 
   /** Contains no moment. */
   public static final Span NONE = new Span(0, 0);
@@ -19,8 +19,8 @@ public record Span(long from, long to) {
     return to <= from;
   }
 
-  public boolean contains(long millis) {
-    return from <= millis && millis < to;
+  public boolean contains(long epochMillis) {
+    return from <= epochMillis && epochMillis < to;
   }
 
   /** Whether each moment of another span is in this one. */
@@ -29,7 +29,7 @@ public record Span(long from, long to) {
   }
 
   /** The shortest span that encloses both. */
-  public Span hull(Span other) {
+  public Span enclosingSpan(Span other) {
     if (isEmpty() || other.isEmpty()) {
       return isEmpty() ? other : this;
     }
@@ -37,7 +37,7 @@ public record Span(long from, long to) {
   }
 
   /** The part before a time, which may be empty. */
-  public Span before(long millis) {
-    return new Span(from, Math.min(to, millis));
+  public Span before(long epochMillis) {
+    return new Span(from, Math.min(to, epochMillis));
   }
 }

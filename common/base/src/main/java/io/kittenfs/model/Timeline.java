@@ -8,8 +8,8 @@ import java.util.List;
  * since 1970. Immutable.
  *
  * @param earlier the spans before its last one, the oldest first
- * @param since the start of its last span; 0 for the time in its id, {@link Span#OPEN} if it has
- *     only earlier ones
+ * @param since the start of its last span; 0 for the time in its id, {@link Span#OPEN_END_MILLIS}
+ *     if it has only earlier ones
  * @param lost encloses the periods of earlier values of the key that were kept for undo and that
  *     this value has displaced
  * @param expiringSince when it got a time to live that it was stored without; else 0
@@ -19,7 +19,7 @@ public record Timeline(List<Span> earlier, long since, Span lost, long expiringS
    * The timeline of an ordinary value, which was the current value of its key for one uninterrupted
    * period.
    */
-  public static final Timeline PLAIN = new Timeline(List.of(), 0, Span.NONE, 0);
+  public static final Timeline UNINTERRUPTED = new Timeline(List.of(), 0, Span.NONE, 0);
 
   /**
    * The most earlier spans that are kept. A value that is restored more often loses its oldest
@@ -33,26 +33,26 @@ public record Timeline(List<Span> earlier, long since, Span lost, long expiringS
   }
 
   /** The timeline of a value that was present in these spans, and is again from a time on. */
-  public Timeline resumed(List<Span> spans, long millis) {
+  public Timeline resumed(List<Span> earlierSpans, long resumedAtMillis) {
     return new Timeline(
-        spans.subList(Math.max(0, spans.size() - MAX_SPANS), spans.size()),
-        millis,
+        earlierSpans.subList(Math.max(0, earlierSpans.size() - MAX_SPANS), earlierSpans.size()),
+        resumedAtMillis,
         lost,
         expiringSince);
   }
 
   /** The timeline of a value that was present only in these spans. */
-  public Timeline closed(List<Span> spans) {
-    return new Timeline(spans, Span.OPEN, lost, expiringSince);
+  public Timeline presentOnlyIn(List<Span> spans) {
+    return new Timeline(spans, Span.OPEN_END_MILLIS, lost, expiringSince);
   }
 
   /** Adds a span for which the value of the key is no longer kept. */
   public Timeline withLostSpan(Span span) {
-    return new Timeline(earlier, since, lost.hull(span), expiringSince);
+    return new Timeline(earlier, since, lost.enclosingSpan(span), expiringSince);
   }
 
   /** Replaces {@link #expiringSince}. */
-  public Timeline expiringFrom(long millis) {
-    return new Timeline(earlier, since, lost, millis);
+  public Timeline expiringFrom(long epochMillis) {
+    return new Timeline(earlier, since, lost, epochMillis);
   }
 }

@@ -25,31 +25,31 @@ public record UploadName(String head, boolean isCut, String id) {
    * A target is truncated after the character that reaches this many bytes, which leaves room in
    * the key for the separator and the id.
    */
-  private static final int HEAD_BYTES = 1_000;
+  private static final int TRUNCATE_TARGET_AT_BYTES = 1_000;
 
-  private static final Pattern DESCRIPTION =
+  private static final Pattern DESCRIPTION_KEY_PATTERN =
       Pattern.compile(Pattern.quote(PartKey.PREFIX) + "[0-9a-f]{32}");
 
   /**
    * The name of an upload. With an id that no upload has, the name is a position between two names.
    */
-  public static UploadName of(String target, String id) {
+  public static UploadName of(String targetKey, String uploadId) {
     int end = 0;
     int bytes = 0;
-    while (end < target.length()
-        && bytes < HEAD_BYTES
-        && target.charAt(end) > TRUNCATED_TARGET_MARK) {
-      int next = target.offsetByCodePoints(end, 1);
-      bytes += target.substring(end, next).getBytes(StandardCharsets.UTF_8).length;
+    while (end < targetKey.length()
+        && bytes < TRUNCATE_TARGET_AT_BYTES
+        && targetKey.charAt(end) > TRUNCATED_TARGET_MARK) {
+      int next = targetKey.offsetByCodePoints(end, 1);
+      bytes += targetKey.substring(end, next).getBytes(StandardCharsets.UTF_8).length;
       end = next;
     }
-    return new UploadName(target.substring(0, end), end < target.length(), id);
+    return new UploadName(targetKey.substring(0, end), end < targetKey.length(), uploadId);
   }
 
   /** The inverse of {@link #key}. */
   public static UploadName parse(Key name) {
     String text = name.text();
-    int mark = endOfHead(text);
+    int mark = endOfTargetKey(text);
     return new UploadName(
         text.substring(0, mark),
         text.charAt(mark) == TRUNCATED_TARGET_MARK,
@@ -60,7 +60,7 @@ public record UploadName(String head, boolean isCut, String id) {
    * The length of the (possibly truncated) target at the start of a name: the position of the
    * separator, or the whole length if there is none.
    */
-  static int endOfHead(String name) {
+  static int endOfTargetKey(String name) {
     int mark = CharMatcher.inRange(WHOLE_TARGET_MARK, TRUNCATED_TARGET_MARK).indexIn(name);
     return mark < 0 ? name.length() : mark;
   }
@@ -69,8 +69,9 @@ public record UploadName(String head, boolean isCut, String id) {
    * The id of the upload that a key describes, if it does. The value of such a key is the upload's
    * target.
    */
-  public static Optional<String> idIn(Key key) {
-    return key.text().startsWith(PartKey.PREFIX) && DESCRIPTION.matcher(key.text()).matches()
+  public static Optional<String> uploadIdIn(Key key) {
+    return key.text().startsWith(PartKey.PREFIX)
+            && DESCRIPTION_KEY_PATTERN.matcher(key.text()).matches()
         ? Optional.of(key.text().substring(PartKey.PREFIX.length()))
         : Optional.empty();
   }
@@ -81,7 +82,7 @@ public record UploadName(String head, boolean isCut, String id) {
   }
 
   /** The key that describes the upload. */
-  public Key description() {
+  public Key descriptionKey() {
     return Key.of(PartKey.PREFIX + id);
   }
 }

@@ -13,16 +13,17 @@ import java.util.zip.CRC32C;
 public final class ValueDigests {
   public static final int BYTES = 32;
 
-  private static final int ZEROS = BYTES - Integer.BYTES;
+  private static final int CRC_PADDING_BYTES = BYTES - Integer.BYTES;
 
   private ValueDigests() {}
 
   public static boolean isSha256(HashCode digest) {
-    return !Arrays.equals(digest.asBytes(), 0, ZEROS, new byte[ZEROS], 0, ZEROS);
+    return !Arrays.equals(
+        digest.asBytes(), 0, CRC_PADDING_BYTES, new byte[CRC_PADDING_BYTES], 0, CRC_PADDING_BYTES);
   }
 
   /** Begins a SHA-256, or else a CRC-32C that is padded to 32 bytes. */
-  public static MessageDigest begin(boolean isSha256) {
+  public static MessageDigest newDigest(boolean isSha256) {
     return isSha256 ? Digests.of("SHA-256") : new Crc();
   }
 
@@ -30,7 +31,7 @@ public final class ValueDigests {
   public static String text(HashCode digest) {
     return isSha256(digest)
         ? "sha-256:" + digest
-        : "crc32c:" + digest.toString().substring(2 * ZEROS);
+        : "crc32c:" + digest.toString().substring(2 * CRC_PADDING_BYTES);
   }
 
   private static final class Crc extends MessageDigest {
@@ -57,7 +58,8 @@ public final class ValueDigests {
 
     @Override
     protected byte[] engineDigest() {
-      byte[] digest = ByteBuffer.allocate(BYTES).putInt(ZEROS, (int) crc.getValue()).array();
+      byte[] digest =
+          ByteBuffer.allocate(BYTES).putInt(CRC_PADDING_BYTES, (int) crc.getValue()).array();
       crc.reset();
       return digest;
     }

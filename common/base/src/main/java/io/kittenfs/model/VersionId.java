@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Names one entry in the history of a key. Immutable.
  *
- * @param value the {@link Metadata#id} of the entry, or 0 for S3's version {@code null}
+ * @param value the {@link Metadata#historyId} of the entry, or 0 for S3's version {@code null}
  */
 public record VersionId(long value) {
   /** The one version of a key that was stored while versioning was off or suspended. */

@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 public record Backoff(Duration first, Duration longest) {
   /** The pause that follows this one. After zero comes the first. */
-  public Duration after(Duration pause) {
+  public Duration pauseAfter(Duration pause) {
     return Comparators.min(Comparators.max(first, pause.multipliedBy(2)), longest);
   }
 }

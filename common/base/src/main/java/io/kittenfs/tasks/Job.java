@@ -82,7 +82,7 @@ public final class Job implements AutoCloseable {
     queue.close();
   }
 
-  void cancelPlan() {
+  void cancelScheduledRun() {
     synchronized (queue) {
       timer.cancel();
       plannedDelay = null;
@@ -90,7 +90,7 @@ public final class Job implements AutoCloseable {
   }
 
   private void run() {
-    cancelPlan();
+    cancelScheduledRun();
     if (!queue.isStopped()) {
       TaskFailures.runAndLogFailure(this::runStep);
     }

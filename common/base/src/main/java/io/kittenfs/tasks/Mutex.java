@@ -26,7 +26,7 @@ public final class Mutex {
 
   /** Runs a section as soon as no other one runs. */
   public <E extends Exception> void run(Section<E> section) throws E {
-    boolean isTaken = take();
+    boolean isTaken = lockUnlessHeld();
     try {
       section.run();
     } finally {
@@ -36,7 +36,7 @@ public final class Mutex {
 
   /** Runs a section under the lock, like {@link #run}, and returns its result. */
   public <R> R call(Supplier<R> section) {
-    boolean isTaken = take();
+    boolean isTaken = lockUnlessHeld();
     try {
       return section.get();
     } finally {
@@ -45,7 +45,7 @@ public final class Mutex {
   }
 
   /** Takes the lock; returns false if this thread holds it already. */
-  private boolean take() {
+  private boolean lockUnlessHeld() {
     Thread self = Thread.currentThread();
     if (self.equals(holder.get())) {
       return false;
@@ -54,8 +54,8 @@ public final class Mutex {
     return true;
   }
 
-  private void release(boolean isTaken) {
-    if (isTaken) {
+  private void release(boolean wasLockedByCaller) {
+    if (wasLockedByCaller) {
       holder.set(null);
       released.raise();
     }

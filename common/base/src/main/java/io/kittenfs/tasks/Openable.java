@@ -17,11 +17,11 @@ public class Openable<T extends Closeable> implements Closeable {
 
   private final Scheduler scheduler;
   private final Mutex openCloseLock;
-  private final AtomicInteger uses = new AtomicInteger();
+  private final AtomicInteger activeUses = new AtomicInteger();
   private final Signal lastUseEnded = new Signal();
 
   /** Null while closed; changed under {@link #openCloseLock}. */
-  private volatile T opened;
+  private volatile T openResource;
 
   /** Opens the part. */
   @FunctionalInterface
@@ -68,13 +68,13 @@ public class Openable<T extends Closeable> implements Closeable {
   }
 
   /** Applies a function to the part; empty while it is closed. */
-  public <R> Optional<R> applyIfOpen(Function<? super T, R> question) {
+  public <R> Optional<R> applyIfOpen(Function<? super T, R> function) {
     T lent = borrow();
     if (lent == null) {
       return Optional.empty();
     }
     try {
-      return Optional.of(question.apply(lent));
+      return Optional.of(function.apply(lent));
     } finally {
       giveBack();
     }
@@ -82,13 +82,13 @@ public class Openable<T extends Closeable> implements Closeable {
 
   /** Returns the part and counts a use; null while the part is closed. */
   private T borrow() {
-    if (opened == null) {
+    if (openResource == null) {
       return null;
     }
     // The use is counted before the field is read again. So either a thread that closes the part
     // sees this use and waits, or this thread sees that the part is closed.
-    uses.incrementAndGet();
-    T lent = opened;
+    activeUses.incrementAndGet();
+    T lent = openResource;
     if (lent == null) {
       giveBack();
     }
@@ -96,19 +96,19 @@ public class Openable<T extends Closeable> implements Closeable {
   }
 
   private void giveBack() {
-    if (uses.decrementAndGet() == 0) {
+    if (activeUses.decrementAndGet() == 0) {
       lastUseEnded.raise();
     }
   }
 
   /** How many uses run now. */
-  public int uses() {
-    return uses.get();
+  public int activeUses() {
+    return activeUses.get();
   }
 
   /** Whether the part is open for use. */
   public boolean isOpen() {
-    return opened != null;
+    return openResource != null;
   }
 
   /**
@@ -117,7 +117,7 @@ public class Openable<T extends Closeable> implements Closeable {
    * @throws IOException as the opener does
    */
   public void open() throws IOException {
-    openCloseLock.run(() -> opened = opened == null ? opener.open() : opened);
+    openCloseLock.run(() -> openResource = openResource == null ? opener.open() : openResource);
   }
 
   /** Waits for running uses, then closes the part. Idempotent. */
@@ -127,10 +127,10 @@ public class Openable<T extends Closeable> implements Closeable {
   }
 
   private void closeWhenUnused() throws IOException {
-    T closing = opened;
+    T closing = openResource;
     if (closing != null) {
-      opened = null;
-      lastUseEnded.awaitUninterruptibly(scheduler, () -> uses.get() == 0);
+      openResource = null;
+      lastUseEnded.awaitUninterruptibly(scheduler, () -> activeUses.get() == 0);
       closing.close();
     }
   }

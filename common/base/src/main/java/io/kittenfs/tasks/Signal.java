@@ -11,11 +11,11 @@ import java.util.function.BooleanSupplier;
  */
 public final class Signal {
   /** Null while no thread waits. */
-  private final AtomicReference<CompletableFuture<Void>> next = new AtomicReference<>();
+  private final AtomicReference<CompletableFuture<Void>> nextRaise = new AtomicReference<>();
 
   /** Call this after each change that may make a condition hold. Does not block. */
   public void raise() {
-    CompletableFuture<Void> awaited = next.get() == null ? null : next.getAndSet(null);
+    CompletableFuture<Void> awaited = nextRaise.get() == null ? null : nextRaise.getAndSet(null);
     if (awaited != null) {
       awaited.complete(null);
     }
@@ -29,7 +29,9 @@ public final class Signal {
   public boolean await(Scheduler scheduler, BooleanSupplier condition, Duration atMost)
       throws InterruptedException {
     long end = scheduler.nanoTime() + atMost.toNanos();
-    for (CompletableFuture<Void> raised = next(); !condition.getAsBoolean(); raised = next()) {
+    for (CompletableFuture<Void> raised = nextRaise();
+        !condition.getAsBoolean();
+        raised = nextRaise()) {
       long left = end - scheduler.nanoTime();
       if (left <= 0 || !scheduler.await(raised, Duration.ofNanos(left))) {
         return false;
@@ -46,13 +48,15 @@ public final class Signal {
     if (condition.getAsBoolean()) {
       return;
     }
-    for (CompletableFuture<Void> raised = next(); !condition.getAsBoolean(); raised = next()) {
+    for (CompletableFuture<Void> raised = nextRaise();
+        !condition.getAsBoolean();
+        raised = nextRaise()) {
       scheduler.join(raised);
     }
   }
 
   /** Completes at the next {@link #raise}, on its thread. */
-  public CompletableFuture<Void> next() {
-    return next.updateAndGet(awaited -> awaited == null ? new CompletableFuture<>() : awaited);
+  public CompletableFuture<Void> nextRaise() {
+    return nextRaise.updateAndGet(awaited -> awaited == null ? new CompletableFuture<>() : awaited);
   }
 }

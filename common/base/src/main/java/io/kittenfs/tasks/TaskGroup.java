@@ -12,18 +12,18 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class TaskGroup implements AutoCloseable {
   private final Scheduler scheduler;
   private final Executor threads;
-  private final int capacity;
-  private final AtomicInteger running = new AtomicInteger();
+  private final int maxTotalWeight;
+  private final AtomicInteger runningWeight = new AtomicInteger();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
-  private final Signal ended = new Signal();
+  private final Signal taskEnded = new Signal();
 
   /**
    * @param name the name of the tasks' threads
    */
-  public TaskGroup(Scheduler scheduler, String name, int capacity) {
+  public TaskGroup(Scheduler scheduler, String name, int maxTotalWeight) {
     this.scheduler = scheduler;
     this.threads = scheduler.threads(name);
-    this.capacity = capacity;
+    this.maxTotalWeight = maxTotalWeight;
   }
 
   /**
@@ -32,13 +32,13 @@ public final class TaskGroup implements AutoCloseable {
    * @param weight from 1 to the capacity
    */
   public void start(int weight, Runnable task) {
-    ended.awaitUninterruptibly(scheduler, () -> running.get() + weight <= capacity);
+    taskEnded.awaitUninterruptibly(scheduler, () -> runningWeight.get() + weight <= maxTotalWeight);
     throwFailure();
-    running.addAndGet(weight);
+    runningWeight.addAndGet(weight);
     try {
       threads.execute(() -> run(weight, task));
     } catch (RuntimeException e) {
-      running.addAndGet(-weight);
+      runningWeight.addAndGet(-weight);
       throw e;
     }
   }
@@ -49,8 +49,8 @@ public final class TaskGroup implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       failure.compareAndSet(null, e);
     } finally {
-      running.addAndGet(-weight);
-      ended.raise();
+      runningWeight.addAndGet(-weight);
+      taskEnded.raise();
     }
   }
 
@@ -63,7 +63,7 @@ public final class TaskGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    ended.awaitUninterruptibly(scheduler, () -> running.get() == 0);
+    taskEnded.awaitUninterruptibly(scheduler, () -> runningWeight.get() == 0);
     throwFailure();
   }
 }

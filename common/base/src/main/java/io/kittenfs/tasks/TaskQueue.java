@@ -19,7 +19,7 @@ public final class TaskQueue implements AutoCloseable {
 
   private final Scheduler scheduler;
   private final String name;
-  private final Executor inOrder;
+  private final Executor sequentialExecutor;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   // Changed under this object's monitor, which also guards the jobs.
@@ -32,13 +32,13 @@ public final class TaskQueue implements AutoCloseable {
   public TaskQueue(Scheduler scheduler, String name) {
     this.scheduler = scheduler;
     this.name = name;
-    this.inOrder = new ThreadShare(scheduler.threads(name), 1);
+    this.sequentialExecutor = new ThreadShare(scheduler.threads(name), 1);
   }
 
   /** Runs a task after those that wait. Does nothing once this is stopped. */
   public synchronized void execute(Runnable task) {
     if (!isStopped) {
-      inOrder.execute(() -> TaskFailures.runAndLogFailure(task::run));
+      sequentialExecutor.execute(() -> TaskFailures.runAndLogFailure(task::run));
     }
   }
 
@@ -49,28 +49,28 @@ public final class TaskQueue implements AutoCloseable {
   public synchronized <T> CompletableFuture<T> submit(Supplier<T> task) {
     return isStopped
         ? CompletableFuture.failedFuture(new RejectedExecutionException(name + " is stopped"))
-        : CompletableFuture.supplyAsync(task, inOrder);
+        : CompletableFuture.supplyAsync(task, sequentialExecutor);
   }
 
   /**
    * Creates a job without starting it.
    *
-   * @param retry the pause after a step that failed
+   * @param retryDelay the pause after a step that failed
    */
-  public synchronized Job job(Duration retry, Job.Step step) {
-    Job job = new Job(this, scheduler, retry, step);
+  public synchronized Job newJob(Duration retryDelay, Job.Step step) {
+    Job job = new Job(this, scheduler, retryDelay, step);
     jobs.add(job);
     return job;
   }
 
   /** Starts a job that runs after each of these pauses. */
-  public void every(Duration pause, Runnable task) {
+  public void runEvery(Duration pause, Runnable task) {
     Job.Step step =
         () -> {
           task.run();
           return pause;
         };
-    job(pause, step).start(pause);
+    newJob(pause, step).start(pause);
   }
 
   /** Whether this queue has been stopped. Long tasks should check this and return early. */
@@ -82,7 +82,7 @@ public final class TaskQueue implements AutoCloseable {
   public synchronized void stop() {
     execute(() -> ended.complete(null));
     isStopped = true;
-    jobs.forEach(Job::cancelPlan);
+    jobs.forEach(Job::cancelScheduledRun);
   }
 
   /** Stops, and waits for the last task. Must not be called by a task. Idempotent. */

@@ -13,8 +13,8 @@ import java.util.concurrent.Semaphore;
  */
 public final class ThreadShare implements Executor {
   private final Executor threads;
-  private final Semaphore free;
-  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+  private final Semaphore freeThreads;
+  private final Queue<Runnable> waitingTasks = new ConcurrentLinkedQueue<>();
 
   /**
    * @param threads the pool from which this share takes its threads
@@ -22,7 +22,7 @@ public final class ThreadShare implements Executor {
    */
   public ThreadShare(Executor threads, int size) {
     this.threads = threads;
-    this.free = new Semaphore(size);
+    this.freeThreads = new Semaphore(size);
   }
 
   /**
@@ -33,13 +33,13 @@ public final class ThreadShare implements Executor {
    */
   @Override
   public void execute(Runnable work) {
-    waiting.add(work);
-    if (free.tryAcquire()) {
+    waitingTasks.add(work);
+    if (freeThreads.tryAcquire()) {
       try {
         threads.execute(this::runQueuedTasks);
       } catch (RejectedExecutionException e) {
-        free.release();
-        waiting.remove(work);
+        freeThreads.release();
+        waitingTasks.remove(work);
         throw e;
       }
     }
@@ -48,13 +48,13 @@ public final class ThreadShare implements Executor {
   private void runQueuedTasks() {
     do {
       try {
-        for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
+        for (Runnable next = waitingTasks.poll(); next != null; next = waitingTasks.poll()) {
           next.run();
         }
       } finally {
-        free.release();
+        freeThreads.release();
       }
       // Work may have been added since the last look, without finding a free thread.
-    } while (!waiting.isEmpty() && free.tryAcquire());
+    } while (!waitingTasks.isEmpty() && freeThreads.tryAcquire());
   }
 }

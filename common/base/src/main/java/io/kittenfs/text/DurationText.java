@@ -19,7 +19,7 @@ public final class DurationText {
   public static final String EXAMPLES = "10min, 12h, 30d or 1y";
 
   private static final int MAX_LENGTH = 64;
-  private static final Pattern PART =
+  private static final Pattern NUMBER_AND_UNIT_PATTERN =
       Pattern.compile("\\G([0-9]{1,9}(?:[.,][0-9]{1,2})?)\\s*([a-z]+)\\s*");
   private static final BigDecimal MAX_MILLIS =
       BigDecimal.valueOf(Duration.ofDays(999_999_999).toMillis());
@@ -49,7 +49,7 @@ public final class DurationText {
   /** Parses a duration; empty when the text is not one. */
   public static Optional<Duration> parse(String text) {
     String lower = Ascii.toLowerCase(text.strip());
-    Matcher part = PART.matcher(lower);
+    Matcher part = NUMBER_AND_UNIT_PATTERN.matcher(lower);
     BigDecimal millis = BigDecimal.ZERO;
     long above = Long.MAX_VALUE;
     while (lower.length() <= MAX_LENGTH && part.find()) {

@@ -17,12 +17,14 @@ public final class SizeText {
   /** Examples of valid sizes, for messages. */
   public static final String EXAMPLES = "1048576, 10g, 1.5TB or 2GiB";
 
-  private static final String PREFIXES = "kmgtp";
+  private static final String UNIT_PREFIX_LETTERS = "kmgtp";
 
   /** Allows at most two digits after the separator, because three could be meant as thousands. */
   private static final Pattern SIZE =
       Pattern.compile(
-          "([0-9]{1,18})([.,][0-9]{1,2})?\\s*(?:([" + PREFIXES + "])(i?))?(?:b|bytes?)?");
+          "([0-9]{1,18})([.,][0-9]{1,2})?\\s*(?:(["
+              + UNIT_PREFIX_LETTERS
+              + "])(i?))?(?:b|bytes?)?");
 
   private SizeText() {}
 
@@ -36,7 +38,7 @@ public final class SizeText {
         size.group(3) == null
             ? BigDecimal.ONE
             : BigDecimal.valueOf(size.group(4).isEmpty() ? 1_000 : 1_024)
-                .pow(PREFIXES.indexOf(size.group(3)) + 1);
+                .pow(UNIT_PREFIX_LETTERS.indexOf(size.group(3)) + 1);
     return Optional.of(
             new BigDecimal(size.group(1) + Strings.nullToEmpty(size.group(2)).replace(',', '.'))
                 .multiply(unit)

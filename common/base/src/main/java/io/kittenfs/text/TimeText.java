@@ -53,7 +53,7 @@ public record TimeText(ZonedDateTime now) {
   }
 
   /** Parses a duration such as {@code 2d ago}. A plain number is seconds. */
-  public static Optional<Duration> ago(String text) {
+  public static Optional<Duration> parseTimeAgo(String text) {
     String span = text.strip().replaceFirst("(?i)\\s+ago$", "");
     return DurationText.parse(span.matches("[0-9]+") ? span + "s" : span);
   }
@@ -61,7 +61,7 @@ public record TimeText(ZonedDateTime now) {
   /** Parses a time. Throws INVALID_REQUEST if the text is not a time, or is ambiguous. */
   public Instant parse(String text) {
     try {
-      return ago(text).map(now.toInstant()::minus).orElseGet(() -> parseAbsolute(text));
+      return parseTimeAgo(text).map(now.toInstant()::minus).orElseGet(() -> parseAbsolute(text));
     } catch (DateTimeException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "'" + text + "' is not a time such as " + EXAMPLES, e);

@@ -24,17 +24,17 @@ public final class CertificateDates {
   public static Optional<String> problem(Throwable failure) {
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       if (cause instanceof CertificateNotYetValidException) {
-        return Optional.of("is not yet valid: it begins at " + times(cause));
+        return Optional.of("is not yet valid: it begins at " + describeValidityAndClock(cause));
       }
       if (cause instanceof CertificateExpiredException) {
-        return Optional.of("has expired: it ended at " + times(cause));
+        return Optional.of("has expired: it ended at " + describeValidityAndClock(cause));
       }
     }
     return Optional.empty();
   }
 
   /** Java checks certificates by the clock of the system, so no other one is passed in. */
-  private static String times(Throwable refusal) {
+  private static String describeValidityAndClock(Throwable refusal) {
     return String.valueOf(refusal.getMessage()).replaceFirst("^Not(Before|After): ", "")
         + ", and the clock here shows "
         + FORMAT.format(ZonedDateTime.now(ZoneId.systemDefault()));

@@ -13,11 +13,11 @@ import java.util.Optional;
  * @param name the subject of an authority, or what is wrong with files; empty text for the node's
  *     own certificate
  */
-public record CertificateEnd(Place place, String name, Instant endsAt) {
-  private static final Duration SOON = Duration.ofDays(14);
+public record CertificateEnd(CertificateLocation place, String name, Instant endsAt) {
+  private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(14);
 
   /** Where a node has a certificate. */
-  public enum Place implements WireName {
+  public enum CertificateLocation implements WireName {
     /** First in {@code --tls-cert}. */
     OWN,
     /** Further down in {@code --tls-cert}. */
@@ -36,24 +36,24 @@ public record CertificateEnd(Place place, String name, Instant endsAt) {
   }
 
   /** The end of a node's own certificate. */
-  public static CertificateEnd ofOwn(Instant end) {
-    return new CertificateEnd(Place.OWN, "", end);
+  public static CertificateEnd ofOwnCertificate(Instant expiresAt) {
+    return new CertificateEnd(CertificateLocation.OWN, "", expiresAt);
   }
 
   /**
    * The end of a certificate, if that is soon: in less than 14 days, and in less than a quarter of
    * the time for which it was issued.
    */
-  public static Optional<CertificateEnd> ifSoon(
-      Place place, X509Certificate certificate, Instant now) {
+  public static Optional<CertificateEnd> ifExpiringSoon(
+      CertificateLocation place, X509Certificate certificate, Instant now) {
     Instant end = certificate.getNotAfter().toInstant();
     Duration quarter = Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(4);
-    if (!now.plus(SOON).isAfter(end) || !now.plus(quarter).isAfter(end)) {
+    if (!now.plus(EXPIRY_WARNING_PERIOD).isAfter(end) || !now.plus(quarter).isAfter(end)) {
       return Optional.empty();
     }
     return Optional.of(
-        place == Place.OWN
-            ? ofOwn(end)
+        place == CertificateLocation.OWN
+            ? ofOwnCertificate(end)
             : new CertificateEnd(place, certificate.getSubjectX500Principal().getName(), end));
   }
 }

@@ -30,10 +30,10 @@ import nl.altindag.ssl.util.TrustManagerUtils;
 public final class NodeTls implements Closeable {
   private final Optional<OwnCertificate> certificate;
   private final boolean hasOwnAuthorities;
-  private final Supplier<X509ExtendedTrustManager> trusted;
+  private final Supplier<X509ExtendedTrustManager> trustManager;
   private final Supplier<SSLContext> clientContext = Suppliers.memoize(this::newClientContext);
-  private final TrustedCertificates trust;
-  private final List<WatchedFiles> watched = new ArrayList<>();
+  private final TrustedCertificates trustedCertificates;
+  private final List<WatchedFiles> watchedFiles = new ArrayList<>();
   private final TaskQueue watcher;
 
   /**
@@ -42,13 +42,13 @@ public final class NodeTls implements Closeable {
    * @throws KittenException FORBIDDEN when a file cannot be used
    */
   public NodeTls(TlsFiles files, Scheduler scheduler) {
-    this.trust = new TrustedCertificates(files.takesOwnUnchecked());
+    this.trustedCertificates = new TrustedCertificates(files.takesOwnUnchecked());
     this.certificate = files.identity().map(this::certificate);
     this.hasOwnAuthorities = files.authorities().isPresent();
-    this.trusted = trusted(files.authorities());
+    this.trustManager = trustManager(files.authorities());
     this.watcher = new TaskQueue(scheduler, "tls-files");
-    if (!watched.isEmpty()) {
-      watcher.every(files.lookEvery(), () -> watched.forEach(WatchedFiles::poll));
+    if (!watchedFiles.isEmpty()) {
+      watcher.runEvery(files.lookEvery(), () -> watchedFiles.forEach(WatchedFiles::poll));
     }
   }
 
@@ -57,59 +57,63 @@ public final class NodeTls implements Closeable {
     this(files, new SystemScheduler());
   }
 
-  private Supplier<X509ExtendedTrustManager> trusted(Optional<Path> file) {
+  private Supplier<X509ExtendedTrustManager> trustManager(Optional<Path> file) {
     if (file.isEmpty() && certificate.isEmpty()) {
       // Reading Java's default authorities takes long, and most nodes without TLS never need them.
       return Suppliers.memoize(TrustManagerUtils::createTrustManagerWithJdkTrustedCertificates);
     }
     if (file.isEmpty()) {
-      trust.setAuthorities(TrustManagerUtils.createTrustManagerWithJdkTrustedCertificates());
+      trustedCertificates.setAuthorities(
+          TrustManagerUtils.createTrustManagerWithJdkTrustedCertificates());
     } else {
-      watched.add(
+      watchedFiles.add(
           new WatchedFiles(
               List.of(file.get()),
-              texts -> trust.setAuthorities(PemUtils.parseTrustMaterial(texts.get(0)))));
+              texts ->
+                  trustedCertificates.setAuthorities(PemUtils.parseTrustMaterial(texts.get(0)))));
     }
-    return trust::manager;
+    return trustedCertificates::manager;
   }
 
   private OwnCertificate certificate(TlsFiles.Identity files) {
     OwnCertificate own = new OwnCertificate();
-    watched.add(
+    watchedFiles.add(
         new WatchedFiles(
             List.of(files.certificate(), files.key()),
             texts -> {
-              own.take(texts);
-              trust.setOwn(own.chain());
+              own.load(texts);
+              trustedCertificates.setOwnChain(own.chain());
             }));
     return own;
   }
 
   /** Whether this node has a certificate, and therefore only accepts TLS. */
-  public boolean isServed() {
+  public boolean servesTls() {
     return certificate.isPresent();
   }
 
   /** Whether clients accept this node's certificate for this host; true without a certificate. */
-  public boolean isFor(String host) {
-    return certificate.map(own -> own.isFor(host)).orElse(true);
+  public boolean isValidForHost(String host) {
+    return certificate.map(own -> own.isValidForHost(host)).orElse(true);
   }
 
   /**
    * The certificates that end soon, among this node's chain and the authorities in its own list on
    * which that chain depends. A certificate whose files were damaged ends with the next start.
    */
-  public List<CertificateEnd> endingSoon(Instant now) {
+  public List<CertificateEnd> expiringSoon(Instant now) {
     return Stream.concat(
-            trust.endingSoon(now).stream()
+            trustedCertificates.expiringSoon(now).stream()
                 .filter(
-                    end -> hasOwnAuthorities || end.place() != CertificateEnd.Place.AUTHORITIES),
-            watched.stream()
+                    end ->
+                        hasOwnAuthorities
+                            || end.place() != CertificateEnd.CertificateLocation.AUTHORITIES),
+            watchedFiles.stream()
                 .flatMap(files -> files.lastProblem().stream())
                 .map(
                     why ->
                         new CertificateEnd(
-                            CertificateEnd.Place.UNUSABLE_FILES, why, Instant.EPOCH)))
+                            CertificateEnd.CertificateLocation.UNUSABLE_FILES, why, Instant.EPOCH)))
         .toList();
   }
 
@@ -127,8 +131,8 @@ public final class NodeTls implements Closeable {
    *
    * @throws java.util.NoSuchElementException when this node has no certificate
    */
-  public X509ExtendedKeyManager keys() {
-    return certificate.orElseThrow().keys();
+  public X509ExtendedKeyManager keyManager() {
+    return certificate.orElseThrow().keyManager();
   }
 
   /** Whether this node has its own list of authorities, instead of those that Java trusts. */
@@ -138,12 +142,12 @@ public final class NodeTls implements Closeable {
 
   /** The certificates in its own list of authorities; none without that list. */
   public List<X509Certificate> authorities() {
-    return hasOwnAuthorities ? trust.authorities() : List.of();
+    return hasOwnAuthorities ? trustedCertificates.authorities() : List.of();
   }
 
   /** The trust manager for certificates of other nodes; changes together with the file. */
-  public X509ExtendedTrustManager trusted() {
-    return trusted.get();
+  public X509ExtendedTrustManager trustManager() {
+    return trustManager.get();
   }
 
   /** The context for connections to other nodes; changes together with the file. */
@@ -154,7 +158,7 @@ public final class NodeTls implements Closeable {
   private SSLContext newClientContext() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[] {trusted()}, null);
+      context.init(null, new TrustManager[] {trustManager()}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java speaks no TLS", e);

@@ -25,16 +25,16 @@ import okhttp3.internal.tls.OkHostnameVerifier;
 
 /** The certificate and key of a node, from the current content of its files. Thread-safe. */
 final class OwnCertificate {
-  private static final byte[] ANYTHING = {1, 2, 3};
+  private static final byte[] SAMPLE_BYTES_TO_SIGN = {1, 2, 3};
 
   /** OpenSSL writes the parameters of an EC key in a separate block before the key. */
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("(?s)-----BEGIN ([A-Z ]*PRIVATE KEY)-----.*?-----END \\1-----");
 
-  private static final String OTHER_KEY = "the key does not belong to the certificate";
+  private static final String KEY_MISMATCH_MESSAGE = "the key does not belong to the certificate";
 
   /** Follows the files; created when they are first read. */
-  private volatile X509ExtendedKeyManager keys;
+  private volatile X509ExtendedKeyManager keyManager;
 
   /**
    * Created again with the files, so that a handshake never combines an old certificate with a new
@@ -47,19 +47,21 @@ final class OwnCertificate {
   /**
    * Replaces the certificate and its key.
    *
-   * @param texts the certificate with the chain to its authority, then the key, in PEM format
+   * @param certificateAndKeyPem the certificate with the chain to its authority, then the key, in
+   *     PEM format
    */
-  void take(List<String> texts) throws GeneralSecurityException {
-    Certificate[] chain = PemUtils.parseCertificate(texts.get(0)).toArray(new Certificate[0]);
-    PrivateKey key = privateKey(texts.get(1), chain[0].getPublicKey());
+  void load(List<String> certificateAndKeyPem) throws GeneralSecurityException {
+    Certificate[] chain =
+        PemUtils.parseCertificate(certificateAndKeyPem.get(0)).toArray(new Certificate[0]);
+    PrivateKey key = privateKey(certificateAndKeyPem.get(1), chain[0].getPublicKey());
     X509ExtendedKeyManager fresh = KeyManagerUtils.createKeyManager(key, chain);
     SSLContext next = SSLContext.getInstance("TLS");
     // Clients need no certificate. Without this empty list, Java would load its own authorities.
     next.init(new KeyManager[] {fresh}, new TrustManager[0], null);
-    if (keys == null) {
-      keys = KeyManagerUtils.createSwappableKeyManager(fresh);
+    if (keyManager == null) {
+      keyManager = KeyManagerUtils.createSwappableKeyManager(fresh);
     } else {
-      KeyManagerUtils.swapKeyManager(keys, fresh);
+      KeyManagerUtils.swapKeyManager(keyManager, fresh);
     }
     context = next;
     certificates = Stream.of(chain).map(X509Certificate.class::cast).toList();
@@ -75,7 +77,7 @@ final class OwnCertificate {
    *
    * @param host as in a URL
    */
-  boolean isFor(String host) {
+  boolean isValidForHost(String host) {
     return OkHostnameVerifier.INSTANCE.verify(
         CharMatcher.anyOf("[]").trimFrom(host), certificates.get(0));
   }
@@ -84,30 +86,30 @@ final class OwnCertificate {
    * Reads a key as one of Java's own, which sign faster, and checks that it matches the
    * certificate.
    */
-  private static PrivateKey privateKey(String text, PublicKey certified)
+  private static PrivateKey privateKey(String pem, PublicKey certificateKey)
       throws GeneralSecurityException {
-    Matcher block = PRIVATE_KEY.matcher(text);
-    byte[] encoded = PemUtils.parsePrivateKey(block.find() ? block.group() : text).getEncoded();
+    Matcher block = PRIVATE_KEY.matcher(pem);
+    byte[] encoded = PemUtils.parsePrivateKey(block.find() ? block.group() : pem).getEncoded();
     try {
       PrivateKey key =
-          KeyFactory.getInstance(certified.getAlgorithm())
+          KeyFactory.getInstance(certificateKey.getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(encoded));
-      Signature signature = Signature.getInstance(signatureBy(key));
+      Signature signature = Signature.getInstance(signatureAlgorithmFor(key));
       signature.initSign(key);
-      signature.update(ANYTHING);
+      signature.update(SAMPLE_BYTES_TO_SIGN);
       byte[] signed = signature.sign();
-      signature.initVerify(certified);
-      signature.update(ANYTHING);
+      signature.initVerify(certificateKey);
+      signature.update(SAMPLE_BYTES_TO_SIGN);
       if (signature.verify(signed)) {
         return key;
       }
     } catch (InvalidKeySpecException | SignatureException e) {
-      throw new GeneralSecurityException(OTHER_KEY, e);
+      throw new GeneralSecurityException(KEY_MISMATCH_MESSAGE, e);
     }
-    throw new GeneralSecurityException(OTHER_KEY);
+    throw new GeneralSecurityException(KEY_MISMATCH_MESSAGE);
   }
 
-  private static String signatureBy(PrivateKey key) {
+  private static String signatureAlgorithmFor(PrivateKey key) {
     return switch (key.getAlgorithm()) {
       case "RSA" -> "SHA256withRSA";
       case "EC" -> "SHA256withECDSA";
@@ -116,8 +118,8 @@ final class OwnCertificate {
   }
 
   /** A key manager that can be kept: it changes together with the files. */
-  X509ExtendedKeyManager keys() {
-    return keys;
+  X509ExtendedKeyManager keyManager() {
+    return keyManager;
   }
 
   /** The context for the next connection from a client. */

@@ -34,7 +34,7 @@ public record TlsFiles(
   }
 
   /** A copy of these files with another value for {@link #takesOwnUnchecked}. */
-  public TlsFiles takingOwnUnchecked(boolean isUnchecked) {
+  public TlsFiles trustingOwnCertificateUnchecked(boolean isUnchecked) {
     return new TlsFiles(identity, authorities, lookEvery, isUnchecked);
   }
 

@@ -1,7 +1,7 @@
 package io.kittenfs.tls;
 
 import com.google.common.base.Suppliers;
-import io.kittenfs.tls.CertificateEnd.Place;
+import io.kittenfs.tls.CertificateEnd.CertificateLocation;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -33,10 +33,10 @@ final class TrustedCertificates {
   /** The authorities on which the node's chain depends. */
   private List<X509Certificate> signers = List.of();
 
-  private final boolean takesOwnUnchecked;
+  private final boolean trustsOwnCertificateUnchecked;
 
-  TrustedCertificates(boolean takesOwnUnchecked) {
-    this.takesOwnUnchecked = takesOwnUnchecked;
+  TrustedCertificates(boolean trustsOwnCertificateUnchecked) {
+    this.trustsOwnCertificateUnchecked = trustsOwnCertificateUnchecked;
   }
 
   /** The trust manager, which reflects all later changes of the certificates. */
@@ -53,8 +53,8 @@ final class TrustedCertificates {
     update();
   }
 
-  synchronized void setOwn(List<X509Certificate> withChain) {
-    chain = withChain;
+  synchronized void setOwnChain(List<X509Certificate> certificateWithChain) {
+    chain = certificateWithChain;
     update();
   }
 
@@ -67,7 +67,7 @@ final class TrustedCertificates {
     Optional<X509Certificate> own = chain.stream().findFirst();
     own.ifPresent(all::add);
     X509ExtendedTrustManager checking = TrustManagerUtils.createTrustManager(all);
-    if (takesOwnUnchecked && own.isPresent()) {
+    if (trustsOwnCertificateUnchecked && own.isPresent()) {
       // The handshake proves that the peer has this node's private key. The list of accepted
       // issuers
       // is concealed, because a peer would otherwise withhold a certificate whose issuer it lacks.
@@ -109,13 +109,17 @@ final class TrustedCertificates {
   }
 
   /** The certificates of the node's chain, and of its authorities, that end soon. */
-  synchronized List<CertificateEnd> endingSoon(Instant now) {
+  synchronized List<CertificateEnd> expiringSoon(Instant now) {
     List<CertificateEnd> ending = new ArrayList<>();
     for (int i = 0; i < chain.size(); i++) {
-      CertificateEnd.ifSoon(i == 0 ? Place.OWN : Place.CHAIN, chain.get(i), now)
+      CertificateEnd.ifExpiringSoon(
+              i == 0 ? CertificateLocation.OWN : CertificateLocation.CHAIN, chain.get(i), now)
           .ifPresent(ending::add);
     }
-    signers.forEach(it -> CertificateEnd.ifSoon(Place.AUTHORITIES, it, now).ifPresent(ending::add));
+    signers.forEach(
+        it ->
+            CertificateEnd.ifExpiringSoon(CertificateLocation.AUTHORITIES, it, now)
+                .ifPresent(ending::add));
     return ending;
   }
 }

@@ -35,7 +35,7 @@ final class WatchedFiles {
 
   private final List<Path> files;
   private final Reader reader;
-  private List<String> lastSeen = List.of();
+  private List<String> lastContents = List.of();
   private volatile String lastProblem = "";
 
   /**
@@ -47,21 +47,21 @@ final class WatchedFiles {
     this.files = files;
     this.reader = reader;
     try {
-      takeIfChanged();
+      reloadIfChanged();
     } catch (Exception e) {
-      throw new KittenException(ErrorCode.FORBIDDEN, problem(e), e);
+      throw new KittenException(ErrorCode.FORBIDDEN, problemMessage(e), e);
     }
   }
 
   /** Reads the files if they have changed. Logs each problem once. */
   void poll() {
     try {
-      if (takeIfChanged()) {
-        LOGGER.info("{} changed; new connections use the new content", names());
+      if (reloadIfChanged()) {
+        LOGGER.info("{} changed; new connections use the new content", fileNames());
       }
       lastProblem = "";
     } catch (Exception e) {
-      String problem = problem(e);
+      String problem = problemMessage(e);
       if (!problem.equals(lastProblem)) {
         LOGGER.error("{} Until then, the previous ones stay in use.", problem);
         lastProblem = problem;
@@ -74,28 +74,28 @@ final class WatchedFiles {
     return Optional.of(lastProblem).filter(it -> !it.isEmpty());
   }
 
-  private boolean takeIfChanged() throws Exception {
+  private boolean reloadIfChanged() throws Exception {
     List<String> texts = new ArrayList<>();
     for (Path file : files) {
       // A file that is not text is no certificate either, which the reader reports.
       texts.add(TextFile.read(file));
     }
-    if (texts.equals(lastSeen)) {
+    if (texts.equals(lastContents)) {
       return false;
     }
     reader.take(texts);
-    lastSeen = texts;
+    lastContents = texts;
     return true;
   }
 
-  private String problem(Exception cause) {
-    return names()
+  private String problemMessage(Exception cause) {
+    return fileNames()
         + " cannot be used for TLS ("
-        + why(cause)
+        + reasonOf(cause)
         + "). Use PEM files that this user can read.";
   }
 
-  private static String why(Exception cause) {
+  private static String reasonOf(Exception cause) {
     if (cause instanceof NoSuchFileException missing) {
       return "there is no " + missing.getFile();
     }
@@ -105,7 +105,7 @@ final class WatchedFiles {
     return cause instanceof IOException ? "the disk failed" : cause.getMessage();
   }
 
-  private String names() {
+  private String fileNames() {
     return files.stream().map(Path::toString).collect(Collectors.joining(" and "));
   }
 }

@@ -40,8 +40,9 @@ public record BucketInfo(
    * A copy with the time since which the bucket's history is complete, and the times at which its
    * settings last changed.
    */
-  public BucketInfo withPast(Instant completeFrom, Map<String, Instant> changes) {
-    return with().historyCompleteFrom(completeFrom).settingsChangedAt(changes).build();
+  public BucketInfo withHistoryTimes(
+      Instant completeFrom, Map<String, Instant> changeTimesBySetting) {
+    return with().historyCompleteFrom(completeFrom).settingsChangedAt(changeTimesBySetting).build();
   }
 
   /**

@@ -18,10 +18,10 @@ public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
   }
 
   /** Whether the times of a kept value are those that were asked for. */
-  public boolean covers(ListingEntry kept) {
+  public boolean covers(ListingEntry keptValue) {
     return since.isEmpty()
-        || (!kept.deletedAt().isBefore(since.get())
-            && (!withReplaced || kept.modifiedAt().isBefore(since.get())));
+        || (!keptValue.deletedAt().isBefore(since.get())
+            && (!withReplaced || keptValue.modifiedAt().isBefore(since.get())));
   }
 
   /**
@@ -29,9 +29,9 @@ public record FolderUndo(Optional<Instant> since, boolean withReplaced) {
    * swaps the two, so without this check a repeated undo would swap them back. If both were stored
    * in the same millisecond, the kept one is older if it was also replaced in that millisecond.
    */
-  public static boolean isOlder(ListingEntry kept, ListingEntry present) {
-    return kept.modifiedAt().equals(present.modifiedAt())
-        ? kept.deletedAt().equals(present.modifiedAt())
-        : kept.modifiedAt().isBefore(present.modifiedAt());
+  public static boolean isOlder(ListingEntry keptValue, ListingEntry presentValue) {
+    return keptValue.modifiedAt().equals(presentValue.modifiedAt())
+        ? keptValue.deletedAt().equals(presentValue.modifiedAt())
+        : keptValue.modifiedAt().isBefore(presentValue.modifiedAt());
   }
 }

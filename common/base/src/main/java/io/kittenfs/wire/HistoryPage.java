@@ -34,7 +34,7 @@ public record HistoryPage(
    * The query parameters that request the next page; empty on the last page. See {@link
    * VersionPage#following}.
    */
-  public Optional<Map<String, String>> following() {
+  public Optional<Map<String, String>> nextPageParameters() {
     return new VersionPage(versions, prefixes, next, nextVersion).following();
   }
 

@@ -45,7 +45,7 @@ public record KeyReplica(
    * This report with its lag filled in, given the index of the last log entry that the leader has
    * applied.
    */
-  public KeyReplica withLagBehind(long leader) {
-    return applied == null ? this : withLag(Math.max(0, leader - applied));
+  public KeyReplica withLagBehind(long leaderAppliedIndex) {
+    return applied == null ? this : withLag(Math.max(0, leaderAppliedIndex - applied));
   }
 }

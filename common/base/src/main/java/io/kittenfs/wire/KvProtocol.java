@@ -21,28 +21,28 @@ public final class KvProtocol {
    * Route that applies a bucket's default object lock to the objects that were stored before the
    * lock was enabled.
    */
-  public static final String PROTECT_ROUTE = "/kv:protect";
+  public static final String APPLY_DEFAULT_LOCK_ROUTE = "/kv:protect";
 
   /** Header field of the response to an undo: the key still holds an older value. */
   public static final String OLDER_HELD_HEADER = "Kitten-Older-Held";
 
   /** Header field in place of the tags of a value, for a reader who may not see them. */
-  public static final String TAGS_WITHHELD = "Kitten-Tags-Withheld";
+  public static final String TAGS_WITHHELD_HEADER = "Kitten-Tags-Withheld";
 
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN_ROUTE = "/local/explain";
 
   /** Parameter of lists and reports: the id of the replicated group that is meant. */
-  public static final String GROUP = "group";
+  public static final String GROUP_PARAMETER = "group";
 
-  /** Parameter of a read: {@link #STALE} if any copy may answer it. */
-  public static final String CONSISTENCY = "consistency";
+  /** Parameter of a read: {@link #STALE_CONSISTENCY} if any copy may answer it. */
+  public static final String CONSISTENCY_PARAMETER = "consistency";
 
-  /** The value of {@link #CONSISTENCY} for a read that any copy may answer. */
-  public static final String STALE = "stale";
+  /** The value of {@link #CONSISTENCY_PARAMETER} for a read that any copy may answer. */
+  public static final String STALE_CONSISTENCY = "stale";
 
   /** Parameter of a read that any copy may answer: how old the answer may be. */
-  public static final String MAX_STALE = "max_stale";
+  public static final String MAX_STALE_PARAMETER = "max_stale";
 
   /** Header field of the response to a stale read: the index of the worker whose copy answered. */
   public static final String ANSWERING_COPY_HEADER = "Kitten-Copy";
@@ -50,19 +50,19 @@ public final class KvProtocol {
   /**
    * Header field of the response to a stale read: how old the answer is at most, in milliseconds.
    */
-  public static final String STALENESS = "Kitten-Staleness-Ms";
+  public static final String STALENESS_HEADER = "Kitten-Staleness-Ms";
 
   /** Header field of a write by which a repeated request is recognised. */
-  public static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+  public static final String IDEMPOTENCY_KEY_HEADER = "Idempotency-Key";
 
   /** Parameter of a PUT between nodes whose body is a list of {@link ValuePart}s. */
-  public static final String JOINED_PARAMETER = "joined";
+  public static final String JOIN_PARTS_PARAMETER = "joined";
 
   /** Parameter of a deletion: whether the value is deleted at once, instead of kept for a while. */
-  public static final String FOREVER = "forever";
+  public static final String DELETE_FOREVER_PARAMETER = "forever";
 
   /** Parameter of a PATCH between nodes that brings back a deleted or replaced value. */
-  public static final String UNDO = "undo";
+  public static final String UNDO_PARAMETER = "undo";
 
   /** Parameter of a write between nodes: whether the value that it deletes or replaces is held. */
   public static final String HOLD_PARAMETER = "hold";
@@ -71,25 +71,25 @@ public final class KvProtocol {
   public static final String HELD_PARAMETER = "held";
 
   /** Parameter of a PATCH between nodes that replaces the tags with those in its header field. */
-  public static final String TAGS = "tags";
+  public static final String TAGS_PARAMETER = "tags";
 
   /** Header field of a request for a list: how many bytes the keys of its page may take. */
-  public static final String PAGE_BYTES = "Kitten-Page-Bytes";
+  public static final String PAGE_BYTES_HEADER = "Kitten-Page-Bytes";
 
   /** Header field of a PUT whose body is the value as it is, with any type. */
-  public static final String RAW_BODY = "Kitten-Body";
+  public static final String RAW_BODY_HEADER = "Kitten-Body";
 
   /** Header field between nodes: an {@link io.kittenfs.model.IdempotencyKey#fingerprint}. */
-  public static final String FINGERPRINT = "Kitten-Fingerprint";
+  public static final String REQUEST_FINGERPRINT_HEADER = "Kitten-Fingerprint";
 
   /** Parameter of a write: the time to live. */
-  public static final String TTL = "ttl";
+  public static final String TTL_PARAMETER = "ttl";
 
   /** Parameter of a PUT: when the value was last changed. */
-  public static final String MODIFIED_AT = "modified_at";
+  public static final String MODIFIED_AT_PARAMETER = "modified_at";
 
   /** Parameter of a PUT: when the key expires. */
-  public static final String EXPIRES_AT = "expires_at";
+  public static final String EXPIRES_AT_PARAMETER = "expires_at";
 
   /**
    * Header field of a response that confirms that {@code ?wait=} was understood; its value is the
@@ -98,59 +98,63 @@ public final class KvProtocol {
   public static final String WAITED_HEADER = "Kitten-Wait-Ms";
 
   /** The path of the list of buckets. */
-  public static final String BUCKETS = "/kv:buckets";
+  public static final String BUCKETS_ROUTE = "/kv:buckets";
 
   /** The path of the feed of changes. */
-  public static final String CHANGES = "/kv:changes";
+  public static final String CHANGES_ROUTE = "/kv:changes";
 
   /**
    * Header field of a read from another node: asks the owner to leave out the bytes of a large
    * value.
    */
-  public static final String OMIT_LARGE = "Kitten-Omit-Large";
+  public static final String OMIT_LARGE_VALUE_HEADER = "Kitten-Omit-Large";
 
-  /** Header field of the response to {@link #OMIT_LARGE}: how many bytes were left out. */
+  /**
+   * Header field of the response to {@link #OMIT_LARGE_VALUE_HEADER}: how many bytes were left out.
+   */
   public static final String OMITTED_BYTES_HEADER = "Kitten-Omitted";
 
   /** The path of the histories of keys. */
-  public static final String VERSIONS = "/kv:versions";
+  public static final String VERSIONS_ROUTE = "/kv:versions";
 
   /** Route on which an owner accepts requests from other nodes about one version of a key. */
-  public static final String LOCAL_VERSIONS = "/local/versions";
+  public static final String LOCAL_VERSIONS_ROUTE = "/local/versions";
 
   /** Route on which an owner lists the histories of its keys for other nodes. */
   public static final String HISTORIES_ROUTE = "/local/histories";
 
   /** Parameter with the id of a version. */
-  public static final String VERSION = "version";
+  public static final String VERSION_PARAMETER = "version";
 
   /** Header field of a response with the id of the version that was read, stored or removed. */
-  public static final String VERSION_ID = "Kitten-Version";
+  public static final String VERSION_ID_HEADER = "Kitten-Version";
 
-  /** Header field between nodes: the version in {@link #VERSION_ID} is a delete marker. */
+  /** Header field between nodes: the version in {@link #VERSION_ID_HEADER} is a delete marker. */
   public static final String DELETE_MARKER_HEADER = "Kitten-Delete-Marker";
 
   /** Header field between nodes: names the token that a write comes from. */
-  public static final String AUTHOR = "Kitten-Author";
+  public static final String AUTHOR_HEADER = "Kitten-Author";
 
   /** Header field between nodes: the name of an {@link io.kittenfs.model.event.EventType}. */
-  public static final String EVENT = "Kitten-Event";
+  public static final String EVENT_TYPE_HEADER = "Kitten-Event";
 
   /**
    * Header field between nodes that carries a {@link io.kittenfs.model.history.Removal} which is an
    * ordinary deletion for a key without versions. Any other removal is sent in the query parameter
    * of the same name.
    */
-  public static final String REMOVAL = "Kitten-Removal";
+  public static final String REMOVAL_HEADER = "Kitten-Removal";
 
   /** Parameter between nodes with the change of a lock. */
-  public static final String LOCK = "lock";
+  public static final String LOCK_PARAMETER = "lock";
 
-  /** Parameter beside {@link #LOCK}: whether a period in governance mode is overridden. */
+  /**
+   * Parameter beside {@link #LOCK_PARAMETER}: whether a period in governance mode is overridden.
+   */
   public static final String BYPASS_GOVERNANCE_PARAMETER = "bypass";
 
   /** Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. */
-  public static final String REPORT_PROGRESS = "Kitten-Report-Progress";
+  public static final String REPORT_PROGRESS_HEADER = "Kitten-Report-Progress";
 
   /**
    * Route that asks an owner to copy a value from its own disks. The body is a {@link
@@ -166,7 +170,7 @@ public final class KvProtocol {
   public static final String RELAYED_HEADER = "Kitten-Relayed";
 
   /** The route at which the console uploads in parts. */
-  public static final String CONSOLE_UPLOADS = "/ui/uploads";
+  public static final String CONSOLE_UPLOADS_ROUTE = "/ui/uploads";
 
   private KvProtocol() {}
 }

@@ -128,7 +128,7 @@ public final class ListedKey {
         ? null
         : new VersionEntry.Lock(
             lock.period().map(period -> period.mode().wireName()).orElse(null),
-            lock.period().map(ObjectLock.Period::until).orElse(null),
+            lock.period().map(ObjectLock.RetentionPeriod::until).orElse(null),
             lock.isHeld(),
             lock.daysAfter());
   }
@@ -150,7 +150,7 @@ public final class ListedKey {
             Optional.ofNullable(lock.mode())
                 .map(
                     mode ->
-                        new ObjectLock.Period(
+                        new ObjectLock.RetentionPeriod(
                             ObjectLock.Mode.valueOf(Ascii.toUpperCase(mode)), lock.until())),
             Optional.of(lock.legalHold()),
             lock.daysAfter());
@@ -173,14 +173,14 @@ public final class ListedKey {
         metadata.expires().orElse(null),
         isFormer ? metadata.written() : null,
         isHeld,
-        withVersion ? new VersionId(metadata.id()).text() : null,
+        withVersion ? new VersionId(metadata.historyId()).text() : null,
         (withVersion && !metadata.hasId()) ? true : null);
   }
 
   /** A prefix that stands for all keys that begin with it. */
-  public static ListedKey ofPrefix(Key beginning) {
-    byte[] json = WireJson.write(Map.of("prefix", beginning.text()));
-    return new ListedKey(beginning, true, new String(json, StandardCharsets.UTF_8));
+  public static ListedKey ofPrefix(Key prefix) {
+    byte[] json = WireJson.write(Map.of("prefix", prefix.text()));
+    return new ListedKey(prefix, true, new String(json, StandardCharsets.UTF_8));
   }
 
   /** A key without a value, in the feed of changes. */
@@ -190,7 +190,7 @@ public final class ListedKey {
   }
 
   /** A key of which only the name is known; it has no {@link #entry}. */
-  public static ListedKey ofName(Key key) {
+  public static ListedKey withoutEntry(Key key) {
     byte[] json = WireJson.write(Map.of("key", key.text()));
     return new ListedKey(key, new String(json, StandardCharsets.UTF_8));
   }

@@ -20,7 +20,7 @@ public final class Releases {
   public static final int PREVIOUS_FORMAT = 6;
 
   private static final String PREVIOUS_VERSION = "1.2.0";
-  private static final Pattern BEFORE_PREVIOUS = Pattern.compile("(0|1\\.[01])\\..*");
+  private static final Pattern TOO_OLD_VERSION_PATTERN = Pattern.compile("(0|1\\.[01])\\..*");
 
   private Releases() {}
 
@@ -30,7 +30,7 @@ public final class Releases {
    * @param version as the node reports it; null from the first builds, which report none
    */
   public static boolean isTooOld(String version) {
-    return version == null || BEFORE_PREVIOUS.matcher(version).matches();
+    return version == null || TOO_OLD_VERSION_PATTERN.matcher(version).matches();
   }
 
   /**
@@ -38,7 +38,7 @@ public final class Releases {
    *
    * @param node the subject of the message, such as "The node at URL"
    */
-  public static KittenException tooOld(String node) {
+  public static KittenException tooOldError(String node) {
     return new KittenException(
         ErrorCode.CONFLICT,
         ("%s runs a release before %2$s, so it cannot share a cluster with releases after %2$s."

@@ -81,7 +81,7 @@ public record UsagePage(
   }
 
   /** Whether this page goes as far as a name. */
-  public boolean reaches(String bucket) {
+  public boolean extendsTo(String bucket) {
     return next == null || bucket.compareTo(next) < 0;
   }
 

@@ -18,8 +18,8 @@ public record ValuePart(String key, String etag) {
   }
 
   /** Throws {@link #changedError} unless this is the value that was listed. */
-  public void require(Metadata found) {
-    if (!found.etag().equals(etag)) {
+  public void requireUnchanged(Metadata currentValue) {
+    if (!currentValue.etag().equals(etag)) {
       throw changedError();
     }
   }

@@ -25,7 +25,7 @@ import java.util.Map;
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record VersionDetails(
-    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.Added added) {
+    GivenOrigin origin, Map<String, String> fields, Span lost, Origin.BackupRestore added) {
   /** The fields that can change while a version keeps its id and its ETag. */
   public static final ImmutableSet<String> MUTABLE_FIELDS =
       ImmutableSet.of(RepresentationFields.LOCK, RepresentationFields.TAGS);
@@ -47,7 +47,7 @@ public record VersionDetails(
   public VersionDetails withoutTags() {
     Map<String, String> shown = new HashMap<>(fields);
     if (shown.remove(RepresentationFields.TAGS) != null) {
-      shown.put(KvProtocol.TAGS_WITHHELD, "true");
+      shown.put(KvProtocol.TAGS_WITHHELD_HEADER, "true");
     }
     return new VersionDetails(origin, shown, lost, added);
   }

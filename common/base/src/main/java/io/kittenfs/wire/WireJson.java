@@ -59,7 +59,11 @@ public final class WireJson {
    * @throws IOException when the bytes are not JSON, or not a record of this type
    */
   public static <T> T read(byte[] json, Class<T> type) throws IOException {
-    T value = MAPPER.readerFor(type).withAttribute(ListedKeyReader.SOURCE, json).readValue(json);
+    T value =
+        MAPPER
+            .readerFor(type)
+            .withAttribute(ListedKeyReader.SOURCE_BYTES_ATTRIBUTE, json)
+            .readValue(json);
     if (value == null) {
       throw new IOException("null instead of a " + type.getSimpleName());
     }
@@ -70,14 +74,14 @@ public final class WireJson {
    * Reads a record that a person or a script wrote. Duplicate members, anything after the record,
    * and bytes that are not UTF-8 are errors.
    *
-   * @param expected the expected format, in whole sentences
+   * @param formatDescription the expected format, in whole sentences
    * @throws KittenException INVALID_REQUEST with the cause and the expected format
    */
-  public static <T> T parse(byte[] json, Class<T> type, String expected) {
+  public static <T> T parse(byte[] json, Class<T> type, String formatDescription) {
     try {
       return readStrictly(json, type);
     } catch (IOException e) {
-      throw new KittenException(ErrorCode.INVALID_REQUEST, explain(e, expected), e);
+      throw new KittenException(ErrorCode.INVALID_REQUEST, explain(e, formatDescription), e);
     }
   }
 
@@ -100,15 +104,15 @@ public final class WireJson {
   /**
    * Explains to the sender why JSON could not be read.
    *
-   * @param expected the expected format, in whole sentences
+   * @param formatDescription the expected format, in whole sentences
    */
-  public static String explain(IOException failure, String expected) {
+  public static String explain(IOException failure, String formatDescription) {
     if (failure instanceof CharacterCodingException) {
-      return "This is not UTF-8. Save it as UTF-8. " + expected;
+      return "This is not UTF-8. Save it as UTF-8. " + formatDescription;
     }
     return failure instanceof JsonParseException wrong
-        ? "This is not valid JSON: " + wrong.getOriginalMessage() + ". " + expected
-        : expected;
+        ? "This is not valid JSON: " + wrong.getOriginalMessage() + ". " + formatDescription
+        : formatDescription;
   }
 
   /**
@@ -153,7 +157,7 @@ public final class WireJson {
     private static final long serialVersionUID = 1L;
 
     /** The name of the attribute with the bytes that are being read. */
-    static final String SOURCE = "source";
+    static final String SOURCE_BYTES_ATTRIBUTE = "source";
 
     ListedKeyReader() {
       super(ListedKey.class);
@@ -175,7 +179,7 @@ public final class WireJson {
         }
       }
       int to = (int) in.currentLocation().getByteOffset();
-      byte[] source = (byte[]) context.getAttribute(SOURCE);
+      byte[] source = (byte[]) context.getAttribute(SOURCE_BYTES_ATTRIBUTE);
       return new ListedKey(
           Key.of(key), isPrefix, new String(source, from, to - from, StandardCharsets.UTF_8));
     }

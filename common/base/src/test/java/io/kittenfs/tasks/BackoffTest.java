@@ -10,7 +10,7 @@ class BackoffTest {
   @Test
   void pausesDoubleFromTheFirstToTheLongest() {
     Backoff backoff = new Backoff(Duration.ofSeconds(3), Duration.ofSeconds(20));
-    assertThat(Stream.iterate(Duration.ZERO, backoff::after).limit(6).map(Duration::toSeconds))
+    assertThat(Stream.iterate(Duration.ZERO, backoff::pauseAfter).limit(6).map(Duration::toSeconds))
         .containsExactly(0L, 3L, 6L, 12L, 20L, 20L);
   }
 }

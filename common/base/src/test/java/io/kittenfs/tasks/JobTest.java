@@ -15,7 +15,7 @@ class JobTest {
   private final TaskQueue queue = new TaskQueue(time, "test");
   private final List<Long> runs = new ArrayList<>();
   private Job.Step step = () -> ofMillis(100);
-  private final Job job = queue.job(ofMillis(7), this::run);
+  private final Job job = queue.newJob(ofMillis(7), this::run);
 
   private Duration run() throws IOException {
     runs.add(time.millis());

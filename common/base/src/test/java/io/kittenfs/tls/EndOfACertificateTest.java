@@ -3,7 +3,7 @@ package io.kittenfs.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.tls.CertificateEnd.Place;
+import io.kittenfs.tls.CertificateEnd.CertificateLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class EndOfACertificateTest {
             Optional.of(new TlsFiles.Identity(write("cert.pem", chain), key)),
             Optional.of(write("ca.pem", List.of(authorities))));
     try (NodeTls tls = new NodeTls(files)) {
-      return tls.endingSoon(now);
+      return tls.expiringSoon(now);
     }
   }
 
@@ -62,7 +62,7 @@ class EndOfACertificateTest {
 
   @Test
   void twoWeeksBeforeItsEnd() throws IOException {
-    CertificateEnd end = CertificateEnd.ofOwn(day(365));
+    CertificateEnd end = CertificateEnd.ofOwnCertificate(day(365));
     assertThat(endingSoon(365, Duration.ofDays(350))).isEmpty();
     assertThat(endingSoon(365, Duration.ofDays(352))).containsExactly(end);
     assertThat(endingSoon(365, Duration.ofDays(400))).containsExactly(end);
@@ -71,7 +71,8 @@ class EndOfACertificateTest {
   @Test
   void laterIfItWasIssuedForAShortTime() throws IOException {
     assertThat(endingSoon(1, Duration.ofHours(17))).isEmpty();
-    assertThat(endingSoon(1, Duration.ofHours(19))).containsExactly(CertificateEnd.ofOwn(day(1)));
+    assertThat(endingSoon(1, Duration.ofHours(19)))
+        .containsExactly(CertificateEnd.ofOwnCertificate(day(1)));
   }
 
   @Test
@@ -79,12 +80,15 @@ class EndOfACertificateTest {
     HeldCertificate root = authority("root", 102).build();
     HeldCertificate middle = authority("middle", 101).signedBy(root).build();
     HeldCertificate own = lasting("node", LONG).signedBy(middle).build();
-    CertificateEnd ofRoot = new CertificateEnd(Place.AUTHORITIES, "CN=root", day(102));
+    CertificateEnd ofRoot =
+        new CertificateEnd(CertificateLocation.AUTHORITIES, "CN=root", day(102));
 
     assertThat(endingSoon(day(95), List.of(own, middle), root))
-        .containsExactly(new CertificateEnd(Place.CHAIN, "CN=middle", day(101)), ofRoot);
+        .containsExactly(
+            new CertificateEnd(CertificateLocation.CHAIN, "CN=middle", day(101)), ofRoot);
     assertThat(endingSoon(day(95), List.of(own), root, middle))
-        .containsExactly(new CertificateEnd(Place.AUTHORITIES, "CN=middle", day(101)), ofRoot);
+        .containsExactly(
+            new CertificateEnd(CertificateLocation.AUTHORITIES, "CN=middle", day(101)), ofRoot);
   }
 
   @Test
@@ -102,7 +106,7 @@ class EndOfACertificateTest {
   @Test
   void thereIsNoneWithoutTls() {
     try (NodeTls tls = new NodeTls(TlsFiles.NONE)) {
-      assertThat(tls.endingSoon(BEGIN)).isEmpty();
+      assertThat(tls.expiringSoon(BEGIN)).isEmpty();
     }
   }
 
@@ -118,12 +122,12 @@ class EndOfACertificateTest {
                 Optional.empty(),
                 Duration.ofMillis(10)))) {
       Files.writeString(file, "junk");
-      await().until(() -> !tls.endingSoon(BEGIN).isEmpty());
-      assertThat(tls.endingSoon(BEGIN))
+      await().until(() -> !tls.expiringSoon(BEGIN).isEmpty());
+      assertThat(tls.expiringSoon(BEGIN))
           .map(CertificateEnd::place)
-          .containsExactly(Place.UNUSABLE_FILES);
+          .containsExactly(CertificateLocation.UNUSABLE_FILES);
       write("cert.pem", List.of(own));
-      await().until(() -> tls.endingSoon(BEGIN).isEmpty());
+      await().until(() -> tls.expiringSoon(BEGIN).isEmpty());
     }
   }
 }

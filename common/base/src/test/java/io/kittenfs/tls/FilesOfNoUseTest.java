@@ -48,7 +48,7 @@ class FilesOfNoUseTest {
     Files.writeString(own.key(), parameters + Files.readString(own.key()));
 
     try (NodeTls tls = new NodeTls(new TlsFiles(Optional.of(own), Optional.empty()))) {
-      assertThat(tls.isServed()).isTrue();
+      assertThat(tls.servesTls()).isTrue();
     }
   }
 

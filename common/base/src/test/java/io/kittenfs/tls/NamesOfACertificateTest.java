@@ -17,11 +17,11 @@ class NamesOfACertificateTest {
     TlsFiles.Identity issued =
         new TestAuthority().issue(directory, "storage-1.example", "10.0.0.5", "::1");
     try (NodeTls tls = new NodeTls(new TlsFiles(Optional.of(issued), Optional.empty()))) {
-      assertThat(tls.isFor("storage-1.example")).isTrue();
-      assertThat(tls.isFor("10.0.0.5")).isTrue();
-      assertThat(tls.isFor("[::1]")).isTrue();
-      assertThat(tls.isFor("storage-2.example")).isFalse();
-      assertThat(tls.isFor("10.0.0.6")).isFalse();
+      assertThat(tls.isValidForHost("storage-1.example")).isTrue();
+      assertThat(tls.isValidForHost("10.0.0.5")).isTrue();
+      assertThat(tls.isValidForHost("[::1]")).isTrue();
+      assertThat(tls.isValidForHost("storage-2.example")).isFalse();
+      assertThat(tls.isValidForHost("10.0.0.6")).isFalse();
     }
   }
 }

@@ -40,7 +40,7 @@ class DocumentsOfSoloGroupsTest {
           table());
 
   private static SlotTable table() {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     for (int slot = 0; slot < SlotTable.SLOTS - 1; slot++) {
       table.set(slot, slot < 512 ? 0 : 1, slot < 512 ? 1 : 4);
     }

@@ -48,7 +48,7 @@ class GroupsOfAClusterTest {
     assertThat(view.group(1)).contains(Group.solo(1));
     assertThat(view.group(65_536)).contains(FIRST);
     assertThat(view.group(65_537)).isEmpty();
-    assertThat(view.group(SlotTable.NOBODY)).isEmpty();
+    assertThat(view.group(SlotTable.NO_OWNER)).isEmpty();
     assertThat(view.leaderOf(1)).contains(1);
     assertThat(view.leaderOf(65_536)).isEmpty();
     assertThat(view.leaderOf(65_537)).isEmpty();
@@ -56,7 +56,8 @@ class GroupsOfAClusterTest {
 
   @Test
   void groupsAreReadAsTheyWereWritten() throws IOException {
-    ClusterView view = view(1, SlotTable.EMPTY.change().set(7, 65_537, 3).build(), SECOND, FIRST);
+    ClusterView view =
+        view(1, SlotTable.EMPTY.toBuilder().set(7, 65_537, 3).build(), SECOND, FIRST);
     byte[] written = WireJson.write(view);
 
     assertThat(written)
@@ -79,7 +80,7 @@ class GroupsOfAClusterTest {
 
   @Test
   void aMapDoesNotTakeTheIdOfAGroupForTheIndexOfAWorker() {
-    SlotTable slots = SlotTable.EMPTY.change().set(5, 1, 2).set(6, 65_536, 3).build();
+    SlotTable slots = SlotTable.EMPTY.toBuilder().set(5, 1, 2).set(6, 65_536, 3).build();
     ClusterMap map = ClusterMap.of(view(1, slots, FIRST));
 
     assertThat(map.slots().get(5)).isEqualTo(1);
@@ -88,13 +89,13 @@ class GroupsOfAClusterTest {
     assertThat(map.addresses()).containsOnlyKeys(0, 1);
     assertThat(map.table().group(5)).isEqualTo(1);
     assertThat(map.table().group(6)).isEqualTo(65_536);
-    assertThat(map.table().group(7)).isEqualTo(SlotTable.NOBODY);
+    assertThat(map.table().group(7)).isEqualTo(SlotTable.NO_OWNER);
     assertThat(map.table().epoch(6)).isEqualTo(3);
   }
 
   @Test
   void aMapTellsWhoLeadsEachGroupAndWhichSlotsItHas() throws IOException {
-    SlotTable slots = SlotTable.EMPTY.change().set(5, 1, 2).set(6, 65_536, 3).build();
+    SlotTable slots = SlotTable.EMPTY.toBuilder().set(5, 1, 2).set(6, 65_536, 3).build();
     ClusterMap map = ClusterMap.of(view(1, slots, FIRST.led(new Group.Leader(2, 7)), SECOND));
     byte[] written = WireJson.write(map);
 

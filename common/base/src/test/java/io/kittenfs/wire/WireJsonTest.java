@@ -39,7 +39,7 @@ class WireJsonTest {
               5,
               8,
               List.of(Samples.member(7, ONE, "http://b:2", Instant.EPOCH, true, true)),
-              SlotTable.EMPTY.change().set(1, 7, 4).set(2, 7, 4).set(9, 3, 1).build()),
+              SlotTable.EMPTY.toBuilder().set(1, 7, 4).set(2, 7, 4).set(9, 3, 1).build()),
           new Heartbeat.AcknowledgedView("s", 5),
           Samples.slotReport(
               List.of(new SlotRange(1, 2, 4)), List.of(new SlotRange(5, 5, 6)), Set.of(3)),

@@ -6,14 +6,14 @@ import java.util.List;
 
 /** Reads the host names of {@code --allowed-host} as people type or paste them. */
 public final class AllowedHosts {
-  private static final Splitter ENTRIES =
+  private static final Splitter HOST_SPLITTER =
       Splitter.on(CharMatcher.anyOf(",;\"'").or(CharMatcher.whitespace())).omitEmptyStrings();
 
   private AllowedHosts() {}
 
   /** The names in a list, without a comment, and each without a scheme, a port or a path. */
   public static List<String> parse(String text) {
-    return ENTRIES
+    return HOST_SPLITTER
         .splitToStream(text.replaceAll("(?m)(^|\\s)#.*", " "))
         .map(entry -> entry.replaceFirst("^[A-Za-z]+://", "").replaceFirst("/.*", ""))
         .map(entry -> entry.replaceFirst("^([^:]*):[0-9]+$", "$1"))

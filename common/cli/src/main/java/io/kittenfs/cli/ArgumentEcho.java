@@ -9,7 +9,7 @@ import picocli.CommandLine.ParseResult;
 /** Prints how times and sizes in the arguments were understood, and then runs the command. */
 public final class ArgumentEcho implements CommandLine.IExecutionStrategy {
   /** A converter or a converted value that can say what a text means. */
-  public interface Explaining {
+  public interface ExplainsInput {
     /**
      * A message about how a text was understood; empty if the text leaves no doubt, so that scripts
      * stay silent.
@@ -30,11 +30,11 @@ public final class ArgumentEcho implements CommandLine.IExecutionStrategy {
   private static Stream<String> remarks(ArgSpec argument) {
     return Stream.concat(
             Stream.of(argument.converters()),
-            Explaining.class.isAssignableFrom(argument.type())
+            ExplainsInput.class.isAssignableFrom(argument.type())
                 ? Stream.ofNullable(argument.<Object>getValue())
                 : Stream.empty())
-        .filter(Explaining.class::isInstance)
-        .map(Explaining.class::cast)
+        .filter(ExplainsInput.class::isInstance)
+        .map(ExplainsInput.class::cast)
         .flatMap(
             reader ->
                 (argument.stringValues().isEmpty()

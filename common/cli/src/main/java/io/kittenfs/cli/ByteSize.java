@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads a flag as a {@link SizeText}. */
-public final class ByteSize implements ITypeConverter<Long>, ArgumentEcho.Explaining {
+public final class ByteSize implements ITypeConverter<Long>, ArgumentEcho.ExplainsInput {
   @Override
   public Long convert(String text) {
     return SizeText.parse(text)

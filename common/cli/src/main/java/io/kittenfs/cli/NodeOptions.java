@@ -1,7 +1,7 @@
 package io.kittenfs.cli;
 
 import io.kittenfs.access.ClusterSecret;
-import io.kittenfs.cli.NodeProtection.Fact;
+import io.kittenfs.cli.NodeProtection.StartupFact;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Directories;
@@ -65,14 +65,14 @@ public final class NodeOptions {
       paramLabel = "DIR",
       required = true,
       description = "Directory for all data of this node; created when missing. [KITTEN_DATA]")
-  private Path data;
+  private Path dataDirectory;
 
   @Option(
       names = "--advertise",
       paramLabel = "URL",
       description =
           "URL at which others reach this node, such as http://worker-1:3001. [KITTEN_ADVERTISE]")
-  private String advertise;
+  private String advertisedUrl;
 
   @Option(
       names = "--allowed-host",
@@ -99,7 +99,7 @@ public final class NodeOptions {
       defaultValue = "256MB",
       converter = ByteSize.class,
       description = "Refuse writes while the disk has less than this free. [KITTEN_MIN_FREE]")
-  private long minFree;
+  private long minFreeBytes;
 
   @Option(
       names = "--engine",
@@ -178,14 +178,14 @@ public final class NodeOptions {
         .registerConverter(boolean.class, new Switch())
         .setExecutionStrategy(new ArgumentEcho())
         .setParameterExceptionHandler(new UsageErrors(defaults))
-        .setExecutionExceptionHandler((failure, line, parsed) -> report(failure, line));
+        .setExecutionExceptionHandler((failure, line, parsed) -> reportFailure(failure, line));
   }
 
   /**
    * Prints one line about a failure that the operator can fix. Throws everything else, which is a
    * defect.
    */
-  private static int report(Exception failure, CommandLine line) throws Exception {
+  private static int reportFailure(Exception failure, CommandLine line) throws Exception {
     if (failure instanceof FileSystemException refusal) {
       print(
           line,
@@ -201,8 +201,8 @@ public final class NodeOptions {
     return isSetupError(failure) ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
   }
 
-  private static void print(CommandLine line, String what) {
-    line.getErr().println(line.getCommandName() + ": " + what);
+  private static void print(CommandLine line, String message) {
+    line.getErr().println(line.getCommandName() + ": " + message);
   }
 
   /**
@@ -233,14 +233,14 @@ public final class NodeOptions {
           tlsKey == null ? "--tls-cert" : "--tls-key",
           "cannot be used alone. Give both --tls-cert and --tls-key, or neither.");
     }
-    Set<Fact> facts = facts();
+    Set<StartupFact> facts = protectionFacts();
     if (NodeProtection.decide(facts).hasTokens()
-        && !facts.contains(Fact.SECRET)
-        && !facts.contains(Fact.SECRET_FILE)) {
-      throw facts.contains(Fact.ROOT_USER)
+        && !facts.contains(StartupFact.SECRET)
+        && !facts.contains(StartupFact.SECRET_FILE)) {
+      throw facts.contains(StartupFact.ROOT_USER)
           ? new ParameterException(
               line,
-              S3Options.ROOT_USER
+              S3Options.ROOT_USER_VARIABLE
                   + " needs --cluster-secret-file: without a secret, no password is checked.")
           : flagError(
               "--host",
@@ -251,18 +251,18 @@ public final class NodeOptions {
     }
   }
 
-  private Set<Fact> facts() {
+  private Set<StartupFact> protectionFacts() {
     Map<String, String> settings = new HashMap<>(environment().variables());
-    settings.put(NodeProtection.SECRET_FILE, Objects.toString(clusterSecretFile, ""));
-    settings.put(NodeProtection.CERTIFICATE, Objects.toString(tlsCertificate, ""));
+    settings.put(NodeProtection.SECRET_FILE_VARIABLE, Objects.toString(clusterSecretFile, ""));
+    settings.put(NodeProtection.CERTIFICATE_VARIABLE, Objects.toString(tlsCertificate, ""));
     if (isOnCommandLine("--insecure")) {
-      settings.put(NodeProtection.INSECURE, Boolean.toString(insecure));
+      settings.put(NodeProtection.INSECURE_VARIABLE, Boolean.toString(insecure));
     }
-    Set<Fact> facts = NodeProtection.factsOf(settings);
-    facts.add(Fact.SINGLE_NODE);
+    Set<StartupFact> facts = NodeProtection.factsOf(settings);
+    facts.add(StartupFact.SINGLE_NODE);
     try {
       if (!InetAddress.getByName(host).isLoopbackAddress()) {
-        facts.add(Fact.NETWORK);
+        facts.add(StartupFact.NETWORK);
       }
     } catch (UnknownHostException e) {
       throw flagError("--host", host + " is not an address of this machine.");
@@ -272,7 +272,7 @@ public final class NodeOptions {
 
   /** Whether this node has tokens and TLS. */
   public NodeProtection protection() {
-    return NodeProtection.decide(facts());
+    return NodeProtection.decide(protectionFacts());
   }
 
   /**
@@ -385,7 +385,7 @@ public final class NodeOptions {
             Optional.ofNullable(tlsCertificate)
                 .map(certificate -> new TlsFiles.Identity(certificate, tlsKey)),
             Optional.ofNullable(tlsAuthorities))
-        .takingOwnUnchecked(S3Options.isLikeMinio(environment().variables()));
+        .trustingOwnCertificateUnchecked(S3Options.isLikeMinio(environment().variables()));
   }
 
   /**
@@ -394,8 +394,9 @@ public final class NodeOptions {
    * @throws ParameterException when it is not the URL of a node, or is without TLS on a node that
    *     has it
    */
-  public Optional<NodeUrl> advertise() {
-    Optional<NodeUrl> url = Optional.ofNullable(advertise).map(value -> url("--advertise", value));
+  public Optional<NodeUrl> advertisedUrl() {
+    Optional<NodeUrl> url =
+        Optional.ofNullable(advertisedUrl).map(value -> url("--advertise", value));
     if (tlsCertificate != null && url.stream().anyMatch(told -> told.scheme() != scheme())) {
       throw flagError("--advertise", "must begin with https:// on a node with --tls-cert.");
     }
@@ -403,8 +404,8 @@ public final class NodeOptions {
   }
 
   /** The directory for all data of this node. */
-  public Path data() {
-    return data;
+  public Path dataDirectory() {
+    return dataDirectory;
   }
 
   /** When writes reach the disk. */
@@ -413,8 +414,8 @@ public final class NodeOptions {
   }
 
   /** Below how many free bytes writes are refused. */
-  public long minFree() {
-    return minFree;
+  public long minFreeBytes() {
+    return minFreeBytes;
   }
 
   /** Which LevelDB engine to use. */

@@ -30,10 +30,10 @@ public final class NodeProcess {
 
   /** Keeps the heap of a node small, and closes the node when the process is stopped. */
   public static void runUntilExit(Closeable node) {
-    if (Boolean.getBoolean(HeapTrim.PROPERTY)) {
+    if (Boolean.getBoolean(HeapTrim.ENABLING_PROPERTY)) {
       Runtime java = Runtime.getRuntime();
       new TaskQueue(new SystemScheduler(), "heap-trim")
-          .every(
+          .runEvery(
               HeapTrim.INTERVAL,
               new HeapTrim(() -> java.totalMemory() - java.freeMemory(), java::gc)::poll);
     }

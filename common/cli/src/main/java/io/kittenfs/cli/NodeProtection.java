@@ -26,17 +26,19 @@ public record NodeProtection(
    * The variable with the cluster's secret. It has no flag, because other users of the machine can
    * see flags.
    */
-  public static final String SECRET = "KITTEN_CLUSTER_SECRET";
+  public static final String SECRET_VARIABLE = "KITTEN_CLUSTER_SECRET";
 
-  public static final String SECRET_FILE = "KITTEN_CLUSTER_SECRET_FILE";
-  public static final String CERTIFICATE = "KITTEN_TLS_CERT";
-  public static final String INSECURE = "KITTEN_INSECURE";
+  public static final String SECRET_FILE_VARIABLE = "KITTEN_CLUSTER_SECRET_FILE";
+  public static final String CERTIFICATE_VARIABLE = "KITTEN_TLS_CERT";
+  public static final String INSECURE_VARIABLE = "KITTEN_INSECURE";
 
-  /** The value of {@link #INSECURE} in the images: true unless a setting asks for a secret. */
-  public static final String WITHOUT_SECRET = "without-secret";
+  /**
+   * The value of {@link #INSECURE_VARIABLE} in the images: true unless a setting asks for a secret.
+   */
+  public static final String INSECURE_WITHOUT_SECRET_VALUE = "without-secret";
 
   /** A fact about a start, from its flags, its variables or its data directory. */
-  public enum Fact {
+  public enum StartupFact {
     SECRET,
     SECRET_FILE,
     ROOT_USER,
@@ -59,76 +61,81 @@ public record NodeProtection(
   }
 
   /** The facts that follow from these variables. The caller may change the set. */
-  public static Set<Fact> factsOf(Map<String, String> variables) {
-    Set<Fact> facts = EnumSet.noneOf(Fact.class);
+  public static Set<StartupFact> factsOf(Map<String, String> variables) {
+    Set<StartupFact> facts = EnumSet.noneOf(StartupFact.class);
     Map.of(
-            SECRET,
-            Fact.SECRET,
-            SECRET_FILE,
-            Fact.SECRET_FILE,
-            S3Options.ROOT_USER,
-            Fact.ROOT_USER,
-            CERTIFICATE,
-            Fact.CERTIFICATE)
+            SECRET_VARIABLE,
+            StartupFact.SECRET,
+            SECRET_FILE_VARIABLE,
+            StartupFact.SECRET_FILE,
+            S3Options.ROOT_USER_VARIABLE,
+            StartupFact.ROOT_USER,
+            CERTIFICATE_VARIABLE,
+            StartupFact.CERTIFICATE)
         .forEach(
             (name, fact) ->
                 EnvironmentDefaults.read(variables, name).ifPresent(value -> facts.add(fact)));
-    String insecure = EnvironmentDefaults.read(variables, INSECURE).orElse("");
-    if (insecure.equals(WITHOUT_SECRET)) {
-      facts.add(Fact.INSECURE_WITHOUT_SECRET);
-    } else if (isOn(insecure)) {
-      facts.add(Fact.INSECURE);
+    String insecure = EnvironmentDefaults.read(variables, INSECURE_VARIABLE).orElse("");
+    if (insecure.equals(INSECURE_WITHOUT_SECRET_VALUE)) {
+      facts.add(StartupFact.INSECURE_WITHOUT_SECRET);
+    } else if (isInsecureOn(insecure)) {
+      facts.add(StartupFact.INSECURE);
     }
     return facts;
   }
 
-  private static boolean isOn(String insecure) {
+  private static boolean isInsecureOn(String variableValue) {
     try {
-      return new Switch().convert(insecure);
+      return new Switch().convert(variableValue);
     } catch (TypeConversionException e) {
-      throw KittenException.invalid(INSECURE + ": " + e.getMessage() + ".");
+      throw KittenException.invalid(INSECURE_VARIABLE + ": " + e.getMessage() + ".");
     }
   }
 
   /**
-   * The secret in {@link #SECRET}, if there is one.
+   * The secret in {@link #SECRET_VARIABLE}, if there is one.
    *
    * @throws KittenException if it is no valid secret
    */
   public static Optional<String> givenSecret(Map<String, String> variables) {
-    Optional<String> given = EnvironmentDefaults.read(variables, SECRET);
+    Optional<String> given = EnvironmentDefaults.read(variables, SECRET_VARIABLE);
     try {
       given.ifPresent(ClusterSecret::of);
     } catch (KittenException e) {
-      throw KittenException.invalid(SECRET + " cannot be used. " + e.getMessage());
+      throw KittenException.invalid(SECRET_VARIABLE + " cannot be used. " + e.getMessage());
     }
     return given;
   }
 
   /** Applies the rules of docs/security.md. */
-  public static NodeProtection decide(Set<Fact> facts) {
-    boolean asksForSecret = hasAny(facts, Fact.SECRET, Fact.SECRET_FILE, Fact.PLAIN_HTTP);
-    boolean isImage = facts.contains(Fact.INSECURE_WITHOUT_SECRET);
-    boolean trustsNetwork = facts.contains(Fact.INSECURE) || (isImage && !asksForSecret);
-    boolean isExposed = facts.contains(Fact.NETWORK) && !trustsNetwork;
+  public static NodeProtection decide(Set<StartupFact> facts) {
+    boolean asksForSecret =
+        hasAny(facts, StartupFact.SECRET, StartupFact.SECRET_FILE, StartupFact.PLAIN_HTTP);
+    boolean isImage = facts.contains(StartupFact.INSECURE_WITHOUT_SECRET);
+    boolean trustsNetwork = facts.contains(StartupFact.INSECURE) || (isImage && !asksForSecret);
+    boolean isExposed = facts.contains(StartupFact.NETWORK) && !trustsNetwork;
     // A node that was configured by hand, with a secret file or as an image with a root user,
     // issues no certificate: its clients use plain HTTP unless a certificate is given.
     boolean isSetUpByHand =
-        !facts.contains(Fact.MACHINE_LIST)
-            && (facts.contains(Fact.SECRET_FILE) || (isImage && facts.contains(Fact.ROOT_USER)));
+        !facts.contains(StartupFact.MACHINE_LIST)
+            && (facts.contains(StartupFact.SECRET_FILE)
+                || (isImage && facts.contains(StartupFact.ROOT_USER)));
     boolean issuesCertificate =
         isExposed
             && !isSetUpByHand
-            && !hasAny(facts, Fact.CERTIFICATE, Fact.SINGLE_NODE)
-            && (!facts.contains(Fact.PLAIN_HTTP) || facts.contains(Fact.STORED_CERTIFICATE));
+            && !hasAny(facts, StartupFact.CERTIFICATE, StartupFact.SINGLE_NODE)
+            && (!facts.contains(StartupFact.PLAIN_HTTP)
+                || facts.contains(StartupFact.STORED_CERTIFICATE));
     return new NodeProtection(
-        asksForSecret || isExposed || hasAny(facts, Fact.ROOT_USER, Fact.STORED_SECRET),
-        issuesCertificate || hasAny(facts, Fact.CERTIFICATE, Fact.STORED_CERTIFICATE),
+        asksForSecret
+            || isExposed
+            || hasAny(facts, StartupFact.ROOT_USER, StartupFact.STORED_SECRET),
+        issuesCertificate || hasAny(facts, StartupFact.CERTIFICATE, StartupFact.STORED_CERTIFICATE),
         issuesCertificate,
         trustsNetwork);
   }
 
-  private static boolean hasAny(Set<Fact> facts, Fact... wanted) {
+  private static boolean hasAny(Set<StartupFact> facts, StartupFact... wanted) {
     return Stream.of(wanted).anyMatch(facts::contains);
   }
 

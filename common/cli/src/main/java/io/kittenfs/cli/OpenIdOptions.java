@@ -17,7 +17,7 @@ public final class OpenIdOptions {
    * The variable with the client's secret. It has no flag, because other users of the machine can
    * see flags.
    */
-  static final String CLIENT_SECRET = "KITTEN_OIDC_CLIENT_SECRET";
+  static final String CLIENT_SECRET_VARIABLE = "KITTEN_OIDC_CLIENT_SECRET";
 
   @Option(
       names = "--oidc-issuer",
@@ -29,14 +29,16 @@ public final class OpenIdOptions {
       names = "--oidc-client-id",
       paramLabel = "ID",
       description =
-          "The store's name there; its secret is in " + CLIENT_SECRET + ". [KITTEN_OIDC_CLIENT_ID]")
+          "The store's name there; its secret is in "
+              + CLIENT_SECRET_VARIABLE
+              + ". [KITTEN_OIDC_CLIENT_ID]")
   private String clientId;
 
   @Option(
       names = "--oidc-groups",
       paramLabel = "GROUP=POLICY;...",
       description = "The provider's groups that give rights here. [KITTEN_OIDC_GROUPS]")
-  private String groups;
+  private String policiesByGroup;
 
   @Option(
       names = "--oidc-claim",
@@ -63,9 +65,9 @@ public final class OpenIdOptions {
         new OpenIdSettings(
             issuer,
             clientId,
-            EnvironmentDefaults.read(environment, CLIENT_SECRET),
+            EnvironmentDefaults.read(environment, CLIENT_SECRET_VARIABLE),
             Optional.ofNullable(claim).filter(name -> !name.isBlank()),
-            groups(),
+            policiesByGroup(),
             Splitter.onPattern("[, ]")
                 .omitEmptyStrings()
                 .splitToList(Strings.nullToEmpty(scopes))));
@@ -75,10 +77,13 @@ public final class OpenIdOptions {
    * The policies of each group in {@code --oidc-groups}. The name of a group may have commas and
    * equals signs, as in LDAP.
    */
-  private ImmutableSetMultimap<String, String> groups() {
+  private ImmutableSetMultimap<String, String> policiesByGroup() {
     ImmutableSetMultimap.Builder<String, String> all = ImmutableSetMultimap.builder();
     for (String pair :
-        Splitter.on(';').trimResults().omitEmptyStrings().split(Strings.nullToEmpty(groups))) {
+        Splitter.on(';')
+            .trimResults()
+            .omitEmptyStrings()
+            .split(Strings.nullToEmpty(policiesByGroup))) {
       if (!pair.matches("\\P{Cntrl}+=[^=,]+")) {
         throw KittenException.invalid(
             "Write --oidc-groups as GROUP=POLICY, with semicolons between several, such as 'staff=readwrite;Domain Admins=consoleAdmin'.");

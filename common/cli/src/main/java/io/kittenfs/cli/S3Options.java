@@ -20,13 +20,13 @@ public final class S3Options {
    * The variable with the access key of the root user. It has no flag, because other users of the
    * machine can see flags.
    */
-  public static final String ROOT_USER = "KITTEN_ROOT_USER";
+  public static final String ROOT_USER_VARIABLE = "KITTEN_ROOT_USER";
 
   /** The variable with the secret key of the root user. */
-  public static final String ROOT_PASSWORD = "KITTEN_ROOT_PASSWORD";
+  public static final String ROOT_PASSWORD_VARIABLE = "KITTEN_ROOT_PASSWORD";
 
   /** The variable that is {@code true} for the nodes of {@code serve --minio}. */
-  public static final String MINIO = "KITTEN_MINIO";
+  public static final String MINIO_MODE_VARIABLE = "KITTEN_MINIO";
 
   @Option(
       names = "--s3-domain",
@@ -87,14 +87,14 @@ public final class S3Options {
     for (String bucket : stripped(buckets)) {
       if (!BucketName.isValid(bucket)) {
         throw KittenException.invalid(
-            "--buckets cannot have '" + bucket + "'. " + BucketName.RULE + ".");
+            "--buckets cannot have '" + bucket + "'. " + BucketName.NAMING_RULE_MESSAGE + ".");
       }
     }
     return new S3Settings(
         stripped(domains),
         Boolean.TRUE.equals(strictBuckets),
         stripped(buckets),
-        root(environment),
+        rootUserKeys(environment),
         isLikeMinio(environment),
         Objects.requireNonNullElse(maxRetention, LockRule.DEFAULT_MAX_RETENTION),
         Boolean.TRUE.equals(encryptedDisk),
@@ -103,18 +103,20 @@ public final class S3Options {
   }
 
   static boolean isLikeMinio(Map<String, String> environment) {
-    return EnvironmentDefaults.read(environment, MINIO).filter(Boolean::parseBoolean).isPresent();
+    return EnvironmentDefaults.read(environment, MINIO_MODE_VARIABLE)
+        .filter(Boolean::parseBoolean)
+        .isPresent();
   }
 
   /**
    * The keys of the root user, if there is one. Throws a {@link KittenException} if they are wrong.
    */
-  public static Optional<ChosenKeys> root(Map<String, String> environment) {
-    Optional<String> user = EnvironmentDefaults.read(environment, ROOT_USER);
-    Optional<String> password = EnvironmentDefaults.read(environment, ROOT_PASSWORD);
+  public static Optional<ChosenKeys> rootUserKeys(Map<String, String> environment) {
+    Optional<String> user = EnvironmentDefaults.read(environment, ROOT_USER_VARIABLE);
+    Optional<String> password = EnvironmentDefaults.read(environment, ROOT_PASSWORD_VARIABLE);
     if (user.isPresent() != password.isPresent()) {
       throw KittenException.invalid(
-          "Set both " + ROOT_USER + " and " + ROOT_PASSWORD + ", or neither.");
+          "Set both " + ROOT_USER_VARIABLE + " and " + ROOT_PASSWORD_VARIABLE + ", or neither.");
     }
     try {
       return user.map(name -> new ChosenKeys(name, password.get()));

@@ -16,13 +16,14 @@ final class Switch implements ITypeConverter<Boolean> {
   }
 
   /**
-   * Reads the value of {@code --insecure}. It also accepts {@link NodeProtection#WITHOUT_SECRET},
-   * which it reads as false.
+   * Reads the value of {@code --insecure}. It also accepts {@link
+   * NodeProtection#INSECURE_WITHOUT_SECRET_VALUE}, which it reads as false.
    */
   static final class Insecure implements ITypeConverter<Boolean> {
     @Override
     public Boolean convert(String text) {
-      return !text.equals(NodeProtection.WITHOUT_SECRET) && new Switch().convert(text);
+      return !text.equals(NodeProtection.INSECURE_WITHOUT_SECRET_VALUE)
+          && new Switch().convert(text);
     }
   }
 }

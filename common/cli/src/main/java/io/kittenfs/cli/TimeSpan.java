@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads a flag as a {@link DurationText}, or {@code 0}. */
-public final class TimeSpan implements ITypeConverter<Duration>, ArgumentEcho.Explaining {
+public final class TimeSpan implements ITypeConverter<Duration>, ArgumentEcho.ExplainsInput {
   @Override
   public Duration convert(String text) {
     return DurationText.parse(text.strip().equals("0") ? "0s" : text)

@@ -31,11 +31,11 @@ public final class WebhookOptions {
           "A receiver for the events of buckets; its token is in "
               + TOKEN_VARIABLE_PREFIX
               + "NAME. Give all machines the same. [KITTEN_WEBHOOK]")
-  private List<String> given;
+  private List<String> webhookArguments;
 
   Map<String, WebhookTarget> targets(Map<String, String> environment) {
     Map<String, WebhookTarget> targets = new TreeMap<>();
-    for (String each : Objects.requireNonNullElse(given, List.<String>of())) {
+    for (String each : Objects.requireNonNullElse(webhookArguments, List.<String>of())) {
       List<String> parts = Splitter.on('=').trimResults().limit(2).splitToList(each);
       String name = parts.get(0);
       HttpUrl url = HttpUrl.parse(Iterables.get(parts, 1, ""));

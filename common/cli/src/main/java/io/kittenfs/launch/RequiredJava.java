@@ -12,15 +12,15 @@ public final class RequiredJava {
    * The error message when this Java is too old; empty when it is new enough.
    *
    * @param version as the property {@code java.specification.version} has it: 1.8, 11, 17
-   * @param home where that Java is
+   * @param javaHome where that Java is
    */
-  public static Optional<String> errorIfTooOld(String version, String home) {
+  public static Optional<String> errorIfTooOld(String version, String javaHome) {
     String number = version.startsWith("1.") ? version.substring(2) : version;
     return Integer.parseInt(number) >= VERSION
         ? Optional.empty()
         : Optional.of(
             "error: KittenFS needs Java 17 or later, but the one in "
-                + home
+                + javaHome
                 + " is Java "
                 + number
                 + ". Install a JDK 17 and put its java first on the PATH.");

@@ -53,10 +53,10 @@ class NodeOptionsTest {
     assertThat(http.host()).isEqualTo("127.0.0.1");
     assertThat(http.port()).isEqualTo(3000);
     assertThat(http.allowedHosts()).isEmpty();
-    assertThat(options.data()).isEqualTo(Path.of("node-data"));
-    assertThat(options.advertise()).isEmpty();
+    assertThat(options.dataDirectory()).isEqualTo(Path.of("node-data"));
+    assertThat(options.advertisedUrl()).isEmpty();
     assertThat(options.fsync()).isEqualTo(Fsync.ALWAYS);
-    assertThat(options.minFree()).isEqualTo(256_000_000);
+    assertThat(options.minFreeBytes()).isEqualTo(256_000_000);
     assertThat(options.engine()).isEqualTo(EngineChoice.AUTO);
   }
 
@@ -66,7 +66,7 @@ class NodeOptionsTest {
         parse(Map.of("KITTEN_PORT", "4000\r", "KITTEN_FSYNC", "interval\r", "KITTEN_DATA", "a\r"));
     assertThat(options.http(Optional.empty()).port()).isEqualTo(4000);
     assertThat(options.fsync()).isEqualTo(Fsync.INTERVAL);
-    assertThat(options.data()).isEqualTo(Path.of("a"));
+    assertThat(options.dataDirectory()).isEqualTo(Path.of("a"));
   }
 
   private static void assertAllSet(NodeOptions options) {
@@ -74,10 +74,10 @@ class NodeOptionsTest {
     assertThat(http.host()).isEqualTo("0.0.0.0");
     assertThat(http.port()).isEqualTo(4000);
     assertThat(http.allowedHosts()).containsExactlyInAnyOrder("a", "b", "kitten");
-    assertThat(options.data()).isEqualTo(Path.of("elsewhere"));
-    assertThat(options.advertise()).contains(new NodeUrl("kitten", 4000));
+    assertThat(options.dataDirectory()).isEqualTo(Path.of("elsewhere"));
+    assertThat(options.advertisedUrl()).contains(new NodeUrl("kitten", 4000));
     assertThat(options.fsync()).isEqualTo(Fsync.INTERVAL);
-    assertThat(options.minFree()).isEqualTo(1 << 30);
+    assertThat(options.minFreeBytes()).isEqualTo(1 << 30);
     assertThat(options.engine()).isEqualTo(EngineChoice.JAVA);
   }
 

@@ -1,21 +1,21 @@
 package io.kittenfs.cli;
 
-import static io.kittenfs.cli.NodeProtection.Fact.CERTIFICATE;
-import static io.kittenfs.cli.NodeProtection.Fact.INSECURE;
-import static io.kittenfs.cli.NodeProtection.Fact.INSECURE_WITHOUT_SECRET;
-import static io.kittenfs.cli.NodeProtection.Fact.MACHINE_LIST;
-import static io.kittenfs.cli.NodeProtection.Fact.NETWORK;
-import static io.kittenfs.cli.NodeProtection.Fact.PLAIN_HTTP;
-import static io.kittenfs.cli.NodeProtection.Fact.ROOT_USER;
-import static io.kittenfs.cli.NodeProtection.Fact.SECRET;
-import static io.kittenfs.cli.NodeProtection.Fact.SECRET_FILE;
-import static io.kittenfs.cli.NodeProtection.Fact.SINGLE_NODE;
-import static io.kittenfs.cli.NodeProtection.Fact.STORED_CERTIFICATE;
-import static io.kittenfs.cli.NodeProtection.Fact.STORED_SECRET;
+import static io.kittenfs.cli.NodeProtection.StartupFact.CERTIFICATE;
+import static io.kittenfs.cli.NodeProtection.StartupFact.INSECURE;
+import static io.kittenfs.cli.NodeProtection.StartupFact.INSECURE_WITHOUT_SECRET;
+import static io.kittenfs.cli.NodeProtection.StartupFact.MACHINE_LIST;
+import static io.kittenfs.cli.NodeProtection.StartupFact.NETWORK;
+import static io.kittenfs.cli.NodeProtection.StartupFact.PLAIN_HTTP;
+import static io.kittenfs.cli.NodeProtection.StartupFact.ROOT_USER;
+import static io.kittenfs.cli.NodeProtection.StartupFact.SECRET;
+import static io.kittenfs.cli.NodeProtection.StartupFact.SECRET_FILE;
+import static io.kittenfs.cli.NodeProtection.StartupFact.SINGLE_NODE;
+import static io.kittenfs.cli.NodeProtection.StartupFact.STORED_CERTIFICATE;
+import static io.kittenfs.cli.NodeProtection.StartupFact.STORED_SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
-import io.kittenfs.cli.NodeProtection.Fact;
+import io.kittenfs.cli.NodeProtection.StartupFact;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,18 +25,19 @@ import org.junit.jupiter.api.Test;
 
 /** The rules of docs/security.md hold for every combination of facts. */
 class NodeProtectionTest {
-  private static void check(Predicate<Set<Fact>> when, Predicate<NodeProtection> then) {
-    List<Set<Fact>> cases = Sets.powerSet(EnumSet.allOf(Fact.class)).stream().filter(when).toList();
+  private static void check(Predicate<Set<StartupFact>> when, Predicate<NodeProtection> then) {
+    List<Set<StartupFact>> cases =
+        Sets.powerSet(EnumSet.allOf(StartupFact.class)).stream().filter(when).toList();
     assertThat(cases).isNotEmpty();
     assertThat(cases.stream().filter(facts -> !then.test(NodeProtection.decide(facts))).findFirst())
         .isEmpty();
   }
 
-  private static Predicate<Set<Fact>> any(Fact... wanted) {
+  private static Predicate<Set<StartupFact>> any(StartupFact... wanted) {
     return facts -> !Collections.disjoint(facts, List.of(wanted));
   }
 
-  private static Predicate<Set<Fact>> none(Fact... unwanted) {
+  private static Predicate<Set<StartupFact>> none(StartupFact... unwanted) {
     return any(unwanted).negate();
   }
 
@@ -53,7 +54,7 @@ class NodeProtectionTest {
 
   @Test
   void serveUsesTlsOnTheNetwork() {
-    Predicate<Set<Fact>> serve = any(NETWORK).and(none(INSECURE, PLAIN_HTTP, SINGLE_NODE));
+    Predicate<Set<StartupFact>> serve = any(NETWORK).and(none(INSECURE, PLAIN_HTTP, SINGLE_NODE));
     check(serve.and(none(SECRET_FILE, INSECURE_WITHOUT_SECRET)), NodeProtection::hasTls);
     check(serve.and(any(SECRET)).and(none(SECRET_FILE, ROOT_USER)), NodeProtection::hasTls);
     check(serve.and(any(MACHINE_LIST)).and(any(SECRET, SECRET_FILE)), NodeProtection::hasTls);
@@ -66,7 +67,7 @@ class NodeProtectionTest {
 
   @Test
   void clientsOfPlainHttpKeepWorking() {
-    Predicate<Set<Fact>> byHand =
+    Predicate<Set<StartupFact>> byHand =
         none(MACHINE_LIST)
             .and(any(SECRET_FILE).or(any(INSECURE_WITHOUT_SECRET).and(any(ROOT_USER))));
     check(

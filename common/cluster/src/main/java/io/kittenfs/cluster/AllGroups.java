@@ -29,8 +29,8 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
    * Asks every group for its usage and returns the sum. Implements {@link
    * io.kittenfs.keys.ClusterKeys#usage}.
    */
-  UsagePage usage(String from, int limit) {
-    return UsagePage.sum(ask(new UsageQuestion(http, from, limit), UsagePage::slots));
+  UsagePage usage(String firstBucket, int limit) {
+    return UsagePage.sum(ask(new UsageQuestion(http, firstBucket, limit), UsagePage::slots));
   }
 
   /**
@@ -52,11 +52,14 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
         .orElseThrow();
   }
 
-  private static <T> int countMissingSlots(List<T> pages, Function<T, List<SlotRange>> slots) {
-    return SlotRange.countMissingSlots(pages.stream().map(slots).flatMap(List::stream).toList());
+  private static <T> int countMissingSlots(
+      List<T> pages, Function<T, List<SlotRange>> slotsOfPage) {
+    return SlotRange.countMissingSlots(
+        pages.stream().map(slotsOfPage).flatMap(List::stream).toList());
   }
 
-  private <T> List<T> ask(GroupLeaders.Question<T> question, Function<T, List<SlotRange>> slots) {
+  private <T> List<T> ask(
+      GroupLeaders.LeaderRequest<T> question, Function<T, List<SlotRange>> slotsOfPage) {
     GroupsToAsk groups = new GroupsToAsk(known);
     GroupLeaders leaders = new GroupLeaders(known);
     Deadline deadline = new Deadline(retries);
@@ -74,7 +77,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
       }
       // Slots that are missing although their worker is not down are moving, or their group is
       // electing a leader, so another attempt may find them.
-      if (countMissingSlots(pages, slots) <= slotsDown || deadline.isOver()) {
+      if (countMissingSlots(pages, slotsOfPage) <= slotsDown || deadline.isOver()) {
         return pages;
       }
       groups.refresh();
@@ -90,7 +93,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
   }
 
   private record UsageQuestion(NodeHttp http, String from, int limit)
-      implements GroupLeaders.Question<UsagePage> {
+      implements GroupLeaders.LeaderRequest<UsagePage> {
     @Override
     public CompletableFuture<UsagePage> locally(LocalWorker worker, int group) throws IOException {
       return CompletableFuture.completedFuture(worker.usage(group, from, limit));
@@ -104,7 +107,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
   }
 
   private record GapsQuestion(NodeHttp http, String prefix)
-      implements GroupLeaders.Question<GapsPage> {
+      implements GroupLeaders.LeaderRequest<GapsPage> {
     @Override
     public CompletableFuture<GapsPage> locally(LocalWorker worker, int group) throws IOException {
       return CompletableFuture.completedFuture(worker.gaps(group, prefix));

@@ -60,7 +60,7 @@ public final class ClusterClient {
   private final LeaderSearch search;
   private final RetryPolicy retries;
   private final ServingCheck serving;
-  private final NearestBytes nearest;
+  private final NearestBytes nearestBytes;
   private final Executor manyKeysThreads;
 
   /**
@@ -99,7 +99,7 @@ public final class ClusterClient {
     this.ownerClient = ownerClient;
     this.firstAttempt = new FirstAttempt(client.http(), ownerClient, cluster);
     this.manyKeysThreads = new ThreadShare(scheduler().threads("many-keys"), MANY_KEYS_THREADS);
-    this.nearest = new NearestBytes(local, scheduler());
+    this.nearestBytes = new NearestBytes(local, scheduler());
     this.serving =
         new ServingCheck(cluster, () -> new GroupPages(client, cluster, PROBE_SCOPE), scheduler());
   }
@@ -121,7 +121,7 @@ public final class ClusterClient {
 
   /** Receives the response of a key's owner. */
   @FunctionalInterface
-  public interface Answer {
+  public interface ResponseReceiver {
     /**
      * Receives the response, with any status. Must not block.
      *
@@ -140,7 +140,8 @@ public final class ClusterClient {
    *     exceptionally when {@code answer} fails, or with OUTCOME_UNKNOWN when a write may have been
    *     stored
    */
-  public CompletableFuture<Boolean> trySend(KvRequest request, byte[] body, Answer answer) {
+  public CompletableFuture<Boolean> trySend(
+      KvRequest request, byte[] body, ResponseReceiver answer) {
     return firstAttempt.send(request, body, answer);
   }
 
@@ -153,16 +154,16 @@ public final class ClusterClient {
     return cluster.local();
   }
 
-  ManyKeys manyKeys(KeyOperations singly, ManyKeys.Leaders leaders) {
-    return new ManyKeys(singly, leaders, maps(), scheduler(), manyKeysThreads);
+  ManyKeys manyKeys(KeyOperations singleKeyOperations, ManyKeys.LeaderBatchRunner leaders) {
+    return new ManyKeys(singleKeyOperations, leaders, mapCache(), scheduler(), manyKeysThreads);
   }
 
   NearestBytes nearestBytes() {
-    return nearest;
+    return nearestBytes;
   }
 
   /** This node's cached map of the cluster. */
-  public MapCache maps() {
+  public MapCache mapCache() {
     return cluster.maps();
   }
 
@@ -194,7 +195,7 @@ public final class ClusterClient {
 
   /** Inspects a key in the copy that a worker in this process holds. */
   @FunctionalInterface
-  public interface LocalReplica {
+  public interface LocalCopyInspector {
     /** Inspects the key on the worker with this index. */
     KeyReplica inspect(int worker) throws IOException;
   }
@@ -209,7 +210,7 @@ public final class ClusterClient {
    *     whose message gives the reason
    */
   public SortedMap<Integer, CompletableFuture<KeyReplica>> inspectCopies(
-      int group, Key key, LocalReplica handler) {
+      int group, Key key, LocalCopyInspector handler) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> copies = new TreeMap<>();
     for (GroupMember member : cluster.maps().members(group)) {
       copies.put(
@@ -229,7 +230,7 @@ public final class ClusterClient {
         .orElseGet(() -> client.explain(member.address(), group, key, INSPECT_TIMEOUT));
   }
 
-  private static CompletableFuture<KeyReplica> inspect(LocalReplica handler, int worker) {
+  private static CompletableFuture<KeyReplica> inspect(LocalCopyInspector handler, int worker) {
     try {
       return CompletableFuture.completedFuture(handler.inspect(worker));
     } catch (KittenException | IOException e) {
@@ -242,18 +243,19 @@ public final class ClusterClient {
    *
    * @param after the listing starts after this key; if it is a common prefix, after all keys with
    *     that prefix
-   * @param atMost roughly how many keys are wanted, so that no more are fetched
+   * @param expectedKeyCount roughly how many keys are wanted, so that no more are fetched
    */
-  public ClusterListing list(ListScope scope, Optional<Key> after, int atMost) {
-    return new ClusterListing(new GroupPages(client, cluster, scope), after, atMost, retries);
+  public ClusterListing list(ListScope scope, Optional<Key> after, int expectedKeyCount) {
+    return new ClusterListing(
+        new GroupPages(client, cluster, scope), after, expectedKeyCount, retries);
   }
 
   /**
    * Asks every group for its usage and returns the sum. Implements {@link
    * io.kittenfs.keys.ClusterKeys#usage}.
    */
-  public UsagePage usage(String from, int limit) {
-    return new AllGroups(client.http(), cluster, retries).usage(from, limit);
+  public UsagePage usage(String firstBucket, int limit) {
+    return new AllGroups(client.http(), cluster, retries).usage(firstBucket, limit);
   }
 
   /**

@@ -32,16 +32,16 @@ public final class ClusterListing implements KeyListing {
 
   private final PageSource source;
   private final RetryPolicy retries;
-  private final int atMost;
-  private long returned;
+  private final int expectedKeyCount;
+  private long returnedKeyCount;
   private PriorityQueue<GroupKeys> groups;
-  private Optional<Key> last;
+  private Optional<Key> lastReturnedKey;
 
   /**
    * The group of the last returned key, until {@link #requeueCurrentGroup} returns it to the queue;
    * else null.
    */
-  private GroupKeys current;
+  private GroupKeys currentGroup;
 
   /**
    * The key after which the listing fetches new pages once the current pages are used up; empty if
@@ -50,13 +50,14 @@ public final class ClusterListing implements KeyListing {
   private Optional<Key> resumeAfter = Optional.empty();
 
   /**
-   * @param atMost roughly how many keys are wanted
+   * @param expectedKeyCount roughly how many keys are wanted
    */
-  ClusterListing(PageSource source, Optional<Key> after, int atMost, RetryPolicy retries) {
-    this.atMost = atMost;
+  ClusterListing(
+      PageSource source, Optional<Key> after, int expectedKeyCount, RetryPolicy retries) {
+    this.expectedKeyCount = expectedKeyCount;
     this.retries = retries;
     this.source = source;
-    this.last = after;
+    this.lastReturnedKey = after;
   }
 
   @Override
@@ -69,12 +70,12 @@ public final class ClusterListing implements KeyListing {
       GroupKeys first = groups.poll();
       if (first != null) {
         // Several groups may list the same common prefix, which must be returned only once.
-        boolean isToldAlready = last.filter(first.first()::equals).isPresent();
+        boolean isToldAlready = lastReturnedKey.filter(first.firstKey()::equals).isPresent();
         ListedKey entry = first.take();
-        last = Optional.of(entry.key());
-        current = first;
+        lastReturnedKey = Optional.of(entry.key());
+        currentGroup = first;
         if (!isToldAlready) {
-          returned++;
+          returnedKeyCount++;
           return Optional.of(entry);
         }
         continue;
@@ -82,7 +83,7 @@ public final class ClusterListing implements KeyListing {
       if (resumeAfter.isEmpty()) {
         return Optional.empty();
       }
-      last = resumeAfter;
+      lastReturnedKey = resumeAfter;
       groups = null;
     }
   }
@@ -92,13 +93,13 @@ public final class ClusterListing implements KeyListing {
    * requested, so that no page is fetched after the last key that the caller wants.
    */
   private void requeueCurrentGroup() {
-    if (current != null) {
-      if (!current.refill()) {
+    if (currentGroup != null) {
+      if (!currentGroup.refill()) {
         groups = null;
-      } else if (current.hasMore()) {
-        groups.add(current);
+      } else if (currentGroup.hasMore()) {
+        groups.add(currentGroup);
       }
-      current = null;
+      currentGroup = null;
     }
   }
 
@@ -108,7 +109,9 @@ public final class ClusterListing implements KeyListing {
    */
   private int pageSize() {
     return (int)
-        (returned < atMost ? atMost - returned : Math.min(Integer.MAX_VALUE, returned + 1));
+        (returnedKeyCount < expectedKeyCount
+            ? expectedKeyCount - returnedKeyCount
+            : Math.min(Integer.MAX_VALUE, returnedKeyCount + 1));
   }
 
   private void fetchAll() {
@@ -117,20 +120,22 @@ public final class ClusterListing implements KeyListing {
     resumeAfter = Optional.empty();
     while (true) {
       Map<Integer, CompletableFuture<ListingPage>> asked = new HashMap<>();
-      source.groups().forEach(group -> asked.put(group, source.page(group, last, pageSize())));
+      source
+          .groups()
+          .forEach(group -> asked.put(group, source.page(group, lastReturnedKey, pageSize())));
       Map<Integer, ListingPage> pages = new HashMap<>();
       KittenException missing = null;
       for (Map.Entry<Integer, CompletableFuture<ListingPage>> each : asked.entrySet()) {
         try {
           pages.put(each.getKey(), await(each.getValue()));
         } catch (KittenException e) {
-          if (GroupLeaders.isFinal(e)) {
+          if (GroupLeaders.isPermanent(e)) {
             throw e;
           }
           missing = moreSevereFailure(missing, listFailure(each.getKey(), e));
         }
       }
-      if (isPartition(pages) && merge(pages)) {
+      if (coverEachSlotOnce(pages) && merge(pages)) {
         return;
       }
       pages.values().forEach(rounds::add);
@@ -142,7 +147,7 @@ public final class ClusterListing implements KeyListing {
         throw missing;
       }
       if (deadline.isOver()) {
-        throw missing == null ? incomplete("Slots are moving between workers") : missing;
+        throw missing == null ? incompleteListError("Slots are moving between workers") : missing;
       }
       source.refresh();
       deadline.pause();
@@ -150,7 +155,7 @@ public final class ClusterListing implements KeyListing {
   }
 
   /** Whether these pages together cover each slot exactly once. */
-  private static boolean isPartition(Map<Integer, ListingPage> pages) {
+  private static boolean coverEachSlotOnce(Map<Integer, ListingPage> pages) {
     BitSet seen = new BitSet(SlotTable.SLOTS);
     for (ListingPage page : pages.values()) {
       for (SlotRange range : page.slots()) {
@@ -166,7 +171,7 @@ public final class ClusterListing implements KeyListing {
 
   private boolean merge(Map<Integer, ListingPage> pages) {
     PriorityQueue<GroupKeys> merged =
-        new PriorityQueue<>(Math.max(1, pages.size()), Comparator.comparing(GroupKeys::first));
+        new PriorityQueue<>(Math.max(1, pages.size()), Comparator.comparing(GroupKeys::firstKey));
     for (Map.Entry<Integer, ListingPage> each : pages.entrySet()) {
       GroupKeys keys = new GroupKeys(each.getKey(), each.getValue());
       if (!keys.refill()) {
@@ -180,17 +185,17 @@ public final class ClusterListing implements KeyListing {
     return true;
   }
 
-  private void merge(OverlappingPages.Section section) {
+  private void merge(OverlappingPages.MergedRange section) {
     resumeAfter = section.end();
-    groups = new PriorityQueue<>(Comparator.comparing(GroupKeys::first));
+    groups = new PriorityQueue<>(Comparator.comparing(GroupKeys::firstKey));
     if (!section.entries().isEmpty()) {
       groups.add(new GroupKeys(NO_GROUP, new ListingPage(section.entries(), null, List.of())));
     }
   }
 
-  private static KittenException incomplete(String why) {
+  private static KittenException incompleteListError(String reason) {
     return new KittenException(
-        ErrorCode.UNAVAILABLE, why + ", so this list would be incomplete. Try again.");
+        ErrorCode.UNAVAILABLE, reason + ", so this list would be incomplete. Try again.");
   }
 
   /** Prefers the failure of a worker that is down, because waiting does not fix it. */
@@ -198,15 +203,15 @@ public final class ClusterListing implements KeyListing {
     return one instanceof WorkerDownException ? one : other;
   }
 
-  private KittenException listFailure(int group, KittenException why) {
-    if (why instanceof WorkerDownException) {
-      return why;
+  private KittenException listFailure(int group, KittenException cause) {
+    if (cause instanceof WorkerDownException) {
+      return cause;
     }
-    return incomplete(
+    return incompleteListError(
         source.name(group)
-            + (why instanceof NodeUnreachableException
+            + (cause instanceof NodeUnreachableException
                 ? " does not answer"
-                : " cannot list its keys now (" + why.getMessage() + ")"));
+                : " cannot list its keys now (" + cause.getMessage() + ")"));
   }
 
   /**
@@ -232,38 +237,41 @@ public final class ClusterListing implements KeyListing {
     private final int group;
     private final List<SlotRange> slots;
     private ListingPage page;
-    private int taken;
-    private Key first;
+    private int takenEntryCount;
+    private Key firstKey;
     private CompletableFuture<ListingPage> nextPage;
 
     GroupKeys(int group, ListingPage page) {
       this.group = group;
       this.slots = page.slots();
       this.page = page;
-      prepareFirst();
+      updateFirstKey();
     }
 
-    private void prepareFirst() {
-      first = taken < page.entries().size() ? page.entries().get(taken).key() : null;
+    private void updateFirstKey() {
+      firstKey =
+          takenEntryCount < page.entries().size()
+              ? page.entries().get(takenEntryCount).key()
+              : null;
     }
 
-    Key first() {
-      return first;
+    Key firstKey() {
+      return firstKey;
     }
 
     boolean hasMore() {
-      return first != null;
+      return firstKey != null;
     }
 
     ListedKey take() {
-      ListedKey entry = page.entries().get(taken++);
+      ListedKey entry = page.entries().get(takenEntryCount++);
       if (page.next() != null
           && nextPage == null
-          && taken > page.entries().size() / 2
-          && atMost - returned > page.entries().size() - taken + 1) {
+          && takenEntryCount > page.entries().size() / 2
+          && expectedKeyCount - returnedKeyCount > page.entries().size() - takenEntryCount + 1) {
         requestNextPage();
       }
-      prepareFirst();
+      updateFirstKey();
       return entry;
     }
 
@@ -275,7 +283,7 @@ public final class ClusterListing implements KeyListing {
       try {
         return Optional.of(await(nextPage));
       } catch (KittenException e) {
-        if (GroupLeaders.isFinal(e)) {
+        if (GroupLeaders.isPermanent(e)) {
           throw e;
         }
         return Optional.empty();
@@ -297,8 +305,8 @@ public final class ClusterListing implements KeyListing {
           return false;
         }
         page = next.get();
-        taken = 0;
-        prepareFirst();
+        takenEntryCount = 0;
+        updateFirstKey();
       }
       return true;
     }

@@ -12,24 +12,24 @@ final class Deadline {
 
   private final Jitter jitter;
   private final Scheduler scheduler;
-  private final long start;
-  private final long end;
+  private final long startNanos;
+  private final long endNanos;
   private Duration meanPause = BACKOFF.first();
 
   Deadline(RetryPolicy retries) {
     this.jitter = retries.jitter();
     this.scheduler = retries.scheduler();
-    this.start = scheduler.nanoTime();
-    this.end = start + retries.length().toNanos();
+    this.startNanos = scheduler.nanoTime();
+    this.endNanos = startNanos + retries.length().toNanos();
   }
 
   boolean isOver() {
-    return scheduler.nanoTime() - end >= 0;
+    return scheduler.nanoTime() - endNanos >= 0;
   }
 
   /** Whether this much time has passed since the first attempt. */
   boolean hasLasted(Duration time) {
-    return scheduler.nanoTime() - start >= time.toNanos();
+    return scheduler.nanoTime() - startNanos >= time.toNanos();
   }
 
   /**
@@ -63,7 +63,7 @@ final class Deadline {
    */
   void pause(Pause pause) {
     try {
-      pause.await(Duration.ofNanos(Math.max(0, end - scheduler.nanoTime())));
+      pause.await(Duration.ofNanos(Math.max(0, endNanos - scheduler.nanoTime())));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new KittenException(ErrorCode.UNAVAILABLE, "This node is stopping. Try another.", e);
@@ -76,7 +76,7 @@ final class Deadline {
    */
   Duration nextPause() {
     Duration pause = jitter.spread(meanPause);
-    meanPause = BACKOFF.after(meanPause);
+    meanPause = BACKOFF.pauseAfter(meanPause);
     return pause;
   }
 }

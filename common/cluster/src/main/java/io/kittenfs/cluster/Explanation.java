@@ -26,11 +26,11 @@ import java.util.concurrent.CompletionException;
  */
 public final class Explanation {
   private final ClusterClient client;
-  private final LocalWorkers local;
+  private final LocalWorkers localWorkers;
 
   public Explanation(ClusterClient client) {
     this.client = client;
-    this.local = client.localWorkers();
+    this.localWorkers = client.localWorkers();
   }
 
   /**
@@ -46,7 +46,7 @@ public final class Explanation {
     }
     // Meanwhile the slot may have moved to a replicated group, which has several copies.
     OptionalInt group = replicatedGroup(slot);
-    Optional<SlotRoute> route = client.maps().route(slot);
+    Optional<SlotRoute> route = client.mapCache().route(slot);
     if (group.isPresent()) {
       problem = null;
       copies = copies(group.getAsInt(), key, route.map(SlotRoute::leader));
@@ -66,7 +66,7 @@ public final class Explanation {
   }
 
   private OptionalInt replicatedGroup(int slot) {
-    int group = client.maps().group(slot);
+    int group = client.mapCache().group(slot);
     return group > Member.MAX_INDEX ? OptionalInt.of(group) : OptionalInt.empty();
   }
 
@@ -80,7 +80,8 @@ public final class Explanation {
     try {
       Optional<NodeStream> sent =
           client.send(
-              request, worker -> copies.add(local.get(worker).explain(key, OptionalInt.empty())));
+              request,
+              worker -> copies.add(localWorkers.get(worker).explain(key, OptionalInt.empty())));
       if (sent.isPresent()) {
         try (NodeStream answer = sent.get()) {
           copies.add(WireJson.read(answer.body().readAllBytes(), KeyReplica.class));
@@ -99,7 +100,7 @@ public final class Explanation {
   private List<Object> copies(int group, Key key, Optional<Integer> leader) {
     SortedMap<Integer, CompletableFuture<KeyReplica>> asked =
         client.inspectCopies(
-            group, key, worker -> local.get(worker).explain(key, OptionalInt.of(group)));
+            group, key, worker -> localWorkers.get(worker).explain(key, OptionalInt.of(group)));
     Map<Integer, KeyReplica> found = new TreeMap<>();
     SortedMap<Integer, Object> told = new TreeMap<>();
     asked.forEach(

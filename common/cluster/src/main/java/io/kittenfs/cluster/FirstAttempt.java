@@ -75,7 +75,8 @@ final class FirstAttempt {
    * @return completes as {@code answer} does; with false when nothing happened, or only a read, so
    *     that the request may be tried again; with OUTCOME_UNKNOWN when a write may have been stored
    */
-  CompletableFuture<Boolean> send(KvRequest request, byte[] body, ClusterClient.Answer answer) {
+  CompletableFuture<Boolean> send(
+      KvRequest request, byte[] body, ClusterClient.ResponseReceiver answer) {
     Optional<SlotRoute> route = route(request);
     if (route.isEmpty() || needsRoutedCall(route.get())) {
       return CompletableFuture.completedFuture(false);
@@ -111,7 +112,7 @@ final class FirstAttempt {
     private final KvRequest request;
     private final Request sent;
     private final SlotRoute route;
-    private final ClusterClient.Answer answer;
+    private final ClusterClient.ResponseReceiver answer;
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
     /**
@@ -120,7 +121,7 @@ final class FirstAttempt {
      */
     private volatile boolean isTaken;
 
-    Call(KvRequest request, Request sent, SlotRoute route, ClusterClient.Answer answer) {
+    Call(KvRequest request, Request sent, SlotRoute route, ClusterClient.ResponseReceiver answer) {
       this.request = request;
       this.sent = sent;
       this.route = route;
@@ -148,9 +149,9 @@ final class FirstAttempt {
             OwnerResponse.read(status, fields, body)
                 .thenAccept(refusal -> learn(OwnerClient.refusal(status, refusal.body())))
                 .whenComplete((nothing, failure) -> done.complete(false));
-      } else if (!OwnerClient.isFromWorker(status, fields.contains(NodeIdentity.CLUSTER))) {
+      } else if (!OwnerClient.isFromWorker(status, fields.contains(NodeIdentity.CLUSTER_HEADER))) {
         Content.Source.consumeAll(body, Callback.NOOP);
-        failed(NodeHttp.Sent.ALL);
+        failed(NodeHttp.SendProgress.ALL);
       } else {
         // Only a large response needs the longer timeout: a small one arrives completely even if
         // the client reads none of it.
@@ -196,14 +197,14 @@ final class FirstAttempt {
      * Completes a request that got no usable response: with false if it may be retried, otherwise
      * with OUTCOME_UNKNOWN. Does nothing if a response is already being read.
      */
-    private void failed(NodeHttp.Sent arrived) {
+    private void failed(NodeHttp.SendProgress arrived) {
       if (isTaken) {
         return;
       }
-      if (request.reads() || arrived == NodeHttp.Sent.NOTHING) {
+      if (request.reads() || arrived == NodeHttp.SendProgress.NOTHING) {
         done.complete(false);
       } else if (!done.isDone()) {
-        cluster.unreachableWorkers().failed(route.leader(), route.address());
+        cluster.unreachableWorkers().recordFailure(route.leader(), route.address());
         done.completeExceptionally(unknown());
       }
     }

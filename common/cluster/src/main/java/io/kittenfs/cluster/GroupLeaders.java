@@ -34,7 +34,7 @@ final class GroupLeaders {
   private final Set<Integer> slowWorkers = ConcurrentHashMap.newKeySet();
 
   /** A read-only request to a group's leader, which is safe to repeat. */
-  interface Question<T> {
+  interface LeaderRequest<T> {
     CompletableFuture<T> locally(LocalWorker worker, int group) throws IOException;
 
     /** Asks another node. The group is empty for the solo group of that worker. */
@@ -46,7 +46,7 @@ final class GroupLeaders {
   }
 
   /** Asks the leader of a group. Failures complete the future. */
-  <T> CompletableFuture<T> ask(int group, Question<T> question) {
+  <T> CompletableFuture<T> ask(int group, LeaderRequest<T> question) {
     if (Group.soloWithId(group).isEmpty()) {
       return askInTurn(group, question, new ReplicaSelector(cluster, false));
     }
@@ -60,7 +60,7 @@ final class GroupLeaders {
 
   /** Asks the members of a replicated group in turn, until the leader answers. */
   private <T> CompletableFuture<T> askInTurn(
-      int group, Question<T> question, ReplicaSelector members) {
+      int group, LeaderRequest<T> question, ReplicaSelector members) {
     Optional<GroupMember> next = members.next(group);
     if (next.isEmpty()) {
       return CompletableFuture.failedFuture(noLeaderError(members));
@@ -76,14 +76,14 @@ final class GroupLeaders {
   }
 
   private static KittenException noLeaderError(ReplicaSelector members) {
-    String text = "This list needs keys of " + members.text();
+    String text = "This list needs keys of " + members.describeGroup();
     return members.isWithoutMajority()
         ? WorkerDownException.withoutMajority(text)
         : new KittenException(ErrorCode.UNAVAILABLE, text);
   }
 
   /** Whether a failure is permanent: neither another member nor a retry would help. */
-  static boolean isFinal(KittenException failure) {
+  static boolean isPermanent(KittenException failure) {
     return failure.code() == ErrorCode.INTERNAL || failure.code() == ErrorCode.GONE;
   }
 
@@ -103,7 +103,7 @@ final class GroupLeaders {
     } else if (failure instanceof NodeUnreachableException) {
       slowWorkers.add(member.worker());
       members.skipSilent(member);
-    } else if (failure instanceof KittenException other && !isFinal(other)) {
+    } else if (failure instanceof KittenException other && !isPermanent(other)) {
       members.skip(member);
     } else {
       return false;
@@ -112,7 +112,7 @@ final class GroupLeaders {
   }
 
   private <T> CompletableFuture<T> ask(
-      GroupMember member, OptionalInt group, Question<T> question, Duration deadline) {
+      GroupMember member, OptionalInt group, LeaderRequest<T> question, Duration deadline) {
     if (cluster.local().contains(member.worker())) {
       try {
         return question.locally(cluster.local().get(member.worker()), member.group());
@@ -131,9 +131,9 @@ final class GroupLeaders {
 
   private void noteOutcome(GroupMember member, Throwable failure) {
     if (failure instanceof NodeUnreachableException) {
-      cluster.unreachableWorkers().failed(member.worker(), member.address());
+      cluster.unreachableWorkers().recordFailure(member.worker(), member.address());
     } else if (failure == null || failure instanceof NodeRefusedException) {
-      cluster.unreachableWorkers().answered(member.worker());
+      cluster.unreachableWorkers().recordAnswer(member.worker());
     }
   }
 }

@@ -26,8 +26,8 @@ import java.util.concurrent.CompletableFuture;
  */
 final class GroupPages implements PageSource {
 
-  private static final int MAX_ENTRIES = 1000;
-  private static final int MIN_ENTRIES = 50;
+  private static final int MAX_PAGE_ENTRIES = 1000;
+  private static final int MIN_PAGE_ENTRIES = 50;
 
   /**
    * The most entries in one page of each group, added up over all groups. A running listing keeps
@@ -41,8 +41,8 @@ final class GroupPages implements PageSource {
    */
   private static final long MAX_TOTAL_BYTES = 512 << 10;
 
-  private static final long MAX_BYTES = 128 << 10;
-  private static final long MIN_BYTES = 8 << 10;
+  private static final long MAX_PAGE_BYTES = 128 << 10;
+  private static final long MIN_PAGE_BYTES = 8 << 10;
 
   private final NodeClient client;
   private final KnownCluster cluster;
@@ -70,18 +70,19 @@ final class GroupPages implements PageSource {
     List<GroupMember> members = cluster.maps().members(group);
     if (Group.soloWithId(group).isEmpty()) {
       String text =
-          ReplicaSelector.text(group, members.stream().map(GroupMember::worker).sorted().toList());
+          ReplicaSelector.describeGroup(
+              group, members.stream().map(GroupMember::worker).sorted().toList());
       return Ascii.toUpperCase(text.charAt(0)) + text.substring(1);
     }
     return members.stream().findFirst().map(GroupMember::text).orElse("Worker " + group);
   }
 
   @Override
-  public CompletableFuture<ListingPage> page(int group, Optional<Key> after, int wanted) {
-    int limit = limit(wanted);
+  public CompletableFuture<ListingPage> page(int group, Optional<Key> after, int maxKeys) {
+    int limit = pageSize(maxKeys);
     return leaders.ask(
         group,
-        new GroupLeaders.Question<>() {
+        new GroupLeaders.LeaderRequest<>() {
           @Override
           public CompletableFuture<ListingPage> locally(LocalWorker worker, int id)
               throws IOException {
@@ -117,13 +118,13 @@ final class GroupPages implements PageSource {
   }
 
   private long maxPageBytes() {
-    return Math.max(MIN_BYTES, Math.min(MAX_BYTES, MAX_TOTAL_BYTES / groupCount()));
+    return Math.max(MIN_PAGE_BYTES, Math.min(MAX_PAGE_BYTES, MAX_TOTAL_BYTES / groupCount()));
   }
 
-  private int limit(int atMost) {
+  private int pageSize(int wantedKeyCount) {
     return Math.max(
-        Math.min(MIN_ENTRIES, atMost),
-        Math.min(Math.min(MAX_ENTRIES, atMost), MAX_TOTAL_ENTRIES / groupCount()));
+        Math.min(MIN_PAGE_ENTRIES, wantedKeyCount),
+        Math.min(Math.min(MAX_PAGE_ENTRIES, wantedKeyCount), MAX_TOTAL_ENTRIES / groupCount()));
   }
 
   @Override

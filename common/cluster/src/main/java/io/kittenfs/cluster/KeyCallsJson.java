@@ -171,9 +171,9 @@ public final class KeyCallsJson {
     return fields;
   }
 
-  private static HttpFields headers(Map<String, String> sent) {
+  private static HttpFields headers(Map<String, String> fieldsByName) {
     HttpFields.Mutable all = HttpFields.build();
-    Optional.ofNullable(sent).ifPresent(some -> some.forEach(all::put));
+    Optional.ofNullable(fieldsByName).ifPresent(some -> some.forEach(all::put));
     return all;
   }
 
@@ -188,7 +188,7 @@ public final class KeyCallsJson {
       bytes += json.change().etags().stream().mapToInt(String::length).sum();
     }
     return call instanceof KeyCall.Put put
-        ? bytes + put.fields().size() + put.value().length
+        ? bytes + put.fields().totalBytes() + put.value().length
         : bytes;
   }
 
@@ -245,8 +245,8 @@ public final class KeyCallsJson {
   }
 
   private static Kind kindOf(Removal removal) {
-    if (removal.equals(Removal.FOREVER) || removal.equals(Removal.HELD)) {
-      return removal.equals(Removal.HELD) ? Kind.FORGET_HELD : Kind.DELETE_FOREVER;
+    if (removal.equals(Removal.FOREVER) || removal.equals(Removal.OF_HELD_VALUES)) {
+      return removal.equals(Removal.OF_HELD_VALUES) ? Kind.FORGET_HELD : Kind.DELETE_FOREVER;
     }
     return removal.isOrdinaryWithoutVersions() ? Kind.DELETE : Kind.REMOVE;
   }
@@ -300,7 +300,7 @@ public final class KeyCallsJson {
           new KeyCall.Delete(
               key,
               options(json.change()),
-              json.what() == null ? Removal.PRESENT : Removal.parse(json.what()));
+              json.what() == null ? Removal.OF_PRESENT_VALUE : Removal.parse(json.what()));
       case DELETE_FOREVER -> new KeyCall.Delete(key, options(json.change()), true);
       case UNDO -> new KeyCall.Undo(key, options(json.change()));
       case RESTORE ->
@@ -316,7 +316,7 @@ public final class KeyCallsJson {
           new KeyCall.Delete(
               key,
               json.change() == null ? ChangeOptions.NONE : options(json.change()),
-              Removal.HELD);
+              Removal.OF_HELD_VALUES);
     };
   }
 
@@ -339,7 +339,7 @@ public final class KeyCallsJson {
     return WireJson.write(outcomes.stream().map(it -> json(it, outcomes.size() == 1)).toList());
   }
 
-  private static Outcome json(KeyOutcome outcome, boolean isAlone) {
+  private static Outcome json(KeyOutcome outcome, boolean isOnlyCall) {
     if (outcome instanceof KeyOutcome.Failed failed) {
       KittenException failure = failed.failure();
       return new Outcome(
@@ -366,7 +366,7 @@ public final class KeyCallsJson {
           written.etag(),
           null,
           null,
-          written.ifAlone().filter(any -> isAlone).map(Details::of).orElse(null));
+          written.ifAlone().filter(any -> isOnlyCall).map(Details::of).orElse(null));
     }
     if (outcome instanceof KeyOutcome.Amended amended) {
       return new Outcome(

@@ -28,32 +28,32 @@ final class KnownCluster {
 
   private final MapCache maps;
   private final NodeClient client;
-  private final Supplier<List<NodeAddress>> others;
+  private final Supplier<List<NodeAddress>> additionalNodes;
   private final LocalWorkers local;
-  private final UnreachableWorkers down;
+  private final UnreachableWorkers unreachableWorkers;
   private final Lock lock = new ReentrantLock();
   private final Jitter jitter;
   private final Scheduler scheduler;
   private long lastRefreshNanos;
 
   /**
-   * @param others nodes to ask besides the other workers, such as the master
+   * @param additionalNodes nodes to ask besides the other workers, such as the master
    */
   KnownCluster(
       MapCache maps,
       NodeClient client,
-      Supplier<List<NodeAddress>> others,
+      Supplier<List<NodeAddress>> additionalNodes,
       LocalWorkers local,
-      UnreachableWorkers down,
+      UnreachableWorkers unreachableWorkers,
       Jitter jitter) {
-    this.down = down;
+    this.unreachableWorkers = unreachableWorkers;
     this.jitter = jitter;
     this.scheduler = client.http().scheduler();
     this.lastRefreshNanos = scheduler.nanoTime() - REFRESH_INTERVAL_NANOS;
     this.local = local;
     this.maps = maps;
     this.client = client;
-    this.others = others;
+    this.additionalNodes = additionalNodes;
   }
 
   MapCache maps() {
@@ -65,7 +65,7 @@ final class KnownCluster {
   }
 
   UnreachableWorkers unreachableWorkers() {
-    return down;
+    return unreachableWorkers;
   }
 
   /**
@@ -73,9 +73,9 @@ final class KnownCluster {
    * be down. Does not block.
    */
   boolean isSilent(int worker, NodeAddress address) {
-    return down.hasFailedRecently(worker)
+    return unreachableWorkers.hasFailedRecently(worker)
         || local.find(here -> here.knowsUnreachable(worker)).isPresent()
-        || down.downSince(worker, address).isPresent();
+        || unreachableWorkers.downSince(worker, address).isPresent();
   }
 
   /**
@@ -84,15 +84,15 @@ final class KnownCluster {
    * fails. So after a call, the map may name another owner or address.
    */
   Optional<Instant> downSince(int worker, NodeAddress address) {
-    Optional<Instant> since = down.downSince(worker, address);
-    if (since.isEmpty() || !down.mayProbe(worker)) {
+    Optional<Instant> since = unreachableWorkers.downSince(worker, address);
+    if (since.isEmpty() || !unreachableWorkers.mayProbe(worker)) {
       return since;
     }
     if (answers(worker, address)) {
-      down.answered(worker);
+      unreachableWorkers.recordAnswer(worker);
       return Optional.empty();
     }
-    down.failed(worker, address);
+    unreachableWorkers.recordFailure(worker, address);
     refresh();
     return since;
   }
@@ -133,7 +133,7 @@ final class KnownCluster {
               }
             });
     jitter.shuffle(nodes);
-    List<NodeAddress> first = others.get();
+    List<NodeAddress> first = additionalNodes.get();
     nodes.addAll(0, first);
     for (NodeAddress node :
         nodes.subList(0, Math.min(nodes.size(), first.size() + MAX_NODES_ASKED))) {

@@ -60,9 +60,9 @@ public record KvRequest(
    * This request with the id of the client's request that it serves, so that the logs of both nodes
    * show the same id.
    */
-  public KvRequest withId(String id) {
+  public KvRequest withRequestId(String requestId) {
     List<Map.Entry<String, String>> more = new ArrayList<>(headers);
-    more.add(Map.entry(RequestId.HEADER, id));
+    more.add(Map.entry(RequestId.HEADER, requestId));
     return withHeaders(more);
   }
 
@@ -78,7 +78,7 @@ public record KvRequest(
 
   /** Whether any copy may answer the request, not only the leader's. */
   public boolean allowsStaleRead() {
-    return KvProtocol.STALE.equals(parameters.get(KvProtocol.CONSISTENCY));
+    return KvProtocol.STALE_CONSISTENCY.equals(parameters.get(KvProtocol.CONSISTENCY_PARAMETER));
   }
 
   /**

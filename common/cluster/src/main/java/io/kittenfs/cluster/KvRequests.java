@@ -44,14 +44,14 @@ final class KvRequests {
     options.range().ifPresent(range -> headers.put("Range", range));
     options.ifRange().ifPresent(tag -> headers.put("If-Range", tag));
     if (options.source() == ReadSource.Current.UNLESS_LARGE) {
-      headers.put(KvProtocol.OMIT_LARGE, "true");
+      headers.put(KvProtocol.OMIT_LARGE_VALUE_HEADER, "true");
     }
     if (options.source() instanceof ReadSource.Version version) {
       Map<String, String> parameters = new HashMap<>(parameters(version.id()));
-      parameters.put(KvProtocol.UNDO, Boolean.toString(version.withUndo()));
+      parameters.put(KvProtocol.UNDO_PARAMETER, Boolean.toString(version.withUndo()));
       String route =
           version.id().filter(id -> !id.isNull()).isPresent()
-              ? KvProtocol.LOCAL_VERSIONS
+              ? KvProtocol.LOCAL_VERSIONS_ROUTE
               : KvProtocol.VALUES_ROUTE;
       return new KvRequest(
           options.wantsContent() ? "GET" : "HEAD",
@@ -69,9 +69,9 @@ final class KvRequests {
         key,
         options.source() instanceof ReadSource.Stale stale
             ? Map.of(
-                KvProtocol.CONSISTENCY,
-                KvProtocol.STALE,
-                KvProtocol.MAX_STALE,
+                KvProtocol.CONSISTENCY_PARAMETER,
+                KvProtocol.STALE_CONSISTENCY,
+                KvProtocol.MAX_STALE_PARAMETER,
                 Long.toString(stale.maxAge().toMillis()))
             : Map.of(),
         List.copyOf(headers.entrySet()),
@@ -103,7 +103,7 @@ final class KvRequests {
 
   static KvRequest join(Key key, PutOptions options, List<ValuePart> parts) {
     Map<String, String> parameters = parameters(options);
-    parameters.put(KvProtocol.JOINED_PARAMETER, "true");
+    parameters.put(KvProtocol.JOIN_PARTS_PARAMETER, "true");
     return request("PUT", key, parameters, headers(options)).withBody(new BuildRequest(parts));
   }
 
@@ -138,7 +138,7 @@ final class KvRequests {
   }
 
   private static Map<String, String> parameters(Optional<VersionId> id) {
-    return id.map(it -> Map.of(KvProtocol.VERSION, it.text())).orElse(Map.of());
+    return id.map(it -> Map.of(KvProtocol.VERSION_PARAMETER, it.text())).orElse(Map.of());
   }
 
   private static KvRequest request(
@@ -152,7 +152,7 @@ final class KvRequests {
 
   private static Map<String, String> parameters(PutOptions options) {
     Map<String, String> parameters = new HashMap<>(parameters(options.change()));
-    options.ttl().ifPresent(ttl -> parameters.put(KvProtocol.TTL, text(ttl)));
+    options.ttl().ifPresent(ttl -> parameters.put(KvProtocol.TTL_PARAMETER, text(ttl)));
     parameters.putAll(options.times().parameters());
     return parameters;
   }
@@ -170,7 +170,7 @@ final class KvRequests {
     headers.putAll(options.fields().values());
     if (!options.isForm()
         && options.fields().contentType().filter(MediaTypes::isForm).isPresent()) {
-      headers.put(KvProtocol.RAW_BODY, "raw");
+      headers.put(KvProtocol.RAW_BODY_HEADER, "raw");
     }
     headers.putAll(options.digests().headers());
     if (options.wantsMd5()) {
@@ -188,16 +188,18 @@ final class KvRequests {
     } else if (options.condition() instanceof Precondition.Matches matches) {
       headers.put("If-Match", String.join(", ", matches.etags()));
     }
-    options.idempotencyKey().ifPresent(key -> headers.put(KvProtocol.IDEMPOTENCY_KEY, key.text()));
+    options
+        .idempotencyKey()
+        .ifPresent(key -> headers.put(KvProtocol.IDEMPOTENCY_KEY_HEADER, key.text()));
     options
         .idempotencyKey()
         .flatMap(IdempotencyKey::fingerprint)
-        .ifPresent(text -> headers.put(KvProtocol.FINGERPRINT, text));
+        .ifPresent(text -> headers.put(KvProtocol.REQUEST_FINGERPRINT_HEADER, text));
     if (!options.author().isEmpty()) {
-      headers.put(KvProtocol.AUTHOR, options.author());
+      headers.put(KvProtocol.AUTHOR_HEADER, options.author());
     }
     if (options.event() != EventType.PUT) {
-      headers.put(KvProtocol.EVENT, options.event().name());
+      headers.put(KvProtocol.EVENT_TYPE_HEADER, options.event().name());
     }
     return headers;
   }

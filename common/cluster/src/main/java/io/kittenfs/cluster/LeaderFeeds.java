@@ -84,7 +84,7 @@ final class LeaderFeeds implements GroupFeeds {
   private <T> T post(int group, Endpoint.Call<T> call, LocalCall<T> local) {
     return ask(
         group,
-        new GroupLeaders.Question<>() {
+        new GroupLeaders.LeaderRequest<>() {
           @Override
           public CompletableFuture<T> locally(LocalWorker worker, int id) throws IOException {
             return CompletableFuture.completedFuture(local.answer(worker, id));
@@ -99,17 +99,17 @@ final class LeaderFeeds implements GroupFeeds {
   }
 
   @Override
-  public ChangeHints hints(int group, long after) {
+  public ChangeHints hints(int group, long afterLogIndex) {
     return ask(
         group,
-        new GroupLeaders.Question<>() {
+        new GroupLeaders.LeaderRequest<>() {
           @Override
           public CompletableFuture<ChangeHints> locally(LocalWorker worker, int id)
               throws IOException {
             // The future may fail on the thread of the timer or the log. That thread must not go on
             // to ask the next member, so the failure moves to another thread.
             return worker
-                .hints(id, after)
+                .hints(id, afterLogIndex)
                 .exceptionallyComposeAsync(CompletableFuture::failedFuture, threads);
           }
 
@@ -121,15 +121,15 @@ final class LeaderFeeds implements GroupFeeds {
                     worker,
                     "GET",
                     RequestTarget.of("/local/hints")
-                        .with(KvProtocol.GROUP, group)
-                        .with("after", after)),
+                        .with(KvProtocol.GROUP_PARAMETER, group)
+                        .with("after", afterLogIndex)),
                 deadline.plus(ChangeHints.MAX_WAIT),
                 ChangeHints.class);
           }
         });
   }
 
-  private <T> T ask(int group, GroupLeaders.Question<T> question) {
+  private <T> T ask(int group, GroupLeaders.LeaderRequest<T> question) {
     try {
       return http.scheduler().join(new GroupLeaders(cluster).ask(group, question));
     } catch (CompletionException e) {

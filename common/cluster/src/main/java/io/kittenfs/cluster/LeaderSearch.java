@@ -23,7 +23,7 @@ final class LeaderSearch {
   /** One search. Changed under the enclosing object's monitor. */
   private final class Search {
     private final Object request;
-    private volatile long lastRound = scheduler.nanoTime();
+    private volatile long lastRoundNanos = scheduler.nanoTime();
     private boolean isOver;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -32,7 +32,7 @@ final class LeaderSearch {
     }
 
     long nanosUntilSilent() {
-      return lastRound + MAX_SILENCE_NANOS - scheduler.nanoTime();
+      return lastRoundNanos + MAX_SILENCE_NANOS - scheduler.nanoTime();
     }
   }
 
@@ -54,7 +54,7 @@ final class LeaderSearch {
     if (search.request != request) {
       return false;
     }
-    search.lastRound = scheduler.nanoTime();
+    search.lastRoundNanos = scheduler.nanoTime();
     return true;
   }
 
@@ -62,10 +62,10 @@ final class LeaderSearch {
    * Waits until this request should ask the members again: because the search has found something,
    * or because this request takes the search over.
    *
-   * @param atMost how long to wait
+   * @param timeout how long to wait
    */
-  void await(Object request, int group, Duration atMost) throws InterruptedException {
-    long end = scheduler.nanoTime() + atMost.toNanos();
+  void await(Object request, int group, Duration timeout) throws InterruptedException {
+    long end = scheduler.nanoTime() + timeout.toNanos();
     Search search = searchToAwait(request, group, null);
     while (search != null && end - scheduler.nanoTime() > 0) {
       long nanos = Math.min(end - scheduler.nanoTime(), search.nanosUntilSilent());

@@ -47,28 +47,28 @@ final class ManyKeys {
   static final int MAX_CALL_BYTES = ReplayableBody.SMALL_BYTES;
 
   private final KeyOperations singleKeyOperations;
-  private final Leaders leaders;
+  private final LeaderBatchRunner leaders;
   private final MapCache maps;
   private final Scheduler scheduler;
   private final Executor threads;
 
   /** Runs calls on the leader that owns the key of the first call. */
   @FunctionalInterface
-  interface Leaders {
+  interface LeaderBatchRunner {
 
     /** Returns the outcomes of the calls, or throws a failure that applies to all of them. */
     List<KeyOutcome> run(List<KeyCall> calls);
   }
 
   /** A call and, once it is known, its outcome. */
-  private static final class Task {
+  private static final class CallWithOutcome {
 
     private final KeyCall call;
     private final int bytes;
     private int wave;
     private KeyOutcome outcome;
 
-    Task(KeyCall call) {
+    CallWithOutcome(KeyCall call) {
       this.call = call;
       this.bytes = KeyCallsJson.bytesOf(call);
     }
@@ -76,7 +76,7 @@ final class ManyKeys {
 
   ManyKeys(
       KeyOperations singleKeyOperations,
-      Leaders leaders,
+      LeaderBatchRunner leaders,
       MapCache maps,
       Scheduler scheduler,
       Executor threads) {
@@ -88,13 +88,13 @@ final class ManyKeys {
   }
 
   List<KeyOutcome> run(List<? extends KeyCall> calls) {
-    List<Task> tasks = calls.stream().map(Task::new).toList();
+    List<CallWithOutcome> tasks = calls.stream().map(CallWithOutcome::new).toList();
     // Calls run in waves, one wave after the other, to keep the order for each key: the first wave
     // has the first call of every key, the second wave the second call, and so on.
-    Map<Key, Task> last = new HashMap<>();
-    Map<Integer, List<Task>> waves = new TreeMap<>();
-    for (Task task : tasks) {
-      Task before = last.put(task.call.key(), task);
+    Map<Key, CallWithOutcome> last = new HashMap<>();
+    Map<Integer, List<CallWithOutcome>> waves = new TreeMap<>();
+    for (CallWithOutcome task : tasks) {
+      CallWithOutcome before = last.put(task.call.key(), task);
       if (before != null) {
         task.wave = before.wave + (removesById(before.call) && removesById(task.call) ? 0 : 1);
       }
@@ -112,10 +112,10 @@ final class ManyKeys {
     return call instanceof KeyCall.Delete delete && !delete.removal().version().isNull();
   }
 
-  private void runWave(List<Task> wave) {
+  private void runWave(List<CallWithOutcome> wave) {
     for (int round = 0; round < MAX_BATCH_ATTEMPTS; round++) {
-      Map<Integer, List<Task>> byGroup = new TreeMap<>();
-      for (Task task : wave) {
+      Map<Integer, List<CallWithOutcome>> byGroup = new TreeMap<>();
+      for (CallWithOutcome task : wave) {
         if (task.outcome == null && task.bytes <= MAX_CALL_BYTES) {
           byGroup
               .computeIfAbsent(maps.group(task.call.key().slot()), first -> new ArrayList<>())
@@ -129,28 +129,28 @@ final class ManyKeys {
         task -> task.outcome = KeyOutcome.attempt(() -> task.call.runOn(singleKeyOperations)));
   }
 
-  private void runInParts(List<Task> ofGroup) {
+  private void runInParts(List<CallWithOutcome> tasksOfGroup) {
     int start = 0;
     long bytes = 0;
-    for (int end = 0; end < ofGroup.size(); end++) {
-      bytes += ofGroup.get(end).bytes;
+    for (int end = 0; end < tasksOfGroup.size(); end++) {
+      bytes += tasksOfGroup.get(end).bytes;
       if (bytes > MAX_PART_BYTES || end - start == ClusterKeys.KEYS_PER_BATCH) {
-        runPart(ofGroup.subList(start, end));
+        runPart(tasksOfGroup.subList(start, end));
         start = end;
-        bytes = ofGroup.get(end).bytes;
+        bytes = tasksOfGroup.get(end).bytes;
       }
     }
-    runPart(ofGroup.subList(start, ofGroup.size()));
+    runPart(tasksOfGroup.subList(start, tasksOfGroup.size()));
   }
 
-  private void runPart(List<Task> part) {
+  private void runPart(List<CallWithOutcome> part) {
     try {
       List<KeyOutcome> outcomes = leaders.run(part.stream().map(task -> task.call).toList());
       for (int i = 0; i < part.size(); i++) {
         part.get(i).outcome = isTemporary(outcomes.get(i)) ? null : outcomes.get(i);
       }
     } catch (KittenException e) {
-      for (Task task : part) {
+      for (CallWithOutcome task : part) {
         // A read whose answer is lost can be repeated.
         boolean isLostRead =
             task.call instanceof KeyCall.Read && e.code() == ErrorCode.OUTCOME_UNKNOWN;

@@ -30,14 +30,14 @@ final class OverlappingPages {
    */
   private final Map<Integer, ListingPage> pages = new HashMap<>();
 
-  private final int[] pageOf = new int[SlotTable.SLOTS];
-  private final long[] epochs = new long[SlotTable.SLOTS];
+  private final int[] pageNumberBySlot = new int[SlotTable.SLOTS];
+  private final long[] epochBySlot = new long[SlotTable.SLOTS];
   private final ToIntFunction<Key> slotOf;
   private int nextPageNumber;
 
   OverlappingPages(ToIntFunction<Key> slotOf) {
     this.slotOf = slotOf;
-    Arrays.fill(pageOf, NONE);
+    Arrays.fill(pageNumberBySlot, NONE);
   }
 
   /**
@@ -46,28 +46,28 @@ final class OverlappingPages {
    * @param entries all keys up to the end, in order
    * @param end keys after this one are not known yet; empty when there are none
    */
-  record Section(List<ListedKey> entries, Optional<Key> end) {}
+  record MergedRange(List<ListedKey> entries, Optional<Key> end) {}
 
   void add(ListingPage page) {
     for (SlotRange range : page.slots()) {
       for (int slot = range.from(); slot <= range.to(); slot++) {
-        if (pageOf[slot] == NONE || range.epoch() >= epochs[slot]) {
-          pageOf[slot] = nextPageNumber;
-          epochs[slot] = range.epoch();
+        if (pageNumberBySlot[slot] == NONE || range.epoch() >= epochBySlot[slot]) {
+          pageNumberBySlot[slot] = nextPageNumber;
+          epochBySlot[slot] = range.epoch();
         }
       }
     }
     pages.put(nextPageNumber++, page);
-    pages.keySet().retainAll(Ints.asList(pageOf));
+    pages.keySet().retainAll(Ints.asList(pageNumberBySlot));
   }
 
   /** Whether each slot was in one of the pages. */
   boolean coverEverySlot() {
-    return !Ints.contains(pageOf, NONE);
+    return !Ints.contains(pageNumberBySlot, NONE);
   }
 
   /** Merges the pages. Call this only when {@link #coverEverySlot}. */
-  Section mergePages() {
+  MergedRange mergePages() {
     Optional<Key> end =
         pages.values().stream()
             .map(ListingPage::next)
@@ -82,12 +82,13 @@ final class OverlappingPages {
             boolean isKnown = end.isEmpty() || key.compareTo(end.get()) <= 0;
             // A common prefix belongs to no single slot, so it is accepted from any page. A page
             // lists the prefix as long as its group has keys with it.
-            boolean isOfThisPage = entry.isPrefix() || pageOf[slotOf.applyAsInt(key)] == number;
+            boolean isOfThisPage =
+                entry.isPrefix() || pageNumberBySlot[slotOf.applyAsInt(key)] == number;
             if (isKnown && isOfThisPage) {
               entries.put(key, entry);
             }
           }
         });
-    return new Section(List.copyOf(entries.values()), end);
+    return new MergedRange(List.copyOf(entries.values()), end);
   }
 }

@@ -85,7 +85,8 @@ public final class OwnerClient {
   AttemptResult attemptBriefly(NodeAddress worker, KvRequest request) {
     Timeouts usual = timeouts(request);
     boolean mayGoElsewhere = request.reads() || request.expectContinue();
-    return attempt(worker, request, mayGoElsewhere ? usual.withHead(briefTimeout) : usual);
+    return attempt(
+        worker, request, mayGoElsewhere ? usual.withResponseHeadTimeout(briefTimeout) : usual);
   }
 
   private AttemptResult attempt(NodeAddress worker, KvRequest request, Timeouts timeouts) {
@@ -134,8 +135,8 @@ public final class OwnerClient {
     return sent;
   }
 
-  private static Request.Content content(ReplayableBody body, boolean onlyWhenAsked) {
-    return onlyWhenAsked
+  private static Request.Content content(ReplayableBody body, boolean expectsContinue) {
+    return expectsContinue
         ? new StreamedBody(body.contentLength(), body::writeTo)
         : new BytesRequestContent((String) null, body.bytes());
   }
@@ -150,13 +151,13 @@ public final class OwnerClient {
     if (status == ErrorCode.UNAUTHENTICATED.status()) {
       response.close();
       return new AttemptResult.Failed(
-          NodeHttp.Sent.NOTHING,
+          NodeHttp.SendProgress.NOTHING,
           "rejected this node's credentials: both need the same --cluster-secret-file");
     }
-    if (!isFromWorker(status, response.header(NodeIdentity.CLUSTER) != null)) {
+    if (!isFromWorker(status, response.header(NodeIdentity.CLUSTER_HEADER) != null)) {
       response.close();
       return new AttemptResult.Failed(
-          NodeHttp.Sent.ALL, "does not answer like a worker of this cluster");
+          NodeHttp.SendProgress.ALL, "does not answer like a worker of this cluster");
     }
     return new AttemptResult.Answered(response);
   }
@@ -165,8 +166,8 @@ public final class OwnerClient {
    * Whether a response comes from a worker. Workers name their cluster in a header, except when the
    * server refuses an overlong URL or header before the worker sees the request.
    */
-  static boolean isFromWorker(int status, boolean namesCluster) {
-    return namesCluster
+  static boolean isFromWorker(int status, boolean hasClusterHeader) {
+    return hasClusterHeader
         || status == HttpStatus.URI_TOO_LONG_414
         || status == HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431;
   }
@@ -180,7 +181,8 @@ public final class OwnerClient {
     return switch (ErrorCode.ofAnswer(status, problem.reason())) {
       case MISDIRECTED ->
           new AttemptResult.Failed(
-              NodeHttp.Sent.NOTHING, "cannot be reached: another worker answers at that address");
+              NodeHttp.SendProgress.NOTHING,
+              "cannot be reached: another worker answers at that address");
       case SLOT_FROZEN -> new AttemptResult.Frozen();
       case NOT_OWNER -> AttemptResult.NotOwner.of(problem);
       case NOT_LEADER -> AttemptResult.NotLeader.of(problem);

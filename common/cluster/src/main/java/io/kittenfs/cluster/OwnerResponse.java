@@ -64,20 +64,20 @@ record OwnerResponse(int status, HttpFields fields, byte[] body) implements Writ
   /**
    * Reports to the listener of a stale read which copy has answered, and how old its data may be.
    */
-  static void reportCopy(HttpFields fields, ReadOptions options) {
+  static void reportAnsweringCopy(HttpFields fields, ReadOptions options) {
     if (options.source() instanceof ReadSource.Stale stale
         && fields.contains(KvProtocol.ANSWERING_COPY_HEADER)) {
       stale
           .listener()
           .answeredBy(
               (int) fields.getLongField(KvProtocol.ANSWERING_COPY_HEADER),
-              Duration.ofMillis(fields.getLongField(KvProtocol.STALENESS)));
+              Duration.ofMillis(fields.getLongField(KvProtocol.STALENESS_HEADER)));
     }
   }
 
   /** The result of a read. The caller closes it. */
   static Optional<Value> value(NodeStream response, ReadOptions options) {
-    reportCopy(response.fields(), options);
+    reportAnsweringCopy(response.fields(), options);
     if (!hasValue(response.status())) {
       read(response).requireMissing();
       return Optional.empty();

@@ -17,9 +17,9 @@ interface PageSource {
   /**
    * Asks the leader of a group for its keys after a key. Failures complete the future.
    *
-   * @param wanted the most keys that the caller needs
+   * @param maxKeys the most keys that the caller needs
    */
-  CompletableFuture<ListingPage> page(int group, Optional<Key> after, int wanted);
+  CompletableFuture<ListingPage> page(int group, Optional<Key> after, int maxKeys);
 
   /** The slot that a listed key belongs to. */
   default int slotOf(Key listed) {

@@ -24,10 +24,10 @@ final class ReplicaSelector {
   private final KnownCluster cluster;
   private final boolean allowsStaleRead;
 
-  private final Set<Integer> asked = new HashSet<>();
-  private final Set<Integer> silent = new HashSet<>();
+  private final Set<Integer> askedWorkers = new HashSet<>();
+  private final Set<Integer> silentWorkers = new HashSet<>();
   private final Map<Integer, Instant> downSinceByWorker = new HashMap<>();
-  private int group = SlotTable.NOBODY;
+  private int group = SlotTable.NO_OWNER;
 
   /**
    * @param allowsStaleRead whether any member may answer, so that the leader is spared
@@ -38,22 +38,22 @@ final class ReplicaSelector {
   }
 
   /** The member of this group to ask now; empty when the round is over, or no member is known. */
-  Optional<GroupMember> next(int of) {
-    return next(of, member -> false);
+  Optional<GroupMember> next(int groupId) {
+    return next(groupId, member -> false);
   }
 
   /**
    * Returns the member of this group to ask now, like {@link #next(int)}, but prefers a member that
-   * matches {@code isFirst} to all others.
+   * matches {@code isPreferred} to all others.
    */
-  Optional<GroupMember> next(int of, Predicate<GroupMember> isFirst) {
-    if (of != group) {
-      group = of;
+  Optional<GroupMember> next(int groupId, Predicate<GroupMember> isPreferred) {
+    if (groupId != group) {
+      group = groupId;
       startOver();
     }
     return cluster.maps().members(group).stream()
-        .filter(member -> !asked.contains(member.worker()))
-        .min(Comparator.comparing(member -> isFirst.test(member) ? Rank.FIRST : rank(member)));
+        .filter(member -> !askedWorkers.contains(member.worker()))
+        .min(Comparator.comparing(member -> isPreferred.test(member) ? Rank.FIRST : rank(member)));
   }
 
   private Rank rank(GroupMember member) {
@@ -83,13 +83,13 @@ final class ReplicaSelector {
 
   /** Skips a member for the rest of this round. */
   void skip(GroupMember member) {
-    asked.add(member.worker());
+    askedWorkers.add(member.worker());
   }
 
   /** Skips a member that did not answer. */
   void skipSilent(GroupMember member) {
     skip(member);
-    silent.add(member.worker());
+    silentWorkers.add(member.worker());
   }
 
   /** Skips a member that is known to be down. */
@@ -108,15 +108,15 @@ final class ReplicaSelector {
     skip(member);
     boolean isNews = cluster.maps().learnLeader(group, refusal);
     if (isNews) {
-      asked.remove(refusal.leader().get().worker());
+      askedWorkers.remove(refusal.leader().get().worker());
     }
     return isNews;
   }
 
   /** Forgets which members were asked or failed, so that all of them can be asked again. */
   void startOver() {
-    asked.clear();
-    silent.clear();
+    askedWorkers.clear();
+    silentWorkers.clear();
     downSinceByWorker.clear();
   }
 
@@ -125,38 +125,38 @@ final class ReplicaSelector {
     return lacksMajority(downSinceByWorker.size());
   }
 
-  private boolean lacksMajority(int missing) {
-    return missing > 0 && 2 * missing > cluster.maps().members(group).size();
+  private boolean lacksMajority(int missingMemberCount) {
+    return missingMemberCount > 0 && 2 * missingMemberCount > cluster.maps().members(group).size();
   }
 
   /**
    * Describes for a message the members of the group and, after a round, why none of them answered
    * as leader.
    */
-  String text() {
+  String describeGroup() {
     List<Integer> members =
         cluster.maps().members(group).stream().map(GroupMember::worker).sorted().toList();
-    return text(group, members)
+    return describeGroup(group, members)
         + "; "
-        + whyNoLeader(members.stream().filter(silent::contains).toList());
+        + whyNoLeader(members.stream().filter(silentWorkers::contains).toList());
   }
 
-  private String whyNoLeader(List<Integer> missing) {
-    if (missing.isEmpty()) {
+  private String whyNoLeader(List<Integer> silentMembers) {
+    if (silentMembers.isEmpty()) {
       return "none of them leads it now.";
     }
     String who =
-        (missing.size() == 1 ? "worker " : "workers ")
-            + missing.stream().map(String::valueOf).collect(Collectors.joining(" and "))
-            + (missing.size() == 1 ? " is down, " : " are down, ");
+        (silentMembers.size() == 1 ? "worker " : "workers ")
+            + silentMembers.stream().map(String::valueOf).collect(Collectors.joining(" and "))
+            + (silentMembers.size() == 1 ? " is down, " : " are down, ");
     return who
-        + (lacksMajority(missing.size())
+        + (lacksMajority(silentMembers.size())
             ? "so there is no majority."
             : "and no other member leads it now.");
   }
 
   /** The name of a group in messages. */
-  static String text(int group, List<Integer> workers) {
+  static String describeGroup(int group, List<Integer> workers) {
     return "group "
         + group
         + " on workers "

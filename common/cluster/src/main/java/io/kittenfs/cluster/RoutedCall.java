@@ -9,7 +9,7 @@ import io.kittenfs.error.NotLeaderException;
 import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.SlotFrozenException;
 import io.kittenfs.keys.ReplayableBody;
-import io.kittenfs.transport.NodeHttp.Sent;
+import io.kittenfs.transport.NodeHttp.SendProgress;
 import io.kittenfs.transport.NodeStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class RoutedCall {
   private final int slot;
   private final Deadline deadline;
   private final ReplicaSelector members;
-  private final Set<Integer> askedBefore = new HashSet<>();
+  private final Set<Integer> workersAskedBefore = new HashSet<>();
   private Integer awaitedWorker;
 
   /**
@@ -60,7 +60,7 @@ final class RoutedCall {
   private String closedMemberMessage = "";
 
   /** Whether the slot is moving between two groups, which does not affect their other slots. */
-  private boolean isBetweenGroups;
+  private boolean isSlotMoving;
 
   private int waitsForSlot;
 
@@ -137,7 +137,7 @@ final class RoutedCall {
     }
     AttemptResult attempt = send(member);
     if (!(attempt instanceof AttemptResult.Failed)) {
-      cluster.unreachableWorkers().answered(member.worker());
+      cluster.unreachableWorkers().recordAnswer(member.worker());
     }
     return attempt;
   }
@@ -148,7 +148,7 @@ final class RoutedCall {
    * full timeout.
    */
   private AttemptResult send(GroupMember member) {
-    boolean isFirst = askedBefore.add(member.worker());
+    boolean isFirst = workersAskedBefore.add(member.worker());
     return isFirst && !member.isAlone()
         ? ownerClient.attemptBriefly(member.address(), request)
         : ownerClient.attempt(member.address(), request);
@@ -166,14 +166,14 @@ final class RoutedCall {
       return new AttemptResult.Frozen();
     } catch (KittenException e) {
       // If no other worker can answer, the refusal of this node's store is the answer.
-      if (e.code() != ErrorCode.UNAVAILABLE || member.isAlone() || isBodyGone()) {
+      if (e.code() != ErrorCode.UNAVAILABLE || member.isAlone() || isBodyConsumed()) {
         throw e;
       }
       return new AttemptResult.Closed(e.getMessage());
     }
   }
 
-  private boolean isBodyGone() {
+  private boolean isBodyConsumed() {
     return request.body().filter(ReplayableBody::isConsumed).isPresent();
   }
 
@@ -219,7 +219,7 @@ final class RoutedCall {
       pauseForRetryOrFail(text);
     } else {
       // Either the slot is moving, or this member does not know yet that its group owns the slot.
-      isBetweenGroups |= refusal.successor().isPresent();
+      isSlotMoving |= refusal.successor().isPresent();
       skipRefusingMember(member, text, false);
     }
   }
@@ -243,9 +243,9 @@ final class RoutedCall {
     skipRefusingMember(member, text, !request.allowsStaleRead());
   }
 
-  private void skipRefusingMember(GroupMember member, String said, boolean isClosed) {
+  private void skipRefusingMember(GroupMember member, String refusalReason, boolean isClosed) {
     if (member.leads() || request.allowsStaleRead()) {
-      lastRefusalReason = said;
+      lastRefusalReason = refusalReason;
       leaderIsClosed = isClosed;
     }
     members.skip(member);
@@ -273,11 +273,11 @@ final class RoutedCall {
   private void afterFailure(GroupMember member, AttemptResult.Failed failed) {
     // A member of a replicated group that did not ask for a large body may only be busy with other
     // uploads, so it is not marked as failing.
-    if (member.isAlone() || failed.sent() != Sent.HEAD) {
-      cluster.unreachableWorkers().failed(member.worker(), member.address());
+    if (member.isAlone() || failed.sent() != SendProgress.HEAD) {
+      cluster.unreachableWorkers().recordFailure(member.worker(), member.address());
     }
     String what = member.text() + " " + failed.why();
-    if (!request.reads() && failed.sent() == Sent.ALL) {
+    if (!request.reads() && failed.sent() == SendProgress.ALL) {
       throw new KittenException(
           ErrorCode.OUTCOME_UNKNOWN,
           what
@@ -289,7 +289,7 @@ final class RoutedCall {
       members.skipSilent(member);
       return;
     }
-    if (!request.reads() && failed.sent() == Sent.HEAD) {
+    if (!request.reads() && failed.sent() == SendProgress.HEAD) {
       throw unavailable(what + ". Nothing was stored; try again.");
     }
     requireReplayable();
@@ -346,8 +346,8 @@ final class RoutedCall {
     // This request now pauses before it asks all members again, so it releases its place among the
     // requests that wait for a failing worker.
     stopWaiting();
-    boolean isForItself = request.allowsStaleRead() || isBetweenGroups;
-    isBetweenGroups = false;
+    boolean isForItself = request.allowsStaleRead() || isSlotMoving;
+    isSlotMoving = false;
     if (isForItself || search.tryBecomeSearcher(this, cluster.maps().group(slot))) {
       pauseForRetryOrFail(why);
     } else {
@@ -366,7 +366,7 @@ final class RoutedCall {
     return "Slot "
         + slot
         + " is in "
-        + members.text()
+        + members.describeGroup()
         + closedMemberMessage
         + " Nothing was stored.";
   }

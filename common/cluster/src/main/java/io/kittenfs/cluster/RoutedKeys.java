@@ -90,7 +90,7 @@ public final class RoutedKeys implements ClusterKeys {
           response.close();
           return client
               .scheduler()
-              .join(openNearest(key, response.fields()))
+              .join(openFromNearestCopy(key, response.fields()))
               .or(() -> get(key, options.withSource(ReadSource.Current.FROM_OWNER)));
         });
   }
@@ -100,8 +100,8 @@ public final class RoutedKeys implements ClusterKeys {
    * metadata. The value may still be read after the request has released its thread, so {@link
    * #beforeWaiting} does not apply.
    */
-  private CompletableFuture<Optional<Value>> openNearest(Key key, HttpFields answer) {
-    return client.nearestBytes().open(key, answer, beforeWaiting(() -> {}));
+  private CompletableFuture<Optional<Value>> openFromNearestCopy(Key key, HttpFields ownerHeaders) {
+    return client.nearestBytes().open(key, ownerHeaders, beforeWaiting(() -> {}));
   }
 
   @Override
@@ -162,7 +162,7 @@ public final class RoutedKeys implements ClusterKeys {
 
   @Override
   public boolean areDisksEncrypted() {
-    return client.maps().areDisksEncrypted();
+    return client.mapCache().areDisksEncrypted();
   }
 
   @Override
@@ -180,13 +180,13 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   @Override
-  public KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
-    return client.list(scope, after, atMost);
+  public KeyListing list(ListScope scope, Optional<Key> after, int sizeHint) {
+    return client.list(scope, after, sizeHint);
   }
 
   @Override
-  public UsagePage usage(String from, int limit) {
-    return client.usage(from, limit);
+  public UsagePage usage(String firstBucket, int limit) {
+    return client.usage(firstBucket, limit);
   }
 
   @Override
@@ -195,8 +195,11 @@ public final class RoutedKeys implements ClusterKeys {
   }
 
   private <T> T write(
-      Function<KeyOperations, T> locally, KvRequest request, Function<OwnerResponse, T> result) {
-    return call(locally, request, response -> result.apply(OwnerResponse.read(response)));
+      Function<KeyOperations, T> localOperation,
+      KvRequest request,
+      Function<OwnerResponse, T> responseParser) {
+    return call(
+        localOperation, request, response -> responseParser.apply(OwnerResponse.read(response)));
   }
 
   /**
@@ -204,12 +207,14 @@ public final class RoutedKeys implements ClusterKeys {
    * between attempts.
    */
   private <T> T call(
-      Function<KeyOperations, T> locally, KvRequest request, Function<NodeStream, T> result) {
+      Function<KeyOperations, T> localOperation,
+      KvRequest request,
+      Function<NodeStream, T> responseParser) {
     Optional<LocalWorker> newOwner =
         local.ownerOf(request.key()).filter(it -> !isInMap(it, request));
     if (newOwner.isPresent()) {
       try {
-        return locally.apply(newOwner.get().keys(request.slot()));
+        return localOperation.apply(newOwner.get().keys(request.slot()));
       } catch (NotOwnerException | NotLeaderException | SlotFrozenException e) {
         request.body().ifPresent(ReplayableBody::requireReplayable);
       }
@@ -218,10 +223,11 @@ public final class RoutedKeys implements ClusterKeys {
     try {
       return client
           .send(
-              withId(request),
-              worker -> localResult.set(locally.apply(local.get(worker).keys(request.slot()))),
+              withRequestId(request),
+              worker ->
+                  localResult.set(localOperation.apply(local.get(worker).keys(request.slot()))),
               beforeWaiting)
-          .map(result)
+          .map(responseParser)
           .orElseGet(localResult::get);
     } catch (IOException | UncheckedIOException e) {
       throw new KittenException(ErrorCode.INTERNAL, KittenException.INTERNAL_ERROR_DETAIL, e);
@@ -233,13 +239,13 @@ public final class RoutedKeys implements ClusterKeys {
    * that has just arrived only from the master, which may be down.
    */
   private boolean isInMap(LocalWorker owner, KvRequest request) {
-    MapCache maps = client.maps();
+    MapCache maps = client.mapCache();
     return maps.members(maps.group(request.slot())).stream()
         .anyMatch(member -> owner.hasIndex(member.worker()));
   }
 
-  private KvRequest withId(KvRequest request) {
-    return requestId.map(request::withId).orElse(request);
+  private KvRequest withRequestId(KvRequest request) {
+    return requestId.map(request::withRequestId).orElse(request);
   }
 
   @Override
@@ -254,10 +260,10 @@ public final class RoutedKeys implements ClusterKeys {
     CompletableFuture<OwnerResponse> withoutValue = new CompletableFuture<>();
     return client
         .trySend(
-            withId(KvRequests.get(key, client.nearestBytes().optionsForOwner(options))),
+            withRequestId(KvRequests.get(key, client.nearestBytes().optionsForOwner(options))),
             NO_BODY,
             (status, fields, body) -> {
-              OwnerResponse.reportCopy(fields, options);
+              OwnerResponse.reportAnsweringCopy(fields, options);
               return OwnerResponse.hasValue(status)
                       && !fields.contains(KvProtocol.OMITTED_BYTES_HEADER)
                   ? receiver
@@ -271,16 +277,16 @@ public final class RoutedKeys implements ClusterKeys {
                 return CompletableFuture.completedFuture(isAnswered);
               }
               if (OwnerResponse.hasValue(withoutValue.join().status())) {
-                return tryNearest(key, options, withoutValue.join().fields(), receiver);
+                return tryReadFromNearestCopy(key, options, withoutValue.join().fields(), receiver);
               }
               withoutValue.join().requireMissing();
               return receiver.missing().thenApply(done -> true);
             });
   }
 
-  private CompletableFuture<Boolean> tryNearest(
-      Key key, ReadOptions options, HttpFields answer, ValueReceiver receiver) {
-    return openNearest(key, answer)
+  private CompletableFuture<Boolean> tryReadFromNearestCopy(
+      Key key, ReadOptions options, HttpFields ownerHeaders, ValueReceiver receiver) {
+    return openFromNearestCopy(key, ownerHeaders)
         .thenCompose(
             value -> {
               if (value.isEmpty()) {
@@ -306,7 +312,7 @@ public final class RoutedKeys implements ClusterKeys {
     CompletableFuture<OwnerResponse> response = new CompletableFuture<>();
     return client
         .trySend(
-            withId(KvRequests.put(key, options)),
+            withRequestId(KvRequests.put(key, options)),
             value,
             (status, fields, body) ->
                 OwnerResponse.read(status, fields, body).thenApply(response::complete))
@@ -317,11 +323,11 @@ public final class RoutedKeys implements ClusterKeys {
   /**
    * Runs an operation that does not block.
    *
-   * @param needsThread the result after a temporary failure, which makes the caller retry on a
-   *     thread that may block
+   * @param resultIfThreadNeeded the result after a temporary failure, which makes the caller retry
+   *     on a thread that may block
    */
   private static <T> CompletableFuture<T> tryLocally(
-      Supplier<CompletableFuture<T>> operation, T needsThread) {
+      Supplier<CompletableFuture<T>> operation, T resultIfThreadNeeded) {
     CompletableFuture<T> result;
     try {
       result = operation.get();
@@ -331,7 +337,7 @@ public final class RoutedKeys implements ClusterKeys {
     return result.exceptionallyCompose(
         failure ->
             isTemporary(failure)
-                ? CompletableFuture.completedFuture(needsThread)
+                ? CompletableFuture.completedFuture(resultIfThreadNeeded)
                 : CompletableFuture.failedFuture(failure));
   }
 

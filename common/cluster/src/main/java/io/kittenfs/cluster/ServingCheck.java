@@ -33,7 +33,7 @@ public final class ServingCheck {
   private final Scheduler scheduler;
 
   // Guarded by this.
-  private CompletableFuture<Optional<String>> latest;
+  private CompletableFuture<Optional<String>> latestCheck;
   private long latestStartNanos;
 
   ServingCheck(KnownCluster cluster, Supplier<PageSource> pages, Scheduler scheduler) {
@@ -61,17 +61,18 @@ public final class ServingCheck {
 
   private synchronized CompletableFuture<Optional<String>> recentCheck() {
     long now = scheduler.nanoTime();
-    if (latest == null
-        || (latest.isDone() && now - latestStartNanos >= RESULT_CACHE_TIME.toNanos())) {
+    if (latestCheck == null
+        || (latestCheck.isDone() && now - latestStartNanos >= RESULT_CACHE_TIME.toNanos())) {
       latestStartNanos = now;
-      latest = CompletableFuture.supplyAsync(this::problem, scheduler.threads("serving-check"));
+      latestCheck =
+          CompletableFuture.supplyAsync(this::problem, scheduler.threads("serving-check"));
     }
-    return latest;
+    return latestCheck;
   }
 
   private Optional<String> problem() {
     MapCache maps = cluster.maps();
-    if (IntStream.range(0, SlotTable.SLOTS).anyMatch(it -> maps.group(it) == SlotTable.NOBODY)) {
+    if (IntStream.range(0, SlotTable.SLOTS).anyMatch(it -> maps.group(it) == SlotTable.NO_OWNER)) {
       return Optional.of("This node knows no owner of some keys.");
     }
     PageSource source = pages.get();

@@ -33,7 +33,7 @@ public final class TokenUses implements Closeable {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
   private static final long MILLIS_PER_DAY = Duration.ofDays(1).toMillis();
 
-  private final Consumer<Report> master;
+  private final Consumer<Report> reportSender;
   private final InstantSource clock;
   private final Scheduler scheduler;
 
@@ -41,7 +41,7 @@ public final class TokenUses implements Closeable {
   private final Map<String, Long> lastUseDays = new ConcurrentHashMap<>();
 
   // Guarded by this.
-  private final Map<String, LocalDate> unreported = new TreeMap<>();
+  private final Map<String, LocalDate> unreportedDayByTokenId = new TreeMap<>();
   private boolean isReporting;
   private boolean isClosed;
 
@@ -54,10 +54,10 @@ public final class TokenUses implements Closeable {
   }
 
   /**
-   * @param master sends a report to the master, or throws; may block
+   * @param reportSender sends a report to the master, or throws; may block
    */
-  public TokenUses(Consumer<Report> master, InstantSource clock, Scheduler scheduler) {
-    this.master = master;
+  public TokenUses(Consumer<Report> reportSender, InstantSource clock, Scheduler scheduler) {
+    this.reportSender = reportSender;
     this.clock = clock;
     this.scheduler = scheduler;
   }
@@ -76,10 +76,10 @@ public final class TokenUses implements Closeable {
     }
   }
 
-  private synchronized void addFirstOfDay(String id, long today) {
-    lastUseDays.values().removeIf(day -> day != today);
-    lastUseDays.put(id, today);
-    unreported.put(id, LocalDate.ofEpochDay(today));
+  private synchronized void addFirstOfDay(String tokenId, long epochDay) {
+    lastUseDays.values().removeIf(day -> day != epochDay);
+    lastUseDays.put(tokenId, epochDay);
+    unreportedDayByTokenId.put(tokenId, LocalDate.ofEpochDay(epochDay));
     if (!isReporting) {
       isReporting = true;
       reportSoon();
@@ -95,7 +95,7 @@ public final class TokenUses implements Closeable {
       for (Report next = nextReport(Map.of());
           !next.days().isEmpty();
           next = nextReport(next.days())) {
-        master.accept(next);
+        reportSender.accept(next);
       }
     } catch (RuntimeException e) {
       LOG.debug("The master did not take the days on which tokens were used", e);
@@ -107,10 +107,10 @@ public final class TokenUses implements Closeable {
    * Forgets the reported days, and returns the unreported ones. An empty result ends the reporting
    * task.
    */
-  private synchronized Report nextReport(Map<String, LocalDate> reported) {
-    reported.forEach(unreported::remove);
-    isReporting = !isClosed && !unreported.isEmpty();
-    return new Report(isReporting ? unreported : Map.of());
+  private synchronized Report nextReport(Map<String, LocalDate> reportedDayByTokenId) {
+    reportedDayByTokenId.forEach(unreportedDayByTokenId::remove);
+    isReporting = !isClosed && !unreportedDayByTokenId.isEmpty();
+    return new Report(isReporting ? unreportedDayByTokenId : Map.of());
   }
 
   /** Stops further reports from starting. */

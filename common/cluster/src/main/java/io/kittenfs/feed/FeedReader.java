@@ -52,7 +52,7 @@ public final class FeedReader {
   private final String prefix;
   private final boolean isDurable;
   private final boolean returnsObjectChanges;
-  private final Map<String, Instant> closedUntil;
+  private final Map<String, Instant> hiddenUntilByBucket;
   private final UUID cluster;
 
   /**
@@ -64,7 +64,7 @@ public final class FeedReader {
   private FeedCursor cursor;
 
   /**
-   * @param closedUntil for each bucket, the time up to which the consumer must not learn of
+   * @param hiddenUntilByBucket for each bucket, the time up to which the consumer must not learn of
    *     deletions; sent in each {@link FeedRequest}
    * @throws KittenException GONE for a cursor of another cluster, INVALID_REQUEST for any other
    *     wrong one
@@ -74,8 +74,8 @@ public final class FeedReader {
       String prefix,
       String since,
       boolean isDurable,
-      Map<String, Instant> closedUntil) {
-    this(feeds, prefix, since, isDurable, false, closedUntil);
+      Map<String, Instant> hiddenUntilByBucket) {
+    this(feeds, prefix, since, isDurable, false, hiddenUntilByBucket);
   }
 
   private FeedReader(
@@ -84,8 +84,8 @@ public final class FeedReader {
       String since,
       boolean isDurable,
       boolean returnsObjectChanges,
-      Map<String, Instant> closedUntil) {
-    this.closedUntil = closedUntil;
+      Map<String, Instant> hiddenUntilByBucket) {
+    this.hiddenUntilByBucket = hiddenUntilByBucket;
     this.returnsObjectChanges = returnsObjectChanges;
     this.feeds = feeds;
     this.prefix = prefix;
@@ -105,32 +105,33 @@ public final class FeedReader {
         switch (since) {
           case "now" -> FeedCursor.of(FeedPosition.NOW);
           case "start" -> FeedCursor.of(FeedPosition.START);
-          default -> parse(since);
+          default -> parseCursor(since);
         };
   }
 
   /** A reader whose pages have {@link io.kittenfs.wire.feed.ObjectChange}s. */
-  public static FeedReader ofObjects(GroupFeeds feeds, String prefix, String since) {
-    return new FeedReader(feeds, prefix, since, true, true, Map.of());
+  public static FeedReader ofObjects(GroupFeeds feeds, String prefix, String sinceCursor) {
+    return new FeedReader(feeds, prefix, sinceCursor, true, true, Map.of());
   }
 
   private static String digest(String text) {
     return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString().substring(0, 12);
   }
 
-  private FeedCursor parse(String since) {
+  private FeedCursor parseCursor(String cursorText) {
     FeedCursor parsed =
-        FeedCursor.parse(since.substring(Math.min(since.length(), cursorPrefix.length())));
-    if (!since.startsWith(digest(cluster.toString()))) {
-      throw gone("This cursor is of another cluster.");
+        FeedCursor.parse(
+            cursorText.substring(Math.min(cursorText.length(), cursorPrefix.length())));
+    if (!cursorText.startsWith(digest(cluster.toString()))) {
+      throw cursorGoneError("This cursor is of another cluster.");
     }
-    if (!since.startsWith(cursorPrefix)) {
+    if (!cursorText.startsWith(cursorPrefix)) {
       throw KittenException.invalid("This cursor is for another ?prefix= or ?durable=.");
     }
     return parsed;
   }
 
-  private static KittenException gone(String why) {
+  private static KittenException cursorGoneError(String why) {
     return new KittenException(
         ErrorCode.GONE,
         why
@@ -152,12 +153,12 @@ public final class FeedReader {
   /**
    * Reads the next page. Until {@link #hasBegun}, it has no changes.
    *
-   * @param only the groups that may have changes; empty for all
+   * @param groupsOrEmptyForAll the groups that may have changes; empty for all
    * @throws KittenException GONE when changes are no longer known
    */
-  public Page next(Set<Integer> only) {
+  public Page next(Set<Integer> groupsOrEmptyForAll) {
     FeedCursor before = cursor;
-    Set<Integer> groups = only.isEmpty() ? feeds.groups() : only;
+    Set<Integer> groups = groupsOrEmptyForAll.isEmpty() ? feeds.groups() : groupsOrEmptyForAll;
     List<ListedKey> changes = new ArrayList<>();
     BitSet served = new BitSet();
     boolean hasMore = false;
@@ -176,13 +177,13 @@ public final class FeedReader {
                     isDurable,
                     Math.max(MIN_KEYS_PER_GROUP, PAGE_KEYS / groups.size()),
                     returnsObjectChanges,
-                    closedUntil));
+                    hiddenUntilByBucket));
       } catch (KittenException e) {
         failure = Optional.of("Group " + group + " does not report its changes: " + e.getMessage());
         continue;
       }
       if (page.gone()) {
-        throw gone("This cursor is too old, or the cluster has lost data since.");
+        throw cursorGoneError("This cursor is too old, or the cluster has lost data since.");
       }
       cursor = page.cursor();
       changes.addAll(page.changes());
@@ -195,7 +196,9 @@ public final class FeedReader {
       hasMore = false;
     }
     boolean isDelayed =
-        only.isEmpty() ? served.cardinality() < SlotTable.SLOTS && !hasMore : failure.isPresent();
+        groupsOrEmptyForAll.isEmpty()
+            ? served.cardinality() < SlotTable.SLOTS && !hasMore
+            : failure.isPresent();
     if (isDelayed) {
       feeds.refresh();
     }

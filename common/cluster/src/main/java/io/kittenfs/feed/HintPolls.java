@@ -45,7 +45,7 @@ public final class HintPolls {
   private final Scheduler scheduler;
   private final Executor threads;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-  private final Set<Integer> polled = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> polledGroups = ConcurrentHashMap.newKeySet();
   private volatile Set<Integer> groupsToPoll = Set.of();
   private volatile boolean isStopped;
 
@@ -89,7 +89,7 @@ public final class HintPolls {
           () -> {
             groupsToPoll = feeds.groups();
             groupsToPoll.stream()
-                .filter(polled::add)
+                .filter(polledGroups::add)
                 .forEach(
                     group ->
                         threads.execute(() -> TaskFailures.runAndLogFailure(() -> poll(group))));
@@ -115,13 +115,13 @@ public final class HintPolls {
         index = pollOnce(group, index);
       }
     } finally {
-      polled.remove(group);
+      polledGroups.remove(group);
     }
   }
 
-  private long pollOnce(int group, long after) {
+  private long pollOnce(int group, long afterLogIndex) {
     try {
-      ChangeHints hints = feeds.hints(group, after);
+      ChangeHints hints = feeds.hints(group, afterLogIndex);
       listeners.forEach(listener -> listener.changed(group, hints));
       if (hints.keys().size() > 1) {
         scheduler.sleepUninterruptibly(DEBOUNCE);

@@ -25,12 +25,12 @@ final class Subscription {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
   /** What all subscriptions of a node share. */
-  record Node(Scheduler scheduler, Executor threads, BooleanSupplier isStopping) {}
+  record NodeContext(Scheduler scheduler, Executor threads, BooleanSupplier isStopping) {}
 
-  private final Node node;
+  private final NodeContext node;
   private final FeedReader reader;
   private final Subscriber client;
-  private final long begunAt;
+  private final long startNanos;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /**
@@ -49,17 +49,17 @@ final class Subscription {
 
   // Guarded by this.
   private final Set<Integer> dueGroups = new TreeSet<>();
-  private boolean areAllDue;
+  private boolean areAllGroupsDue;
   private boolean isBusy;
   private boolean wasDelayed;
   private int unreadChanges;
   private Scheduler.Timer timer = () -> {};
 
-  Subscription(Node node, FeedReader reader, Subscriber client) {
+  Subscription(NodeContext node, FeedReader reader, Subscriber client) {
     this.node = node;
     this.reader = reader;
     this.client = client;
-    this.begunAt = node.scheduler().nanoTime();
+    this.startNanos = node.scheduler().nanoTime();
   }
 
   CompletableFuture<Void> ended() {
@@ -69,52 +69,52 @@ final class Subscription {
   synchronized void changed(int group, ChangeHints hints) {
     unreadChanges += hints.keys().size();
     if (hints.gap() || !hints.slots().isEmpty() || unreadChanges > FeedReader.MAX_UNREAD_CHANGES) {
-      readAll();
+      readAllGroups();
     } else if (hints.keys().stream().anyMatch(key -> key.startsWith(reader.prefix()))) {
       dueGroups.add(group);
-      stepSoon();
+      startReadIfDue();
     }
   }
 
   /** Schedules a read of the next page from all groups. */
-  synchronized void readAll() {
-    areAllDue = true;
-    stepSoon();
+  synchronized void readAllGroups() {
+    areAllGroupsDue = true;
+    startReadIfDue();
   }
 
   /** Makes the next page the last one. */
   void interrupt() {
     isInterrupted = true;
-    readAll();
+    readAllGroups();
   }
 
   private boolean mustEnd() {
     return isInterrupted || node.isStopping().getAsBoolean();
   }
 
-  private synchronized void stepSoon() {
-    if (isBusy || (!areAllDue && dueGroups.isEmpty())) {
+  private synchronized void startReadIfDue() {
+    if (isBusy || (!areAllGroupsDue && dueGroups.isEmpty())) {
       return;
     }
-    Set<Integer> only = areAllDue || wasDelayed ? Set.of() : new TreeSet<>(dueGroups);
+    Set<Integer> only = areAllGroupsDue || wasDelayed ? Set.of() : new TreeSet<>(dueGroups);
     unreadChanges = only.isEmpty() ? 0 : unreadChanges;
     isBusy = true;
-    areAllDue = false;
+    areAllGroupsDue = false;
     dueGroups.clear();
     timer.cancel();
-    node.threads().execute(() -> step(only));
+    node.threads().execute(() -> readAndSendPage(only));
   }
 
   private Duration elapsed() {
-    return Duration.ofNanos(node.scheduler().nanoTime() - begunAt);
+    return Duration.ofNanos(node.scheduler().nanoTime() - startNanos);
   }
 
-  private void step(Set<Integer> only) {
+  private void readAndSendPage(Set<Integer> groupsOrEmptyForAll) {
     try {
       client.requireAccess();
       boolean isDue = elapsed().compareTo(heartbeatAt) >= 0;
       heartbeatAt = isDue ? elapsed().plus(client.heartbeat()) : heartbeatAt;
-      FeedReader.Page page = reader.next(isDue ? Set.of() : only);
+      FeedReader.Page page = reader.next(isDue ? Set.of() : groupsOrEmptyForAll);
       if (!reader.hasBegun()) {
         if (elapsed().compareTo(START_TIMEOUT) > 0) {
           throw new KittenException(
@@ -141,11 +141,11 @@ final class Subscription {
     }
   }
 
-  private void stream(FeedReader.Page page, boolean isDue) {
+  private void stream(FeedReader.Page page, boolean isHeartbeatDue) {
     boolean isLast = mustEnd();
     FeedReader.Page rest = page.withoutChanges();
     boolean isBehind = page.more() || page.delayed() != null;
-    if (page.changes().isEmpty() && !isDue && !isLast && isBehind == wasBehind) {
+    if (page.changes().isEmpty() && !isHeartbeatDue && !isLast && isBehind == wasBehind) {
       scheduleNextRead(rest);
       return;
     }
@@ -173,14 +173,14 @@ final class Subscription {
   private synchronized void scheduleNextRead(FeedReader.Page last) {
     isBusy = false;
     wasDelayed = last.delayed() != null;
-    areAllDue |= last.more();
+    areAllGroupsDue |= last.more();
     Duration next = Comparators.min(client.pageWait().orElse(heartbeatAt), heartbeatAt);
     timer =
         node.scheduler()
             .after(
                 wasDelayed ? RETRY_PAUSE : Comparators.max(Duration.ZERO, next.minus(elapsed())),
-                this::readAll);
-    stepSoon();
+                this::readAllGroups);
+    startReadIfDue();
   }
 
   private void fail(Throwable failure) {

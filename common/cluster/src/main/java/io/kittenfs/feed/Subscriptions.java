@@ -29,7 +29,7 @@ public final class Subscriptions {
   private final GroupFeeds feeds;
   private final WaitLimit places;
   private final HintPolls polls;
-  private final Subscription.Node node;
+  private final Subscription.NodeContext node;
   private final Set<Subscription> open = Collections.synchronizedSet(new LinkedHashSet<>());
 
   /** The number of waiting requests is limited by {@code places}. */
@@ -38,7 +38,7 @@ public final class Subscriptions {
     this.places = places;
     this.polls = new HintPolls(feeds, scheduler);
     this.node =
-        new Subscription.Node(
+        new Subscription.NodeContext(
             scheduler,
             new ThreadShare(scheduler.threads("changes"), PAGE_THREADS),
             polls::isStopped);
@@ -75,9 +75,9 @@ public final class Subscriptions {
    * Counts one more request against the limit on waiting requests, with {@link WaitLimit#tryEnter}.
    * Throws UNAVAILABLE if the limit is reached.
    */
-  public WaitLimit.Place enter(int memory, boolean isAnonymous) {
+  public WaitLimit.Place enter(int memoryUnits, boolean isAnonymous) {
     return places
-        .tryEnter(memory, isAnonymous)
+        .tryEnter(memoryUnits, isAnonymous)
         .orElseThrow(
             () ->
                 new KittenException(
@@ -97,7 +97,7 @@ public final class Subscriptions {
     if (client.pageWait().filter(Duration::isZero).isEmpty()) {
       polls.start();
     }
-    subscription.readAll();
+    subscription.readAllGroups();
     Future<?> unused = interrupted.thenRun(subscription::interrupt);
     return subscription
         .ended()
@@ -111,6 +111,6 @@ public final class Subscriptions {
   /** Makes the next page of each request its last one. */
   public void stop() {
     polls.stop();
-    List.copyOf(open).forEach(Subscription::readAll);
+    List.copyOf(open).forEach(Subscription::readAllGroups);
   }
 }

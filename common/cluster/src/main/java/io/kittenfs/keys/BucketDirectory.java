@@ -52,7 +52,7 @@ public record BucketDirectory(
   private static final int MAX_UPLOADS_LISTED_SINGLY = 8;
 
   /** Why a bucket cannot be deleted. */
-  public enum Obstacle {
+  public enum DeletionObstacle {
     NOT_EMPTY("The bucket has objects. Delete them first."),
     HAS_VERSIONS(
         "The bucket has old versions or delete markers." + Remedies.removeOldVersions("BUCKET")),
@@ -63,7 +63,7 @@ public record BucketDirectory(
 
     private final String message;
 
-    Obstacle(String message) {
+    DeletionObstacle(String message) {
       this.message = message;
     }
 
@@ -88,15 +88,17 @@ public record BucketDirectory(
    * existing if that bucket exists.
    */
   public boolean exists(String name) {
-    return PastBucket.namedIn(name + "/").filter(past -> existsLiterally(past.bucket())).isPresent()
-        || existsLiterally(name);
+    return PastBucket.namedIn(name + "/")
+            .filter(past -> existsAsOrdinaryBucket(past.bucket()))
+            .isPresent()
+        || existsAsOrdinaryBucket(name);
   }
 
   /**
    * Whether a bucket of exactly this name exists. The name is never interpreted as a view of
    * another bucket at a past time.
    */
-  public boolean existsLiterally(String name) {
+  public boolean existsAsOrdinaryBucket(String name) {
     return flagged.contains(name)
         || !settings(name).equals(BucketSettings.NONE)
         || keys.head(creationMarkerKey(name)).isPresent()
@@ -108,13 +110,13 @@ public record BucketDirectory(
    * explicitly deleted. This can be true of a bucket that no longer exists: a bucket that was never
    * explicitly created vanishes with its last object, and no deletion of the bucket is recorded.
    */
-  public boolean hasOpenHistory(String name) {
+  public boolean hasUndoDataWithoutBucketDeletion(String name) {
     return !rules.get().deletions().containsKey(name)
         && keys.hasAny(ListScope.of(name + "/").ofDeleted());
   }
 
   private static Key creationMarkerKey(String name) {
-    return Key.of(InternalKeys.BUCKETS + name);
+    return Key.of(InternalKeys.BUCKET_MARKER_PREFIX + name);
   }
 
   private boolean isEmpty(String name) {
@@ -144,8 +146,8 @@ public record BucketDirectory(
    * Deletes the parts of each upload before the upload itself, so that the abort can be repeated
    * after a failure.
    */
-  private void abortUploads(Iterator<Key> all) {
-    Iterators.partition(all, ClusterKeys.KEYS_PER_BATCH)
+  private void abortUploads(Iterator<Key> uploadKeys) {
+    Iterators.partition(uploadKeys, ClusterKeys.KEYS_PER_BATCH)
         .forEachRemaining(
             uploads -> {
               Set<String> folders =
@@ -164,9 +166,9 @@ public record BucketDirectory(
             });
   }
 
-  private void deleteAll(Stream<Key> all) {
+  private void deleteAll(Stream<Key> keysToDelete) {
     Iterators.partition(
-            all.map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true)).iterator(),
+            keysToDelete.map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true)).iterator(),
             ClusterKeys.KEYS_PER_BATCH)
         .forEachRemaining(calls -> keys.runAll(calls).forEach(KeyOutcome::orThrow));
   }
@@ -174,14 +176,14 @@ public record BucketDirectory(
   /**
    * The first buckets after a name, each with the time of its creation.
    *
-   * @param allowed the prefixes of a token; empty for all keys
+   * @param allowedPrefixes the prefixes of a token; empty for all keys
    * @param prefix the start of the buckets' names
    */
   public NavigableMap<String, Instant> list(
-      List<String> allowed, String prefix, String after, int count) throws IOException {
+      List<String> allowedPrefixes, String prefix, String afterName, int count) throws IOException {
     NavigableSet<String> declared = new TreeSet<>(rules.get().buckets().navigableKeySet());
     declared.addAll(flagged);
-    return new BucketNames(keys, declared).list(allowed, prefix, after, count);
+    return new BucketNames(keys, declared).list(allowedPrefixes, prefix, afterName, count);
   }
 
   /**
@@ -190,12 +192,16 @@ public record BucketDirectory(
    * statements hide.
    */
   public NavigableMap<String, Instant> list(
-      List<String> allowed, Predicate<String> isShown, String prefix, String after, int count)
+      List<String> allowedPrefixes,
+      Predicate<String> isShown,
+      String prefix,
+      String afterName,
+      int count)
       throws IOException {
     NavigableMap<String, Instant> shown = new TreeMap<>();
-    for (String from = after; ; ) {
-      int wanted = from.equals(after) ? count : Math.max(count, ClusterKeys.KEYS_PER_BATCH);
-      NavigableMap<String, Instant> page = list(allowed, prefix, from, wanted);
+    for (String from = afterName; ; ) {
+      int wanted = from.equals(afterName) ? count : Math.max(count, ClusterKeys.KEYS_PER_BATCH);
+      NavigableMap<String, Instant> page = list(allowedPrefixes, prefix, from, wanted);
       page.entrySet().stream()
           .filter(it -> isShown.test(it.getKey()))
           .limit(count - shown.size())
@@ -227,9 +233,9 @@ public record BucketDirectory(
    *     the client needs no token
    * @throws KittenException FORBIDDEN if the token may not remove those settings
    */
-  public Optional<Obstacle> delete(String name, Optional<Credential> token) {
+  public Optional<DeletionObstacle> delete(String name, Optional<Credential> token) {
     if (!isEmpty(name)) {
-      return Optional.of(Obstacle.NOT_EMPTY);
+      return Optional.of(DeletionObstacle.NOT_EMPTY);
     }
     if (settings(name).versioning() != Versioning.OFF
         && new VersionListing(
@@ -240,10 +246,10 @@ public record BucketDirectory(
                 1)
             .next()
             .isPresent()) {
-      return Optional.of(Obstacle.HAS_VERSIONS);
+      return Optional.of(DeletionObstacle.HAS_VERSIONS);
     }
     if (flagged.contains(name)) {
-      return Optional.of(Obstacle.FLAGGED);
+      return Optional.of(DeletionObstacle.FLAGGED);
     }
     boolean holds = token.filter(it -> !it.mayDestroy()).isPresent();
     BucketSettings settings = settings(name);
@@ -258,7 +264,7 @@ public record BucketDirectory(
     ListScope scope = ListScope.of(name + "/");
     Iterator<Key> uploads = uploadsOf(scope);
     if (holds && uploads.hasNext()) {
-      return Optional.of(Obstacle.HAS_UPLOADS);
+      return Optional.of(DeletionObstacle.HAS_UPLOADS);
     }
     // The uploads and settings are removed first, so that a later bucket of this name never
     // inherits them.
@@ -266,7 +272,7 @@ public record BucketDirectory(
     boolean leavesHistory = keys.hasAny(scope.ofDeleted());
     if (hasSettings || leavesHistory) {
       changes.apply(
-          SettingsChange.removing(name, settings).leavingHistory(leavesHistory).by(token));
+          SettingsChange.removing(name, settings).leavingHistory(leavesHistory).requestedBy(token));
     }
     keys.delete(
         creationMarkerKey(name),

@@ -28,7 +28,7 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
    *
    * @param count how many of them are needed, from the first on
    */
-  private record Range(String prefix, String after, int count) {
+  private record NameRange(String prefix, String after, int count) {
 
     boolean has(String name) {
       return name.startsWith(prefix) && name.compareTo(after) > 0;
@@ -40,19 +40,21 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
      */
     Optional<Key> startIn(String place) {
       String start = place + after;
-      return after.isEmpty() || !Key.fits(start) ? Optional.empty() : Optional.of(Key.of(start));
+      return after.isEmpty() || !Key.isWithinMaxLength(start)
+          ? Optional.empty()
+          : Optional.of(Key.of(start));
     }
   }
 
   /**
    * Returns up to {@code count} buckets whose names start with {@code prefix} and sort after {@code
-   * after}, each with its creation time. Implements {@link BucketDirectory#list}.
+   * afterName}, each with its creation time. Implements {@link BucketDirectory#list}.
    */
-  NavigableMap<String, Instant> list(List<String> allowed, String prefix, String after, int count)
-      throws IOException {
+  NavigableMap<String, Instant> list(
+      List<String> allowedPrefixes, String prefix, String afterName, int count) throws IOException {
     NavigableMap<String, Instant> dates = new TreeMap<>();
-    for (String start : allowed.isEmpty() ? List.of("") : allowed) {
-      addAllowed(start, new Range(prefix, after, count), dates);
+    for (String start : allowedPrefixes.isEmpty() ? List.of("") : allowedPrefixes) {
+      addAllowed(start, new NameRange(prefix, afterName, count), dates);
     }
     while (dates.size() > count) {
       dates.pollLastEntry();
@@ -61,46 +63,49 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
   }
 
   /**
-   * Adds the buckets of the range that one of a token's prefixes, {@code start}, gives access to.
+   * Adds the buckets of the range that one of a token's prefixes, {@code allowedPrefix}, gives
+   * access to.
    */
-  private void addAllowed(String start, Range range, Map<String, Instant> dates)
+  private void addAllowed(String allowedPrefix, NameRange range, Map<String, Instant> creationTimes)
       throws IOException {
-    int slash = start.indexOf('/');
+    int slash = allowedPrefix.indexOf('/');
     if (slash >= 0) {
-      addOne(start.substring(0, slash), range, dates);
-    } else if (start.startsWith(range.prefix())) {
-      addAll(new Range(start, range.after(), range.count()), dates);
-    } else if (range.prefix().startsWith(start)) {
-      addAll(range, dates);
+      addOne(allowedPrefix.substring(0, slash), range, creationTimes);
+    } else if (allowedPrefix.startsWith(range.prefix())) {
+      addAll(new NameRange(allowedPrefix, range.after(), range.count()), creationTimes);
+    } else if (range.prefix().startsWith(allowedPrefix)) {
+      addAll(range, creationTimes);
     }
   }
 
-  private void addOne(String name, Range range, Map<String, Instant> dates) throws IOException {
+  private void addOne(String name, NameRange range, Map<String, Instant> creationTimes)
+      throws IOException {
     if (range.has(name) && BucketName.isValid(name)) {
       // The key that marks the bucket as created is listed instead of read, because a listing
       // returns its time in milliseconds, and a read only in seconds.
-      Key mark = Key.of(InternalKeys.BUCKETS + name);
+      Key mark = Key.of(InternalKeys.BUCKET_MARKER_PREFIX + name);
       Optional<ListedKey> first = keys.list(ListScope.of(mark.text()), Optional.empty(), 1).next();
       if (first.isPresent() && first.get().key().equals(mark)) {
-        dates.put(name, first.get().entry().modifiedAt());
+        creationTimes.put(name, first.get().entry().modifiedAt());
       } else if (declared.contains(name) || keys.hasAny(ListScope.of(name + "/"))) {
-        dates.put(name, BucketDirectory.UNKNOWN_CREATION_TIME);
+        creationTimes.put(name, BucketDirectory.UNKNOWN_CREATION_TIME);
       }
     }
   }
 
-  private void addAll(Range range, Map<String, Instant> dates) throws IOException {
-    if (range.prefix().contains("/") || !Key.fits(InternalKeys.BUCKETS + range.prefix())) {
+  private void addAll(NameRange range, Map<String, Instant> creationTimes) throws IOException {
+    if (range.prefix().contains("/")
+        || !Key.isWithinMaxLength(InternalKeys.BUCKET_MARKER_PREFIX + range.prefix())) {
       return;
     }
     declared.tailSet(range.after(), false).stream()
         .filter(range::has)
         .filter(BucketName::isValid)
         .limit(range.count())
-        .forEach(name -> dates.putIfAbsent(name, BucketDirectory.UNKNOWN_CREATION_TIME));
-    withObjects(range)
-        .forEach(name -> dates.putIfAbsent(name, BucketDirectory.UNKNOWN_CREATION_TIME));
-    String place = InternalKeys.BUCKETS;
+        .forEach(name -> creationTimes.putIfAbsent(name, BucketDirectory.UNKNOWN_CREATION_TIME));
+    bucketsWithObjects(range)
+        .forEach(name -> creationTimes.putIfAbsent(name, BucketDirectory.UNKNOWN_CREATION_TIME));
+    String place = InternalKeys.BUCKET_MARKER_PREFIX;
     KeyListing created =
         keys.list(ListScope.of(place + range.prefix()), range.startIn(place), range.count());
     for (int count = 0; count < range.count(); ) {
@@ -110,7 +115,7 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
       }
       String name = mark.get().key().text().substring(place.length());
       if (range.has(name)) {
-        dates.put(name, mark.get().entry().modifiedAt());
+        creationTimes.put(name, mark.get().entry().modifiedAt());
         count++;
       }
     }
@@ -120,7 +125,7 @@ record BucketNames(ClusterKeys keys, NavigableSet<String> declared) {
    * Returns the names of the first {@code count} buckets in the range that contain objects, and
    * possibly a few more, in any order.
    */
-  private List<String> withObjects(Range range) {
+  private List<String> bucketsWithObjects(NameRange range) {
     List<String> names = new ArrayList<>();
     // One extra entry, because the listing starts with the folder of the previous page's last
     // bucket.

@@ -69,17 +69,17 @@ public record ChangeOptions(
   }
 
   /** These options with another author. */
-  public ChangeOptions by(String other) {
-    return new ChangeOptions(condition, idempotencyKey, holds, other, event);
+  public ChangeOptions by(String newAuthor) {
+    return new ChangeOptions(condition, idempotencyKey, holds, newAuthor, event);
   }
 
   /** These options with another condition. */
-  public ChangeOptions when(Precondition other) {
-    return new ChangeOptions(other, idempotencyKey, holds, author, event);
+  public ChangeOptions when(Precondition newCondition) {
+    return new ChangeOptions(newCondition, idempotencyKey, holds, author, event);
   }
 
   /** These options with another type of event. */
-  public ChangeOptions as(EventType other) {
-    return new ChangeOptions(condition, idempotencyKey, holds, author, other);
+  public ChangeOptions as(EventType newEvent) {
+    return new ChangeOptions(condition, idempotencyKey, holds, author, newEvent);
   }
 }

@@ -34,18 +34,18 @@ public interface ClusterKeys extends KeyOperations {
    *
    * @param after the listing starts after this key; if it is a common prefix, after all keys with
    *     that prefix
-   * @param atMost roughly how many keys are wanted, so that no more are fetched
+   * @param sizeHint roughly how many keys are wanted, so that no more are fetched
    */
-  KeyListing list(ListScope scope, Optional<Key> after, int atMost);
+  KeyListing list(ListScope scope, Optional<Key> after, int sizeHint);
 
   /**
    * The usage of buckets, added up from the counters of all groups. Slots whose group does not
    * answer within five seconds are missing from the page.
    *
-   * @param from the first name that is wanted
+   * @param firstBucket the first name that is wanted
    * @param limit how many buckets each group names at most
    */
-  UsagePage usage(String from, int limit);
+  UsagePage usage(String firstBucket, int limit);
 
   /**
    * Returns the gaps in the history of the keys with a prefix, that is, where past values are no

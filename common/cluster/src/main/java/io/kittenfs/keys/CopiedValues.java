@@ -18,7 +18,7 @@ public final class CopiedValues extends ReplayableBody {
   private final KeyOperations keys;
   private final List<Source> sources = new ArrayList<>();
   private long length;
-  private Optional<ValueSource> copied = Optional.empty();
+  private Optional<ValueSource> origin = Optional.empty();
   private ReadSource source = ReadSource.CURRENT;
 
   private record Source(Key key, ReadOptions options) {}
@@ -34,8 +34,8 @@ public final class CopiedValues extends ReplayableBody {
   }
 
   /** Sets which version of their keys is read for the values that are added from now on. */
-  public CopiedValues from(ReadSource which) {
-    source = which;
+  public CopiedValues readingFrom(ReadSource readSource) {
+    source = readSource;
     return this;
   }
 
@@ -44,7 +44,7 @@ public final class CopiedValues extends ReplayableBody {
    * not receive them.
    */
   public CopiedValues add(Key key, ValueInfo value) {
-    return add(key, value.etag(), value.size()).from(key, value, 0);
+    return add(key, value.etag(), value.size()).rememberOrigin(key, value, 0);
   }
 
   /**
@@ -53,11 +53,11 @@ public final class CopiedValues extends ReplayableBody {
    */
   public CopiedValues add(Key key, ValueInfo value, ByteRange.Part part) {
     return add(key, value.etag(), ReadOptions.NONE.withRange(part), part.length())
-        .from(key, value, part.first());
+        .rememberOrigin(key, value, part.first());
   }
 
-  private CopiedValues from(Key key, ValueInfo value, long offset) {
-    copied =
+  private CopiedValues rememberOrigin(Key key, ValueInfo value, long offset) {
+    origin =
         value
             .digest()
             .filter(any -> sources.size() == 1 && length > SMALL_BYTES)
@@ -67,7 +67,7 @@ public final class CopiedValues extends ReplayableBody {
 
   @Override
   public Optional<ValueSource> source() {
-    return copied.filter(any -> sources.size() == 1);
+    return origin.filter(any -> sources.size() == 1);
   }
 
   private CopiedValues add(Key key, String etag, ReadOptions options, long bytes) {

@@ -43,7 +43,7 @@ public record DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
    */
   public static DigestClaims of(Exchange exchange) {
     for (String trailer : exchange.headers("Trailer")) {
-      if (HEADER_NAMES.stream().anyMatch(it -> contains(trailer, it))) {
+      if (HEADER_NAMES.stream().anyMatch(it -> containsIgnoringCase(trailer, it))) {
         throw invalid(
             "Digests in trailers are not supported. Send them as header fields; nothing was"
                 + " stored.");
@@ -65,7 +65,7 @@ public record DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
         digest.map(it -> List.of(new Claim(ValueHeaders.DIGEST, "SHA-256", it))).orElse(List.of()));
   }
 
-  private static boolean contains(String text, String name) {
+  private static boolean containsIgnoringCase(String text, String name) {
     return text.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT));
   }
 

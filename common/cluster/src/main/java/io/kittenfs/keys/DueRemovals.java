@@ -40,16 +40,16 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
    *
    * @param value null for a delete marker
    */
-  public record Due(KeyCall call, ListingEntry value) {}
+  public record DueRemoval(KeyCall call, ListingEntry value) {}
 
   /** Steps through a listing, one entry at a time. Used by one thread. */
   @FunctionalInterface
-  public interface Steps {
+  public interface RemovalScan {
     /**
      * Reads the next entry and adds the removals that are due for it. Returns false at the end of
      * the listing.
      */
-    boolean addNext(List<Due> due) throws IOException;
+    boolean addNext(List<DueRemoval> due) throws IOException;
   }
 
   /** Whether a rule removes anything but uploads, which expire by themselves. */
@@ -60,18 +60,18 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   /** Counts what is due, and removes nothing. */
   public DueTotals count() throws IOException {
     LongSummaryStatistics objects =
-        rule.deletesKeys() ? sizes(ofKeys()) : new LongSummaryStatistics();
+        rule.deletesKeys() ? sizes(scanCurrentValues()) : new LongSummaryStatistics();
     LongSummaryStatistics old =
-        rule.noncurrentDays() > 0 ? sizes(ofVersions()) : new LongSummaryStatistics();
+        rule.noncurrentDays() > 0 ? sizes(scanOldVersions()) : new LongSummaryStatistics();
     return new DueTotals(objects.getCount(), objects.getSum(), old.getCount(), old.getSum());
   }
 
-  private static LongSummaryStatistics sizes(Steps steps) throws IOException {
+  private static LongSummaryStatistics sizes(RemovalScan scan) throws IOException {
     LongSummaryStatistics sizes = new LongSummaryStatistics();
-    List<Due> due = new ArrayList<>();
-    while (steps.addNext(due)) {
+    List<DueRemoval> due = new ArrayList<>();
+    while (scan.addNext(due)) {
       due.stream()
-          .map(Due::value)
+          .map(DueRemoval::value)
           .filter(Objects::nonNull)
           .forEach(value -> sizes.accept(value.size()));
       due.clear();
@@ -80,19 +80,21 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   }
 
   /** The deletions of current values that are due. */
-  public Steps ofKeys() {
+  public RemovalScan scanCurrentValues() {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
-    List<Due> oldEnough = new ArrayList<>();
+    List<DueRemoval> oldEnough = new ArrayList<>();
     return due -> {
       Optional<ListedKey> key = listing.next();
       if (key.isPresent()) {
         ListingEntry value = key.get().entry();
-        if (!now.isBefore(rule.dueFor(value.modifiedAt())) && rule.fits(value.size())) {
+        if (!now.isBefore(rule.expiryOfValue(value.modifiedAt()))
+            && rule.appliesToSize(value.size())) {
           // The condition spares a key that is stored again meanwhile.
           ChangeOptions unchanged =
               ChangeOptions.BY_LIFECYCLE_RULE.when(Precondition.matching(value.etag()));
-          oldEnough.add(new Due(new KeyCall.Delete(key.get().key(), unchanged, false), value));
+          oldEnough.add(
+              new DueRemoval(new KeyCall.Delete(key.get().key(), unchanged, false), value));
         }
       }
       if (rule.tags().isEmpty()
@@ -109,7 +111,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
    * Returns the candidates that have the tags of the rule. A listing does not include tags, so this
    * reads them, for all candidates in one batch.
    */
-  private List<Due> withTags(List<Due> candidates) {
+  private List<DueRemoval> withTags(List<DueRemoval> candidates) {
     if (rule.tags().isEmpty() || candidates.isEmpty()) {
       return candidates;
     }
@@ -129,15 +131,15 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   /**
    * Whether a value has the tags that a rule asks for.
    *
-   * @param stored the value's tags, as a query string
+   * @param encodedTags the value's tags, as a query string
    */
-  public static boolean hasTags(LifecycleRule rule, Optional<String> stored) {
+  public static boolean hasTags(LifecycleRule rule, Optional<String> encodedTags) {
     if (rule.tags().isEmpty()) {
       return true;
     }
     Map<String, String> tags = new HashMap<>();
     try {
-      new Query(stored.orElse("")).forEach(tags::put);
+      new Query(encodedTags.orElse("")).forEach(tags::put);
     } catch (KittenException e) {
       // A client of /kv has stored something else in that field.
       return false;
@@ -146,8 +148,8 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   }
 
   /** The permanent removals of old versions and delete markers that are due. */
-  public Steps ofVersions() {
-    return new OldVersions(
+  public RemovalScan scanOldVersions() {
+    return new OldVersionScan(
         new VersionListing(
                 keys,
                 ListScope.of(rule.prefix())
@@ -158,11 +160,11 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
                 .iterator());
   }
 
-  private final class OldVersions implements Steps {
+  private final class OldVersionScan implements RemovalScan {
     private final PeekingIterator<VersionListing.Item> entries;
 
     /** The previous entry, if it belongs to the same key as the next entry. */
-    private Optional<VersionEntry> newer = Optional.empty();
+    private Optional<VersionEntry> newerEntryOfKey = Optional.empty();
 
     /**
      * The delete marker that is the newest entry of the current key, as long as all versions below
@@ -172,31 +174,31 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
 
     private int olderVersionCount;
 
-    OldVersions(Iterator<VersionListing.Item> all) {
+    OldVersionScan(Iterator<VersionListing.Item> all) {
       this.entries = Iterators.peekingIterator(all);
     }
 
     @Override
-    public boolean addNext(List<Due> due) {
+    public boolean addNext(List<DueRemoval> due) {
       if (!entries.hasNext()) {
         return false;
       }
       VersionListing.Item item = entries.next();
       VersionEntry entry = item.entry().orElseThrow();
-      if (newer.isEmpty()) {
+      if (newerEntryOfKey.isEmpty()) {
         marker = Optional.of(entry).filter(top -> top.kind() == VersionEntry.Kind.MARKER);
         olderVersionCount = 0;
       } else if (++olderVersionCount > rule.newerVersions()
-          && isDue(entry, newer.get())
+          && isDue(entry, newerEntryOfKey.get())
           && isSelected(item)) {
         due.add(removal(entry));
       } else {
         marker = Optional.empty();
       }
-      newer =
+      newerEntryOfKey =
           Optional.of(entry)
               .filter(any -> entries.hasNext() && entries.peek().name().equals(entry.key()));
-      if (newer.isEmpty()) {
+      if (newerEntryOfKey.isEmpty()) {
         marker.filter(this::isExpired).ifPresent(alone -> due.add(removal(alone)));
       }
       return true;
@@ -204,9 +206,9 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
 
     private boolean isSelected(VersionListing.Item item) {
       ListingEntry value = item.entry().orElseThrow().value();
-      return !rule.selectsValues()
+      return !rule.filtersByTagsOrSize()
           || (value != null
-              && rule.fits(value.size())
+              && rule.appliesToSize(value.size())
               && hasTags(
                   rule, item.details().map(it -> it.fields().get(RepresentationFields.TAGS))));
     }
@@ -215,7 +217,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       // A marker does not record when it was replaced.
       Instant ended = old.kind() == VersionEntry.Kind.MARKER ? successor.storedAt() : old.endedAt();
       return rule.noncurrentDays() > 0
-          && !now.isBefore(rule.dueForOld(ended))
+          && !now.isBefore(rule.expiryOfOldVersion(ended))
           // The owner of the key enforces object locks and holds, with a clock that errs towards
           // keeping a version. Checking them here only saves calls that the owner would refuse.
           && !ListedKey.lockOf(old).isHeld()
@@ -227,15 +229,15 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
      * Whether the rule removes a delete marker that has no versions left below it. As in AWS S3, a
      * rule that deletes keys also removes such markers.
      */
-    private boolean isExpired(VersionEntry alone) {
+    private boolean isExpired(VersionEntry loneDeleteMarker) {
       return rule.expiredMarkers()
           || (rule.deletesKeys()
-              && !rule.selectsValues()
-              && !now.isBefore(rule.dueFor(alone.storedAt())));
+              && !rule.filtersByTagsOrSize()
+              && !now.isBefore(rule.expiryOfValue(loneDeleteMarker.storedAt())));
     }
 
-    private Due removal(VersionEntry entry) {
-      return new Due(
+    private DueRemoval removal(VersionEntry entry) {
+      return new DueRemoval(
           new KeyCall.Delete(
               Key.of(entry.key()),
               ChangeOptions.BY_LIFECYCLE_RULE,

@@ -33,10 +33,11 @@ import java.util.function.Supplier;
 public record FolderPlans(FolderLists lists) {
 
   /** Deletes the keys that were stored since a time. */
-  public Iterator<FolderStep> delete(Instant since) {
+  public Iterator<FolderStep> delete(Instant storedSince) {
     return Iterators.transform(
         Iterators.filter(
-            lists.values(ListScope.Kind.PRESENT), value -> !value.modifiedAt().isBefore(since)),
+            lists.values(ListScope.Kind.PRESENT),
+            value -> !value.modifiedAt().isBefore(storedSince)),
         value ->
             new FolderStep(
                 value.key(),
@@ -60,31 +61,31 @@ public record FolderPlans(FolderLists lists) {
 
   /**
    * Adds a note to the steps whose key has a held value that is older than an entry matching {@code
-   * isAbove}.
+   * isReferenceEntry}.
    */
   private Iterator<FolderStep> addNoteIfOlderValueHeld(
-      Iterator<FolderStep> plan, Note note, Predicate<VersionEntry> isAbove) {
+      Iterator<FolderStep> plan, Note note, Predicate<VersionEntry> isReferenceEntry) {
     PeekingIterator<VersionEntry> entries =
         Iterators.peekingIterator(lists.history(ListScope.Kind.FORMER));
     return Iterators.transform(
         plan,
         step ->
-            step.changes()
+            step.changesKey()
                     && step.note() == Note.NONE
-                    && hasOlderHeldValue(entries, Key.of(step.key()), isAbove)
+                    && hasOlderHeldValue(entries, Key.of(step.key()), isReferenceEntry)
                 ? step.withNote(note)
                 : step);
   }
 
   private static boolean hasOlderHeldValue(
-      PeekingIterator<VersionEntry> entries, Key key, Predicate<VersionEntry> isAbove) {
+      PeekingIterator<VersionEntry> entries, Key key, Predicate<VersionEntry> isReferenceEntry) {
     boolean isBelow = false;
-    while (skipsTo(entries, key)) {
+    while (advanceToKey(entries, key)) {
       VersionEntry entry = entries.next();
       if (isBelow && entry.kind() == VersionEntry.Kind.UNDO && entry.held()) {
         return true;
       }
-      isBelow |= isAbove.test(entry);
+      isBelow |= isReferenceEntry.test(entry);
     }
     return false;
   }
@@ -147,13 +148,13 @@ public record FolderPlans(FolderLists lists) {
 
   /** Plans to apply the bucket's default object lock to each current value that lacks it. */
   public Iterator<FolderStep> applyDefaultLock(LockRule rule, Instant now) {
-    ObjectLock lock = rule.lockUntil(now.plus(rule.length()));
+    ObjectLock lock = rule.lockUntil(now.plus(rule.defaultRetention()));
     return Iterators.transform(
         Iterators.filter(
             lists.history(ListScope.Kind.VERSIONS),
             entry -> ListedKey.isUnprotected(entry, rule, now)),
         entry ->
-            ListedKey.lockOf(entry).governsBeyond(lock)
+            ListedKey.lockOf(entry).governanceOutlastsComplianceOf(lock)
                 ? FolderStep.leavingUnchanged(entry.key(), Note.LOCKED)
                 : FolderStep.changing(entry.key(), Action.LOCK, null, null, size(entry)));
   }
@@ -162,14 +163,14 @@ public record FolderPlans(FolderLists lists) {
    * Permanently removes the values that were stored since a time: all of them, or only the held
    * ones. Marks the keys for which a lock forbids the removal.
    */
-  public Iterator<FolderStep> destroy(boolean isOnlyHeld, Instant since, Instant now) {
+  public Iterator<FolderStep> destroy(boolean isOnlyHeld, Instant storedSince, Instant now) {
     PeekingIterator<VersionEntry> entries =
         Iterators.peekingIterator(
             Iterators.filter(
                 lists.history(isOnlyHeld ? ListScope.Kind.FORMER : ListScope.Kind.HISTORY),
                 entry ->
                     (!isOnlyHeld || (entry.kind() == VersionEntry.Kind.UNDO && entry.held()))
-                        && !storedAt(entry).isBefore(since)));
+                        && !storedAt(entry).isBefore(storedSince)));
     return iterate(
         () -> {
           if (!entries.hasNext()) {
@@ -190,7 +191,7 @@ public record FolderPlans(FolderLists lists) {
                   isOnlyHeld ? Action.DESTROY_HELD : Action.DESTROY,
                   isPresent ? newest.value().etag() : null,
                   newest.version(),
-                  since,
+                  storedSince,
                   bytes,
                   hasLock ? Note.LOCKED : Note.NONE,
                   Note.NONE));
@@ -219,11 +220,11 @@ public record FolderPlans(FolderLists lists) {
     Instant time = undo.time().get();
     PeekingIterator<VersionEntry> then = Iterators.peekingIterator(lists.at(time));
     return Iterators.concat(
-        restore(time, newer -> Optional.empty()), undoLast(undo, key -> !skipsTo(then, key)));
+        restore(time, newer -> Optional.empty()), undoLast(undo, key -> !advanceToKey(then, key)));
   }
 
   /** Skips the entries before a key, and returns whether the next entry belongs to that key. */
-  private static boolean skipsTo(PeekingIterator<VersionEntry> entries, Key key) {
+  private static boolean advanceToKey(PeekingIterator<VersionEntry> entries, Key key) {
     while (entries.hasNext() && Key.of(entries.peek().key()).compareTo(key) < 0) {
       entries.next();
     }
@@ -247,7 +248,7 @@ public record FolderPlans(FolderLists lists) {
               && Key.of(present.peek().key()).compareTo(Key.of(kept.key())) < 0) {
             present.next();
           }
-          Optional<ListingEntry> now = take(present, kept.key());
+          Optional<ListingEntry> now = takeIfNextHasKey(present, kept.key());
           return now.isPresent() && !FolderUndo.isOlder(kept, now.get())
               ? FolderStep.leavingUnchanged(kept.key(), Note.NOT_OLDER)
               : FolderStep.restoring(kept, null, now);
@@ -271,7 +272,7 @@ public record FolderPlans(FolderLists lists) {
   }
 
   private Iterator<FolderStep> restore(
-      Instant time, Function<ListingEntry, Optional<FolderStep>> ofNewer) {
+      Instant time, Function<ListingEntry, Optional<FolderStep>> stepForKeyCreatedLater) {
     PeekingIterator<VersionEntry> then = Iterators.peekingIterator(lists.at(time));
     PeekingIterator<ListingEntry> present =
         Iterators.peekingIterator(lists.values(ListScope.Kind.PRESENT));
@@ -283,9 +284,9 @@ public record FolderPlans(FolderLists lists) {
                     || (present.hasNext()
                         && Key.of(present.peek().key()).compareTo(Key.of(then.peek().key())) < 0);
             Key key = Key.of(isNewer ? present.peek().key() : then.peek().key());
-            Optional<ListingEntry> now = take(present, key.text());
+            Optional<ListingEntry> now = takeIfNextHasKey(present, key.text());
             Optional<FolderStep> step =
-                isNewer ? now.flatMap(ofNewer) : restoration(then.next(), now);
+                isNewer ? now.flatMap(stepForKeyCreatedLater) : restoration(then.next(), now);
             if (step.isPresent()
                 && !InternalKeys.isUploadOrWebhookKey(key)
                 && !InternalKeys.isMirrorState(key)) {
@@ -296,16 +297,19 @@ public record FolderPlans(FolderLists lists) {
         });
   }
 
-  private static Optional<FolderStep> restoration(VersionEntry then, Optional<ListingEntry> now) {
-    if (then.kind() == VersionEntry.Kind.LOST) {
-      return Optional.of(FolderStep.leavingUnchanged(then.key(), Note.LOST));
+  private static Optional<FolderStep> restoration(
+      VersionEntry pastVersion, Optional<ListingEntry> presentValue) {
+    if (pastVersion.kind() == VersionEntry.Kind.LOST) {
+      return Optional.of(FolderStep.leavingUnchanged(pastVersion.key(), Note.LOST));
     }
-    return then.latest()
+    return pastVersion.latest()
         ? Optional.empty()
-        : Optional.of(FolderStep.restoring(then.value(), then.version(), now));
+        : Optional.of(
+            FolderStep.restoring(pastVersion.value(), pastVersion.version(), presentValue));
   }
 
-  private static Optional<ListingEntry> take(PeekingIterator<ListingEntry> values, String key) {
+  private static Optional<ListingEntry> takeIfNextHasKey(
+      PeekingIterator<ListingEntry> values, String key) {
     return values.hasNext() && values.peek().key().equals(key)
         ? Optional.of(values.next())
         : Optional.empty();

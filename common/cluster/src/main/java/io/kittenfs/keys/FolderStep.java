@@ -95,7 +95,7 @@ public record FolderStep(
   }
 
   /** Whether this step is meant to change the key. */
-  public boolean changes() {
+  public boolean changesKey() {
     return action != Action.STAY;
   }
 
@@ -110,10 +110,10 @@ public record FolderStep(
     line.put(action == Action.RESTORE ? "undo" : "delete", key);
     switch (action) {
       case DELETE_AND_HOLD -> line.put(KvProtocol.HOLD_PARAMETER, true);
-      case DESTROY -> line.put(KvProtocol.FOREVER, true);
+      case DESTROY -> line.put(KvProtocol.DELETE_FOREVER_PARAMETER, true);
       case DESTROY_HELD -> line.put(KvProtocol.HELD_PARAMETER, true);
       case DESTROY_VERSION, RESTORE ->
-          Optional.ofNullable(version).ifPresent(id -> line.put(KvProtocol.VERSION, id));
+          Optional.ofNullable(version).ifPresent(id -> line.put(KvProtocol.VERSION_PARAMETER, id));
       case DELETE -> {}
       case STAY, LOCK -> throw new IllegalStateException("no line for " + action);
     }

@@ -41,5 +41,5 @@ public interface GroupFeeds {
    * With a negative index it returns at once. Throws a KittenException if the group does not
    * answer.
    */
-  ChangeHints hints(int group, long after);
+  ChangeHints hints(int group, long afterLogIndex);
 }

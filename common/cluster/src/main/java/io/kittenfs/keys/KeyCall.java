@@ -94,7 +94,7 @@ public sealed interface KeyCall {
      * require the value to be held. See {@link KeyOperations#delete}.
      */
     public Delete(Key key, ChangeOptions change, boolean forever) {
-      this(key, change, forever && !change.holds() ? Removal.FOREVER : Removal.PRESENT);
+      this(key, change, forever && !change.holds() ? Removal.FOREVER : Removal.OF_PRESENT_VALUE);
     }
 
     @Override

@@ -45,7 +45,8 @@ public interface KeyOperations {
    * Opens a known version, or a part of it, at the key's owner; empty if the key no longer has that
    * value.
    */
-  default Optional<Value> getAgain(Key key, ValueInfo version, Optional<ByteRange.Part> part) {
+  default Optional<Value> getSameVersion(
+      Key key, ValueInfo version, Optional<ByteRange.Part> part) {
     ReadOptions same =
         ReadOptions.NONE
             .withSource(ReadSource.Current.FROM_OWNER)

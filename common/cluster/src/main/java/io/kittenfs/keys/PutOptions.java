@@ -54,7 +54,7 @@ public record PutOptions(
   }
 
   /** These options with the SHA-256 that the value must have. */
-  public PutOptions withDigest(Optional<HashCode> other) {
-    return withDigests(DigestClaims.ofSha256(other));
+  public PutOptions withDigest(Optional<HashCode> sha256) {
+    return withDigests(DigestClaims.ofSha256(sha256));
   }
 }

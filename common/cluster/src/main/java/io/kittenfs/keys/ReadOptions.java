@@ -33,7 +33,7 @@ public record ReadOptions(
   public static final ReadOptions NONE = of(name -> List.of());
 
   /** The result of checking the conditions against a value. */
-  public enum Verdict {
+  public enum ConditionOutcome {
     /** Answer with the value. */
     SEND,
     /** The client already has the value: 304. */
@@ -78,20 +78,20 @@ public record ReadOptions(
   }
 
   /** Checks the conditions, in the order of RFC 9110, section 13.2.2. */
-  public Verdict check(ValueInfo present) {
+  public ConditionOutcome check(ValueInfo present) {
     Instant modified = present.modified();
     boolean failed =
         ifMatch.isPresent()
             ? !ifMatch.get().matchStrongly(present::matchesEtag)
             : ifUnmodifiedSince.filter(modified::isAfter).isPresent();
     if (failed) {
-      return Verdict.FAILED;
+      return ConditionOutcome.FAILED;
     }
     boolean known =
         ifNoneMatch.isPresent()
             ? ifNoneMatch.get().matchWeakly(present::matchesEtag)
             : ifModifiedSince.filter(since -> !modified.isAfter(since)).isPresent();
-    return known ? Verdict.NOT_MODIFIED : Verdict.SEND;
+    return known ? ConditionOutcome.NOT_MODIFIED : ConditionOutcome.SEND;
   }
 
   /**
@@ -112,11 +112,11 @@ public record ReadOptions(
     if (present.isMarker()) {
       return Optional.empty();
     }
-    Verdict verdict = check(present);
-    if (verdict == Verdict.NOT_MODIFIED) {
+    ConditionOutcome verdict = check(present);
+    if (verdict == ConditionOutcome.NOT_MODIFIED) {
       throw new NotModifiedException(present.validators());
     }
-    if (verdict == Verdict.FAILED) {
+    if (verdict == ConditionOutcome.FAILED) {
       throw new PreconditionFailedException(Optional.of(present.etag()));
     }
     ByteRange asked = rangeOf(present);

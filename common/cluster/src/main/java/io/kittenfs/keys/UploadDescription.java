@@ -28,7 +28,7 @@ public record UploadDescription(Key key, String target, Instant initiated) {
   public static Stream<UploadDescription> all(ClusterKeys keys) {
     Stream<ListedKey> uploads =
         keys.list(new ListScope(PartKey.PREFIX, "/"), Optional.empty(), Integer.MAX_VALUE).stream()
-            .filter(listed -> UploadName.idIn(listed.key()).isPresent());
+            .filter(listed -> UploadName.uploadIdIn(listed.key()).isPresent());
     return Streams.stream(Iterators.partition(uploads.iterator(), ClusterKeys.KEYS_PER_BATCH))
         .flatMap(
             step ->
@@ -51,11 +51,14 @@ public record UploadDescription(Key key, String target, Instant initiated) {
   /**
    * Reads the given uploads, and leaves out those that have ended.
    *
-   * @param initiated when each upload began, by the upload's own key
+   * @param startTimeByUploadKey when each upload began, by the upload's own key
    */
-  public static Stream<UploadDescription> read(ClusterKeys keys, Map<Key, Instant> initiated) {
+  public static Stream<UploadDescription> read(
+      ClusterKeys keys, Map<Key, Instant> startTimeByUploadKey) {
     List<KeyCall.Read> reads =
-        initiated.keySet().stream().map(key -> new KeyCall.Read(key, Key.MAX_BYTES)).toList();
+        startTimeByUploadKey.keySet().stream()
+            .map(key -> new KeyCall.Read(key, Key.MAX_BYTES))
+            .toList();
     return Streams.zip(
             reads.stream().map(KeyCall.Read::key),
             keys.runAll(reads).stream(),
@@ -68,7 +71,7 @@ public record UploadDescription(Key key, String target, Instant initiated) {
                             new UploadDescription(
                                 key,
                                 new String(target, StandardCharsets.UTF_8),
-                                initiated.get(key))))
+                                startTimeByUploadKey.get(key))))
         .flatMap(Optional::stream);
   }
 }

@@ -43,7 +43,7 @@ public record Value(
     try {
       return Channels.newInputStream(content).readNBytes(maxBytes);
     } catch (IOException e) {
-      throw unreadable(e);
+      throw readFailure(e);
     }
   }
 
@@ -53,10 +53,10 @@ public record Value(
    * @throws IOException only when the receiver fails
    */
   public void writeTo(OutputStream out) throws IOException {
-    writeTo(out, this::unreadable);
+    writeTo(out, this::readFailure);
   }
 
-  void writeTo(OutputStream out, Function<IOException, KittenException> unreadable)
+  void writeTo(OutputStream out, Function<IOException, KittenException> toReadFailure)
       throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, length() + 1));
     while (true) {
@@ -65,7 +65,7 @@ public record Value(
           return;
         }
       } catch (IOException e) {
-        throw unreadable.apply(e);
+        throw toReadFailure.apply(e);
       }
       out.write(buffer.array(), 0, buffer.position());
     }
@@ -74,12 +74,12 @@ public record Value(
   /**
    * Sends the content as the body of a response. Closes this value, now or when all is sent.
    *
-   * @param head sets the status and the header fields
+   * @param setStatusAndHeaders sets the status and the header fields
    */
-  public void sendTo(Exchange exchange, Runnable head) throws IOException {
+  public void sendTo(Exchange exchange, Runnable setStatusAndHeaders) throws IOException {
     boolean isHandedOver = false;
     try {
-      head.run();
+      setStatusAndHeaders.run();
       if (exchange.method().equals("HEAD")) {
         return;
       }
@@ -96,7 +96,7 @@ public record Value(
     }
   }
 
-  private KittenException unreadable(IOException cause) {
+  private KittenException readFailure(IOException cause) {
     return isRemote
         ? new KittenException(
             ErrorCode.UNAVAILABLE,

@@ -54,62 +54,62 @@ public final class ValueHeaders {
   private ValueHeaders() {}
 
   /** Writes the fields of a 304. */
-  public static void write(Validators value, BiConsumer<String, String> header) {
-    header.accept("ETag", value.etag());
-    value.md5().ifPresent(md5 -> header.accept(RepresentationFields.nameOfMd5(md5), md5));
-    header.accept("Last-Modified", Conditions.httpDate(value.modified()));
-    header.accept(
+  public static void write(Validators value, BiConsumer<String, String> setHeader) {
+    setHeader.accept("ETag", value.etag());
+    value.md5().ifPresent(md5 -> setHeader.accept(RepresentationFields.fieldNameForMd5(md5), md5));
+    setHeader.accept("Last-Modified", Conditions.httpDate(value.modified()));
+    setHeader.accept(
         RepresentationFields.CACHE_CONTROL, value.cacheControl().orElse(DEFAULT_CACHE_CONTROL));
     if (value.cacheControl().filter(DEFAULT_CACHE_CONTROL::equals).isPresent()) {
-      header.accept(STORED_HEADER, RepresentationFields.CACHE_CONTROL);
+      setHeader.accept(STORED_HEADER, RepresentationFields.CACHE_CONTROL);
     }
-    value.expires().ifPresent(end -> header.accept("Expires", Conditions.httpDate(end)));
-    value.s3Expires().ifPresent(text -> header.accept(RepresentationFields.S3_EXPIRES, text));
+    value.expires().ifPresent(end -> setHeader.accept("Expires", Conditions.httpDate(end)));
+    value.s3Expires().ifPresent(text -> setHeader.accept(RepresentationFields.S3_EXPIRES, text));
   }
 
   /**
    * Writes the fields of a 200 or, with a range, of a 206.
    *
-   * @param header sets a field, and replaces one of the same name
+   * @param setHeader sets a field, and replaces one of the same name
    */
   public static void write(
-      ValueInfo value, Optional<ByteRange.Part> range, BiConsumer<String, String> header) {
-    range.ifPresent(part -> header.accept("Content-Range", part.contentRange(value.size())));
-    writeStored(value, header);
-    header.accept("Accept-Ranges", "bytes");
-    header.accept("X-Content-Type-Options", "nosniff");
-    header.accept("Content-Security-Policy", SANDBOX_POLICY);
-    header.accept(
+      ValueInfo value, Optional<ByteRange.Part> range, BiConsumer<String, String> setHeader) {
+    range.ifPresent(part -> setHeader.accept("Content-Range", part.contentRange(value.size())));
+    writeStored(value, setHeader);
+    setHeader.accept("Accept-Ranges", "bytes");
+    setHeader.accept("X-Content-Type-Options", "nosniff");
+    setHeader.accept("Content-Security-Policy", SANDBOX_POLICY);
+    setHeader.accept(
         "Content-Length", Long.toString(range.isPresent() ? range.get().length() : value.size()));
   }
 
   /** Writes only the fields that {@link #info} reads. */
-  public static void describe(ValueInfo value, BiConsumer<String, String> header) {
-    writeStored(value, header);
-    header.accept("Content-Length", Long.toString(value.size()));
+  public static void describe(ValueInfo value, BiConsumer<String, String> setHeader) {
+    writeStored(value, setHeader);
+    setHeader.accept("Content-Length", Long.toString(value.size()));
   }
 
-  private static void writeStored(ValueInfo value, BiConsumer<String, String> header) {
-    write(value.validators(), header);
+  private static void writeStored(ValueInfo value, BiConsumer<String, String> setHeader) {
+    write(value.validators(), setHeader);
     value
         .fields()
         .values()
-        .forEach((name, text) -> header.accept(name, NON_LATIN1.replaceFrom(text, '?')));
-    value.digest().ifPresent(digest -> header.accept(DIGEST, Metadata.reprDigestOf(digest)));
-    value.version().ifPresent(version -> write(version, header));
+        .forEach((name, text) -> setHeader.accept(name, NON_LATIN1.replaceFrom(text, '?')));
+    value.digest().ifPresent(digest -> setHeader.accept(DIGEST, Metadata.reprDigestOf(digest)));
+    value.version().ifPresent(version -> write(version, setHeader));
   }
 
   /** Writes the fields that name a version. */
-  public static void write(VersionTag version, BiConsumer<String, String> header) {
-    header.accept(KvProtocol.VERSION_ID, version.id().text());
+  public static void write(VersionTag version, BiConsumer<String, String> setHeader) {
+    setHeader.accept(KvProtocol.VERSION_ID_HEADER, version.id().text());
     if (version.isMarker()) {
-      header.accept(KvProtocol.DELETE_MARKER_HEADER, "true");
+      setHeader.accept(KvProtocol.DELETE_MARKER_HEADER, "true");
     }
   }
 
   /** Reads the fields that name a version; empty if the response has none. */
   public static Optional<VersionTag> version(HttpFields response) {
-    return optional(response, KvProtocol.VERSION_ID)
+    return optional(response, KvProtocol.VERSION_ID_HEADER)
         .flatMap(VersionId::parse)
         .map(id -> new VersionTag(id, response.contains(KvProtocol.DELETE_MARKER_HEADER)));
   }
@@ -135,7 +135,7 @@ public final class ValueHeaders {
   public static ValueInfo info(HttpFields response) {
 
     Map<String, String> fields = new HashMap<>();
-    for (String name : RepresentationFields.NAMES) {
+    for (String name : RepresentationFields.STORED_FIELD_NAMES) {
       optional(response, name).ifPresent(text -> fields.put(name, text));
     }
     if (!response.contains(STORED_HEADER)) {
@@ -155,7 +155,7 @@ public final class ValueHeaders {
 
   /**
    * Reads the MD5 of the value from a response or, if there is none, the MD5 of its parts. The
-   * result matches {@link RepresentationFields#anyMd5}.
+   * result matches {@link RepresentationFields#md5OfValueOrParts}.
    */
   public static Optional<String> md5(HttpFields response) {
     return optional(response, RepresentationFields.MD5)

@@ -59,7 +59,7 @@ public record ValueInfo(
   public Validators validators() {
     return new Validators(
         etag,
-        fields.anyMd5(),
+        fields.md5OfValueOrParts(),
         modified,
         expires,
         Optional.ofNullable(fields.values().get(RepresentationFields.CACHE_CONTROL)),

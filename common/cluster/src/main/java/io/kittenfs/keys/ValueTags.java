@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param etag with its quotes
  * @param md5 the MD5 of the value or of its parts, if known; see {@link
- *     io.kittenfs.model.RepresentationFields#anyMd5}
+ *     io.kittenfs.model.RepresentationFields#md5OfValueOrParts}
  * @param version empty unless its bucket keeps versions
  */
 public record ValueTags(String etag, Optional<String> md5, Optional<VersionTag> version) {}

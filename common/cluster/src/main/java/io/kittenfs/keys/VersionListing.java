@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 public final class VersionListing {
   private final ClusterKeys keys;
   private final ListScope scope;
-  private final int atMost;
+  private final int sizeHint;
   private final Supplier<KeyListing> listing;
   private final Deque<Item> entries = new ArrayDeque<>();
 
   /** The scope of the current key's older entries, if some are still to be fetched. */
-  private Optional<ListScope> rest = Optional.empty();
+  private Optional<ListScope> remainingVersionsScope = Optional.empty();
 
   /**
    * An entry, or a prefix that stands for several keys.
@@ -41,26 +41,26 @@ public final class VersionListing {
    * @param scope one that {@linkplain ListScope#isOfHistory is of histories}
    * @param after only keys after this one, as in {@link ClusterKeys#list}
    * @param afterVersion also the entries of that key below this id
-   * @param atMost roughly how many entries are wanted
+   * @param sizeHint roughly how many entries are wanted
    */
   public VersionListing(
       ClusterKeys keys,
       ListScope scope,
       Optional<Key> after,
       Optional<VersionId> afterVersion,
-      int atMost) {
+      int sizeHint) {
     this.keys = keys;
     this.scope = scope;
-    this.atMost = atMost;
-    this.listing = Suppliers.memoize(() -> keys.list(scope, after, atMost));
-    this.rest =
+    this.sizeHint = sizeHint;
+    this.listing = Suppliers.memoize(() -> keys.list(scope, after, sizeHint));
+    this.remainingVersionsScope =
         after
             .filter(
                 key ->
                     key.text().startsWith(scope.prefix())
                         && scope.commonPrefixOf(key).isEmpty()
                         && scope.kind() != ListScope.Kind.AT)
-            .flatMap(key -> afterVersion.map(id -> scope.below(key, id.value())));
+            .flatMap(key -> afterVersion.map(id -> scope.ofKeyBeforeId(key, id.value())));
   }
 
   /** Lists all entries of a scope. */
@@ -74,10 +74,11 @@ public final class VersionListing {
    * @throws io.kittenfs.error.KittenException as {@link KeyListing#next}
    */
   public Optional<Item> next() {
-    if (entries.isEmpty() && rest.isPresent()) {
-      Optional<ListedKey> older = keys.list(rest.get(), Optional.empty(), atMost).next();
-      rest = Optional.empty();
-      older.ifPresent(this::take);
+    if (entries.isEmpty() && remainingVersionsScope.isPresent()) {
+      Optional<ListedKey> older =
+          keys.list(remainingVersionsScope.get(), Optional.empty(), sizeHint).next();
+      remainingVersionsScope = Optional.empty();
+      older.ifPresent(this::enqueueVersionsOf);
     }
     if (entries.isEmpty()) {
       Optional<ListedKey> listed = listing.get().next();
@@ -85,7 +86,7 @@ public final class VersionListing {
         return listed.map(
             prefix -> new Item(prefix.key().text(), Optional.empty(), Optional.empty()));
       }
-      take(listed.get());
+      enqueueVersionsOf(listed.get());
     }
     return Optional.of(entries.remove());
   }
@@ -103,7 +104,7 @@ public final class VersionListing {
     return stream().map(item -> item.entry().orElseThrow());
   }
 
-  private void take(ListedKey listed) {
+  private void enqueueVersionsOf(ListedKey listed) {
     VersionsOfKey history = VersionsOfKey.of(listed);
     for (VersionEntry entry : history.versions()) {
       entries.add(
@@ -114,9 +115,9 @@ public final class VersionListing {
                   .map(all -> all.getOrDefault(entry.version(), VersionDetails.NONE))));
     }
     if (history.more()) {
-      rest =
+      remainingVersionsScope =
           Optional.of(
-              scope.below(
+              scope.ofKeyBeforeId(
                   listed.key(),
                   VersionId.of(Iterables.getLast(history.versions()).version()).value()));
     }

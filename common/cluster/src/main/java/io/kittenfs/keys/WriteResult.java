@@ -25,7 +25,7 @@ public record WriteResult(
     return new WriteResult(
         isNew,
         stored.etag(),
-        stored.fields().anyMd5(),
+        stored.fields().md5OfValueOrParts(),
         stored.size(),
         stored.created(),
         stored.modified(),

@@ -88,7 +88,7 @@ class ClusterListingTest {
     }
 
     @Override
-    public CompletableFuture<ListingPage> page(int worker, Optional<Key> after, int wanted) {
+    public CompletableFuture<ListingPage> page(int worker, Optional<Key> after, int maxKeys) {
       if (random.nextInt(3) == 0) {
         moveSomething();
       }

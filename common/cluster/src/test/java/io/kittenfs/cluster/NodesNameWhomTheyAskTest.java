@@ -68,7 +68,7 @@ class NodesNameWhomTheyAskTest {
     calls.put("open", node -> client.open(node, "/export", DEADLINE).close());
     calls.put("slots", node -> client.slots(node, 1, DEADLINE));
     calls.put("stats", node -> client.stats(node, DEADLINE));
-    calls.put("adopt", node -> client.adopt(node, DEADLINE));
+    calls.put("adopt", node -> client.adoptNodeLocalKeys(node, DEADLINE));
     calls.put("contents", node -> client.contents(node, 65_536, DEADLINE));
     calls.put("scrub", node -> client.scrub(node, 65_536, DEADLINE));
     calls.put("requestHeartbeat", node -> client.requestHeartbeat(node).join());

@@ -240,7 +240,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
         "GET",
         KvProtocol.VALUES_ROUTE,
         KEY,
-        Map.of(KvProtocol.CONSISTENCY, KvProtocol.STALE),
+        Map.of(KvProtocol.CONSISTENCY_PARAMETER, KvProtocol.STALE_CONSISTENCY),
         List.of(),
         Optional.empty());
   }

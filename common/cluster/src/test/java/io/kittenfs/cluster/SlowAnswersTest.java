@@ -33,7 +33,7 @@ class SlowAnswersTest {
   /** Sends the head at once, and the rest after a pause that is longer than the limit for heads. */
   private static void answer(Exchange exchange) throws IOException {
     exchange.status(200);
-    exchange.header(NodeIdentity.CLUSTER, "any");
+    exchange.header(NodeIdentity.CLUSTER_HEADER, "any");
     exchange.output().write('a');
     exchange.output().flush();
     try {
@@ -92,7 +92,7 @@ class SlowAnswersTest {
       assertThat(attempt)
           .isInstanceOfSatisfying(
               AttemptResult.Failed.class,
-              failed -> assertThat(failed.sent()).isNotEqualTo(NodeHttp.Sent.ALL));
+              failed -> assertThat(failed.sent()).isNotEqualTo(NodeHttp.SendProgress.ALL));
     }
   }
 

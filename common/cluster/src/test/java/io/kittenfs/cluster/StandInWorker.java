@@ -83,7 +83,9 @@ public final class StandInWorker implements AutoCloseable {
 
   private void answer(Exchange exchange) throws IOException {
     requests.add(
-        exchange.method() + " " + exchange.header(NodeIdentity.CLUSTER).orElse("of no cluster"));
+        exchange.method()
+            + " "
+            + exchange.header(NodeIdentity.CLUSTER_HEADER).orElse("of no cluster"));
     Way way = ways.size() > 1 ? ways.poll() : ways.peek();
     way.answer(exchange);
   }
@@ -93,7 +95,7 @@ public final class StandInWorker implements AutoCloseable {
     return exchange -> {
       byte[] body = exchange.body().readAllBytes();
       exchange.status(200);
-      exchange.header(NodeIdentity.CLUSTER, "any");
+      exchange.header(NodeIdentity.CLUSTER_HEADER, "any");
       exchange.header("ETag", "\"1\"");
       exchange.output().write(body);
     };

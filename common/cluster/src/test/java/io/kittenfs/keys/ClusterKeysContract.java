@@ -315,7 +315,7 @@ public abstract class ClusterKeysContract {
             key -> new KeyCall.Tag(key, Optional.empty(), "a=b"),
             key -> new KeyCall.Touch(key, ChangeOptions.NONE.when(condition), ttl),
             key -> new KeyCall.Lock(key, ObjectLock.parse("legal-hold=on")),
-            each -> new KeyCall.Delete(each, ChangeOptions.NONE, Removal.HELD));
+            each -> new KeyCall.Delete(each, ChangeOptions.NONE, Removal.OF_HELD_VALUES));
     assertThat(kinds.stream().map(kind -> kind.apply(Key.of(name)).getClass()).distinct())
         .hasSameSizeAs(
             Stream.of(KeyCall.class, KeyCall.Change.class)
@@ -350,10 +350,10 @@ public abstract class ClusterKeysContract {
     for (String target : List.of("a", "a", "b/1", "b/2", "c")) {
       UploadName name =
           UploadName.of(folder + target, UUID.randomUUID().toString().replace("-", ""));
-      put(name.description(), TEXT, folder + target);
+      put(name.descriptionKey(), TEXT, folder + target);
       uploads.add(name);
     }
-    keys().delete(uploads.get(0).description(), ChangeOptions.NONE, false);
+    keys().delete(uploads.get(0).descriptionKey(), ChangeOptions.NONE, false);
     await()
         .ignoreException(NoIndexException.class)
         .untilAsserted(

@@ -83,7 +83,7 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public synchronized UsagePage usage(String from, int limit) {
+  public synchronized UsagePage usage(String firstBucket, int limit) {
     SortedMap<String, Usage> buckets = new TreeMap<>();
     live.forEach(
         (key, entry) ->
@@ -91,7 +91,7 @@ public final class InMemoryKeys implements ClusterKeys {
                 .ifPresent(
                     name -> buckets.merge(name, Usage.of(1, entry.bytes().length), Usage::plus)));
     return new UsagePage(
-        buckets.tailMap(from),
+        buckets.tailMap(firstBucket),
         null,
         Usage.ZERO,
         0,
@@ -145,7 +145,7 @@ public final class InMemoryKeys implements ClusterKeys {
 
   private static RepresentationFields withChecksum(RepresentationFields fields, byte[] value) {
     return fields
-        .wantedChecksum()
+        .requestedChecksumAlgorithm()
         .map(algorithm -> fields.withChecksum(Checksum.of(algorithm, value)))
         .orElse(fields);
   }
@@ -299,7 +299,7 @@ public final class InMemoryKeys implements ClusterKeys {
 
   private synchronized Optional<WriteResult> change(
       Key key, ChangeOptions options, Object content, Supplier<Optional<WriteResult>> change) {
-    Optional<Key> id = options.idempotencyKey().map(it -> it.id(key.hash()));
+    Optional<Key> id = options.idempotencyKey().map(it -> it.resultKey(key.hash()));
     Object request =
         options.idempotencyKey().<Object>flatMap(IdempotencyKey::fingerprint).orElse(content);
     Optional<Remembered> earlier = id.map(results::get);
@@ -336,24 +336,24 @@ public final class InMemoryKeys implements ClusterKeys {
   }
 
   @Override
-  public synchronized KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
+  public synchronized KeyListing list(ListScope scope, Optional<Key> after, int sizeHint) {
     if (scope.coversHistory()) {
       throw new UnsupportedOperationException("There are no histories.");
     }
     NavigableMap<Key, ListedKey> listed = new TreeMap<>();
-    (scope.kind() == ListScope.Kind.UPLOADS ? uploads() : scope.deleted() ? kept : live)
+    (scope.kind() == ListScope.Kind.UPLOADS ? uploads() : scope.listsKeptValues() ? kept : live)
         .forEach(
             (key, entry) -> {
               if (key.text().startsWith(scope.prefix())
                   && (scope.kind() == ListScope.Kind.KEPT
-                      || find(scope.storedKeyOf(key)).isEmpty() == scope.deleted())) {
+                      || find(scope.storedKeyOf(key)).isEmpty() == scope.listsKeptValues())) {
                 ListedKey line =
                     scope
                         .commonPrefixOf(key)
                         .map(ListedKey::ofPrefix)
                         .orElseGet(
                             () ->
-                                scope.deleted()
+                                scope.listsKeptValues()
                                     ? ListedKey.ofFormer(entry.metadata(), false)
                                     : ListedKey.of(entry.metadata()));
                 listed.put(line.key(), line);
@@ -376,7 +376,7 @@ public final class InMemoryKeys implements ClusterKeys {
     Map<Key, Entry> byName = new HashMap<>();
     live.forEach(
         (key, entry) ->
-            UploadName.idIn(key)
+            UploadName.uploadIdIn(key)
                 .map(
                     id ->
                         UploadName.of(new String(entry.bytes(), StandardCharsets.UTF_8), id).key())

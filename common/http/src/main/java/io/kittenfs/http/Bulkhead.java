@@ -33,22 +33,22 @@ public final class Bulkhead {
 
   private final int maxWaiting;
   private final Consumer<CompletableFuture<?>> awaitTurn;
-  private final String detail;
+  private final String refusalMessage;
 
   // Guarded by this.
   private final Queue<CompletableFuture<?>> waiting = new ArrayDeque<>();
-  private int free;
+  private int freePlaces;
 
-  private Bulkhead(int max, String detail) {
-    this(max, 0, turn -> {}, detail);
+  private Bulkhead(int max, String refusalMessage) {
+    this(max, 0, turn -> {}, refusalMessage);
   }
 
   private Bulkhead(
-      int max, int maxWaiting, Consumer<CompletableFuture<?>> awaitTurn, String detail) {
-    this.free = max;
+      int max, int maxWaiting, Consumer<CompletableFuture<?>> awaitTurn, String refusalMessage) {
+    this.freePlaces = max;
     this.maxWaiting = maxWaiting;
     this.awaitTurn = awaitTurn;
-    this.detail = detail;
+    this.refusalMessage = refusalMessage;
   }
 
   /** Creates the limit for requests that this node forwards to other nodes. */
@@ -62,10 +62,11 @@ public final class Bulkhead {
    * Creates the limit for listings over all workers, each of which keeps pages of every worker in
    * memory. A listing beyond the limit waits for up to five seconds.
    *
-   * @param heap how much memory this process may use, in bytes
+   * @param heapBytes how much memory this process may use, in bytes
    */
-  public static Bulkhead forLists(long heap, Scheduler scheduler) {
-    int max = (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS, heap / HEAP_PER_LIST));
+  public static Bulkhead forLists(long heapBytes, Scheduler scheduler) {
+    int max =
+        (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS, heapBytes / HEAP_PER_LIST));
     return new Bulkhead(
         max,
         ThreadBudget.THREADS_FOR_WAITING_LISTS,
@@ -79,11 +80,11 @@ public final class Bulkhead {
    * Creates the limit for batches. A batch also counts against the limit for listings. Batches may
    * use at most half of that limit, so that slow clients leave room for others.
    *
-   * @param heap how much memory this process may use, in bytes
+   * @param heapBytes how much memory this process may use, in bytes
    */
-  public static Bulkhead forBatches(long heap) {
+  public static Bulkhead forBatches(long heapBytes) {
     int max =
-        (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS / 2, heap / HEAP_PER_BATCH));
+        (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS / 2, heapBytes / HEAP_PER_BATCH));
     return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
   }
 
@@ -119,21 +120,23 @@ public final class Bulkhead {
    * Creates the limit for ZIP downloads. A download also counts against the limit for listings, of
    * which downloads may use at most a quarter.
    */
-  public static Bulkhead forArchives(long heap) {
-    return new Bulkhead(maxArchives(heap), "Too many ZIP downloads at once. Try again later.");
+  public static Bulkhead forArchives(long heapBytes) {
+    return new Bulkhead(maxArchives(heapBytes), "Too many ZIP downloads at once. Try again later.");
   }
 
   /**
    * Creates the limit for anonymous ZIP downloads of public folders. It is half the limit for all
    * ZIP downloads, so that anonymous readers cannot block other users.
    */
-  public static Bulkhead forAnonymousArchives(long heap) {
+  public static Bulkhead forAnonymousArchives(long heapBytes) {
     return new Bulkhead(
-        maxArchives(heap) / 2, "Too many ZIP downloads at once. Try again later, or send a token.");
+        maxArchives(heapBytes) / 2,
+        "Too many ZIP downloads at once. Try again later, or send a token.");
   }
 
-  private static int maxArchives(long heap) {
-    return (int) Math.max(2, Math.min(ThreadBudget.THREADS_FOR_LISTS, heap / HEAP_PER_LIST) / 4);
+  private static int maxArchives(long heapBytes) {
+    return (int)
+        Math.max(2, Math.min(ThreadBudget.THREADS_FOR_LISTS, heapBytes / HEAP_PER_LIST) / 4);
   }
 
   /** Creates the limit for requests that a master sends to workers while a client waits. */
@@ -163,7 +166,7 @@ public final class Bulkhead {
    * Creates the limit for pages of listings that other nodes request. A node that is refused asks
    * again.
    */
-  public static Bulkhead forPages() {
+  public static Bulkhead forListingPages() {
     return new Bulkhead(ThreadBudget.THREADS_FOR_LIST_PAGES, "Too many list pages at once. Retry.");
   }
 
@@ -208,7 +211,7 @@ public final class Bulkhead {
      */
     public void take() {
       if (!isTaken && !enter()) {
-        throw new KittenException(ErrorCode.UNAVAILABLE, detail);
+        throw new KittenException(ErrorCode.UNAVAILABLE, refusalMessage);
       }
       isTaken = true;
     }
@@ -225,8 +228,8 @@ public final class Bulkhead {
   private boolean enter() {
     CompletableFuture<?> turn = new CompletableFuture<>();
     synchronized (this) {
-      if (free > 0) {
-        free--;
+      if (freePlaces > 0) {
+        freePlaces--;
         return true;
       }
       if (waiting.size() == maxWaiting) {
@@ -246,7 +249,7 @@ public final class Bulkhead {
   /** Hands the place to the request that has waited longest. */
   private synchronized void leave() {
     if (waiting.isEmpty()) {
-      free++;
+      freePlaces++;
     } else {
       waiting.remove().complete(null);
     }

@@ -16,7 +16,7 @@ public final class Documents {
   private static final int MEMORY_PER_BYTE = 3;
 
   /** What a parser keeps for a tag, an attribute or a member. */
-  private static final int MEMORY_PER_NODE = 100;
+  private static final int MEMORY_PER_PARSED_ELEMENT = 100;
 
   private Documents() {}
 
@@ -24,7 +24,7 @@ public final class Documents {
    * Opens the body of a request. Opening it is the signal for a client that waits for 100 Continue
    * to send the body.
    */
-  public interface Source {
+  public interface BodyOpener {
     InputStream open() throws IOException;
   }
 
@@ -32,8 +32,8 @@ public final class Documents {
    * The body of a request; empty if it is longer than the limit. Throws as {@link
    * Exchange#reserveMemory}.
    */
-  public static Optional<byte[]> read(Exchange exchange, int limit) throws IOException {
-    return read(exchange, exchange::body, exchange.contentLength(), limit);
+  public static Optional<byte[]> read(Exchange exchange, int maxBytes) throws IOException {
+    return read(exchange, exchange::body, exchange.contentLength(), maxBytes);
   }
 
   /**
@@ -41,9 +41,9 @@ public final class Documents {
    *
    * @param length negative if it is unknown
    */
-  public static Optional<byte[]> read(Exchange exchange, Source source, long length, int limit)
-      throws IOException {
-    if (length > limit) {
+  public static Optional<byte[]> read(
+      Exchange exchange, BodyOpener source, long length, int maxBytes) throws IOException {
+    if (length > maxBytes) {
       return Optional.empty();
     }
     exchange.reserveMemory(MEMORY_PER_BYTE * Math.max(0, length));
@@ -51,7 +51,7 @@ public final class Documents {
     ByteArrayOutputStream all = new ByteArrayOutputStream((int) Math.max(0, length));
     byte[] piece = new byte[length < 0 ? PIECE_BYTES : (int) Math.min(PIECE_BYTES, length + 1)];
     for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
-      if (all.size() + read > limit) {
+      if (all.size() + read > maxBytes) {
         return Optional.empty();
       }
       exchange.reserveMemory(length < 0 ? (long) MEMORY_PER_BYTE * read : 0);
@@ -66,7 +66,7 @@ public final class Documents {
     for (byte each : document) {
       nodes += each == '<' || each == '=' || each == '[' || each == '{' || each == ',' ? 1 : 0;
     }
-    exchange.reserveMemory(nodes * MEMORY_PER_NODE + 2L * document.length);
+    exchange.reserveMemory(nodes * MEMORY_PER_PARSED_ELEMENT + 2L * document.length);
     return document;
   }
 }

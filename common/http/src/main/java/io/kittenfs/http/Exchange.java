@@ -34,15 +34,15 @@ public interface Exchange extends RequestHeaders {
   }
 
   /**
-   * A path parameter as a number from 0 to {@code largest}.
+   * A path parameter as a number from 0 to {@code maximum}.
    *
-   * @param what begins the message of a refusal, such as "The slot"
+   * @param labelInError begins the message of a refusal, such as "The slot"
    * @throws KittenException INVALID_REQUEST when it is not such a number
    */
-  default int pathNumber(String name, int largest, String what) {
+  default int pathNumber(String name, int maximum, String labelInError) {
     String text = pathParameter(name);
-    if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > largest) {
-      throw invalid(what + " must be a number from 0 to " + largest + ".");
+    if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > maximum) {
+      throw invalid(labelInError + " must be a number from 0 to " + maximum + ".");
     }
     return Integer.parseInt(text);
   }

@@ -12,7 +12,7 @@ import org.eclipse.jetty.http.HttpFields;
  */
 public abstract class InternalExchange implements Exchange {
   /** Everything of a request but its body. The components are as in {@link Exchange}. */
-  public record Head(
+  public record RequestHead(
       String method,
       String rawPath,
       Query query,
@@ -21,7 +21,7 @@ public abstract class InternalExchange implements Exchange {
       Supplier<String> remoteAddress,
       Supplier<String> requestId) {}
 
-  private final Head head;
+  private final RequestHead head;
   private final HttpFields.Mutable fields = HttpFields.build();
   private final ByteArrayOutputStream body;
   private int status = 200;
@@ -29,7 +29,7 @@ public abstract class InternalExchange implements Exchange {
   /**
    * @param body takes the body of the response
    */
-  protected InternalExchange(Head head, ByteArrayOutputStream body) {
+  protected InternalExchange(RequestHead head, ByteArrayOutputStream body) {
     this.head = head;
     this.body = body;
   }

@@ -24,33 +24,33 @@ public final class PercentDecoding {
    *
    * @param raw the part as it is in the request target; what is not percent-encoded stands for its
    *     UTF-8 bytes
-   * @param what names the part in the message, such as "key"
+   * @param labelInError names the part in the message, such as "key"
    * @throws KittenException INVALID_REQUEST when a percent sign has no two hex digits after it, or
    *     when the bytes are not UTF-8
    */
-  public static String decode(String raw, String what) {
+  public static String decode(String raw, String labelInError) {
     try {
       if (CharMatcher.ascii().matchesAllOf(raw) && raw.indexOf('%') < 0) {
         return raw;
       }
       return StandardCharsets.UTF_8
           .newDecoder()
-          .decode(ByteBuffer.wrap(bytes(raw, what)))
+          .decode(ByteBuffer.wrap(bytes(raw, labelInError)))
           .toString();
     } catch (CharacterCodingException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST,
-          "The " + what + " is not valid UTF-8. Percent-encode its UTF-8 bytes.",
+          "The " + labelInError + " is not valid UTF-8. Percent-encode its UTF-8 bytes.",
           e);
     }
   }
 
-  private static byte[] bytes(String raw, String what) throws CharacterCodingException {
+  private static byte[] bytes(String raw, String labelInError) throws CharacterCodingException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(raw.length());
     int position = 0;
     while (position < raw.length()) {
       if (raw.charAt(position) == '%') {
-        bytes.write(octet(raw, position, what));
+        bytes.write(octet(raw, position, labelInError));
         position += 3;
       } else {
         int end = raw.indexOf('%', position);
@@ -67,13 +67,15 @@ public final class PercentDecoding {
     return bytes.toByteArray();
   }
 
-  private static int octet(String raw, int position, String what) {
+  private static int octet(String raw, int position, String labelInError) {
     if (position + 2 < raw.length()
         && HexFormat.isHexDigit(raw.charAt(position + 1))
         && HexFormat.isHexDigit(raw.charAt(position + 2))) {
       return HexFormat.fromHexDigits(raw, position + 1, position + 3);
     }
     throw invalid(
-        "The " + what + " has a % without two hex digits after it. Write %25 for a percent sign.");
+        "The "
+            + labelInError
+            + " has a % without two hex digits after it. Write %25 for a percent sign.");
   }
 }

@@ -54,7 +54,7 @@ public record Problem(
       return problem.withHeader("ETag", etag).with("etag", etag);
     }
     if (failure instanceof UnsatisfiableRangeException range) {
-      return problem.withHeader("Content-Range", "bytes */" + range.size());
+      return problem.withHeader("Content-Range", "bytes */" + range.valueSize());
     }
     if (failure instanceof NotOwnerException elsewhere) {
       return problem.with("slot", elsewhere.slot()).with("epoch", elsewhere.epoch());

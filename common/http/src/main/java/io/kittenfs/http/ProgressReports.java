@@ -41,12 +41,12 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
    */
   private volatile boolean waitsForSender = true;
 
-  private volatile boolean hasRead;
+  private volatile boolean hasReadSinceLastReport;
   private volatile boolean hasReadAll;
 
   // Guarded by this.
   private Scheduler.Timer timer = () -> {};
-  private CompletableFuture<?> sending = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> reportInFlight = CompletableFuture.completedFuture(null);
   private boolean isOver;
   private long reportsWhileWaitingForDisk;
   private long reportsWhileForwarding;
@@ -69,7 +69,7 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
   @Override
   public InputStream body() throws IOException {
     InputStream body = super.body();
-    if (header(KvProtocol.REPORT_PROGRESS).isEmpty()) {
+    if (header(KvProtocol.REPORT_PROGRESS_HEADER).isEmpty()) {
       return body;
     }
     schedule();
@@ -90,11 +90,11 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
     };
   }
 
-  private int recordRead(int result) {
+  private int recordRead(int readResult) {
     waitsForSender = false;
-    hasRead = true;
-    hasReadAll = result < 0;
-    return result;
+    hasReadSinceLastReport = true;
+    hasReadAll = readResult < 0;
+    return readResult;
   }
 
   private synchronized void schedule() {
@@ -104,9 +104,10 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
 
   private synchronized void report() {
     if (!isOver) {
-      if ((hasRead || (!waitsForSender && mayWaitLonger())) && sending.isDone()) {
-        hasRead = false;
-        sending = sendProcessing();
+      if ((hasReadSinceLastReport || (!waitsForSender && mayWaitLonger()))
+          && reportInFlight.isDone()) {
+        hasReadSinceLastReport = false;
+        reportInFlight = sendProcessing();
       }
       schedule();
     }
@@ -143,7 +144,7 @@ public final class ProgressReports extends ForwardingExchange implements AutoClo
     synchronized (this) {
       isOver = true;
       timer.cancel();
-      last = sending;
+      last = reportInFlight;
     }
     if (!last.isDone()) {
       // The idle timeout of the connection ends this wait.

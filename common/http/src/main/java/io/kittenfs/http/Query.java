@@ -83,29 +83,30 @@ public final class Query {
   }
 
   /** Refuses parameters other than these and {@code ?pretty}, and any that is given twice. */
-  public void requireOnly(Collection<String> known) {
-    Set<String> missing = new TreeSet<>(known);
+  public void requireOnly(Collection<String> allowedNames) {
+    Set<String> missing = new TreeSet<>(allowedNames);
     missing.add(PRETTY);
     for (Parameter parameter : parameters()) {
       if (!missing.remove(parameter.name())) {
-        throw known.contains(parameter.name()) || parameter.name().equals(PRETTY)
-            ? twice(parameter.name())
-            : unknown(parameter.name(), known);
+        throw allowedNames.contains(parameter.name()) || parameter.name().equals(PRETTY)
+            ? duplicateParameterError(parameter.name())
+            : unknownParameterError(parameter.name(), allowedNames);
       }
     }
     flag(PRETTY);
   }
 
-  private static KittenException unknown(String name, Collection<String> known) {
+  private static KittenException unknownParameterError(
+      String name, Collection<String> allowedNames) {
     String all =
-        Stream.concat(known.stream().sorted(), Stream.of(PRETTY))
+        Stream.concat(allowedNames.stream().sorted(), Stream.of(PRETTY))
             .map(each -> "?" + each + "=")
             .collect(Collectors.joining(", "));
     return invalid(
         "Unknown parameter ?" + name + "=. Allowed are " + all + ". Nothing was changed.");
   }
 
-  private static KittenException twice(String name) {
+  private static KittenException duplicateParameterError(String name) {
     return invalid("The parameter ?" + name + "= is given twice. Give it once.");
   }
 
@@ -115,7 +116,7 @@ public final class Query {
     for (Parameter parameter : parameters()) {
       if (parameter.name().equals(name)) {
         if (found != null) {
-          throw twice(name);
+          throw duplicateParameterError(name);
         }
         found = parameter.value();
       }
@@ -173,14 +174,14 @@ public final class Query {
   /**
    * A whole number.
    *
-   * @param missing the result when the parameter is missing
+   * @param defaultValue the result when the parameter is missing
    * @param minimum the least that is accepted
    * @param maximum the most that is accepted
    */
-  public int number(String name, int missing, int minimum, int maximum) {
+  public int number(String name, int defaultValue, int minimum, int maximum) {
     Optional<String> value = get(name);
     if (value.isEmpty()) {
-      return missing;
+      return defaultValue;
     }
     String digits = value.get();
     if (digits.matches("[0-9]{1,9}")) {

@@ -26,12 +26,12 @@ public final class RequestNotes {
   private volatile Sender administrator;
   private volatile String operation;
   private volatile String key;
-  private volatile NamedKey source;
+  private volatile NamedKey copySource;
   private volatile Object parsed;
-  private final Consumer<String> logListed;
+  private final Consumer<String> logListedKeys;
 
   /** Guarded by this; null while there is none. */
-  private List<NamedKey> listed;
+  private List<NamedKey> listedKeys;
 
   /**
    * The owner of valid credentials.
@@ -140,16 +140,16 @@ public final class RequestNotes {
   /**
    * The notes of a request that is logged.
    *
-   * @param logListed writes a line with the keys that are listed so far
+   * @param logListedKeys writes a line with the keys that are listed so far
    */
-  public RequestNotes(Consumer<String> logListed) {
+  public RequestNotes(Consumer<String> logListedKeys) {
     this.isLogged = true;
-    this.logListed = logListed;
+    this.logListedKeys = logListedKeys;
   }
 
   private RequestNotes() {
     this.isLogged = false;
-    this.logListed = id -> {};
+    this.logListedKeys = id -> {};
   }
 
   /**
@@ -214,8 +214,8 @@ public final class RequestNotes {
     }
     NamedKey one = new NamedKey(method, fullKey, version, removal);
     synchronized (this) {
-      listed = listed == null ? new ArrayList<>() : listed;
-      listed.add(one);
+      listedKeys = listedKeys == null ? new ArrayList<>() : listedKeys;
+      listedKeys.add(one);
     }
     return status -> one.status = status;
   }
@@ -225,13 +225,13 @@ public final class RequestNotes {
    * unlimited number of keys, so that the keys do not pile up in memory.
    */
   public void flush(String requestId) {
-    logListed.accept(requestId);
+    logListedKeys.accept(requestId);
   }
 
   /** Notes the object that a request copies. */
   public void noteCopySource(String fullKey, String version) {
     if (isLogged) {
-      source = new NamedKey("GET", fullKey, version, Removal.Kind.PRESENT);
+      copySource = new NamedKey("GET", fullKey, version, Removal.Kind.PRESENT);
     }
   }
 
@@ -249,8 +249,8 @@ public final class RequestNotes {
     return Optional.ofNullable(parsed).map(type::cast);
   }
 
-  public Optional<NamedKey> source() {
-    return Optional.ofNullable(source);
+  public Optional<NamedKey> copySource() {
+    return Optional.ofNullable(copySource);
   }
 
   public Optional<Sender> sender() {
@@ -266,9 +266,9 @@ public final class RequestNotes {
   }
 
   /** Removes the listed keys, and returns them in their order. */
-  public synchronized List<NamedKey> takeListed() {
-    List<NamedKey> taken = listed == null ? List.of() : listed;
-    listed = null;
+  public synchronized List<NamedKey> takeListedKeys() {
+    List<NamedKey> taken = listedKeys == null ? List.of() : listedKeys;
+    listedKeys = null;
     return taken;
   }
 }

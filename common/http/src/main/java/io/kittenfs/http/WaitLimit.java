@@ -8,7 +8,7 @@ import java.util.Optional;
  * for others. Thread-safe.
  */
 public final class WaitLimit {
-  private static final int HEAP_PER_READ = 10_000;
+  private static final int HEAP_BYTES_PER_WAITING_READ = 10_000;
   private static final int MAX_READS = 100_000;
 
   /**
@@ -22,7 +22,7 @@ public final class WaitLimit {
   private static final int ANONYMOUS_DIVISOR = 10;
 
   // Guarded by this.
-  private int freeMemory;
+  private int freeMemoryUnits;
   private int freePlaces;
   private int freeAnonymousPlaces;
 
@@ -30,10 +30,11 @@ public final class WaitLimit {
    * @param heap how much memory this process may use, in bytes
    */
   public WaitLimit(long heap, OpenFiles files) {
-    this.freeMemory = (int) Math.min(MAX_READS, heap / HEAP_PER_READ);
+    this.freeMemoryUnits = (int) Math.min(MAX_READS, heap / HEAP_BYTES_PER_WAITING_READ);
     this.freePlaces =
         Math.min(
-            freeMemory, files.connections().orElse(Integer.MAX_VALUE) / CONNECTIONS_PER_REQUEST);
+            freeMemoryUnits,
+            files.maxConnections().orElse(Integer.MAX_VALUE) / CONNECTIONS_PER_REQUEST);
     this.freeAnonymousPlaces = freePlaces / ANONYMOUS_DIVISOR;
   }
 
@@ -46,19 +47,21 @@ public final class WaitLimit {
   /**
    * Takes a place; empty if none is free.
    *
-   * @param memory what the request needs, as a multiple of what a waiting read needs
+   * @param memoryUnits what the request needs, as a multiple of what a waiting read needs
    */
-  public synchronized Optional<Place> tryEnter(int memory, boolean isAnonymous) {
-    if (freePlaces == 0 || freeMemory < memory || (isAnonymous && freeAnonymousPlaces == 0)) {
+  public synchronized Optional<Place> tryEnter(int memoryUnits, boolean isAnonymous) {
+    if (freePlaces == 0
+        || freeMemoryUnits < memoryUnits
+        || (isAnonymous && freeAnonymousPlaces == 0)) {
       return Optional.empty();
     }
-    add(-1, memory, isAnonymous);
-    return Optional.of(() -> add(1, memory, isAnonymous));
+    adjustFreeCapacity(-1, memoryUnits, isAnonymous);
+    return Optional.of(() -> adjustFreeCapacity(1, memoryUnits, isAnonymous));
   }
 
-  private synchronized void add(int places, int memory, boolean isAnonymous) {
+  private synchronized void adjustFreeCapacity(int places, int memoryUnits, boolean isAnonymous) {
     freePlaces += places;
-    freeMemory += places * memory;
+    freeMemoryUnits += places * memoryUnits;
     freeAnonymousPlaces += isAnonymous ? places : 0;
   }
 }

@@ -31,16 +31,20 @@ public final class Histogram {
     public static final Scale COUNTS =
         new Scale(1, IntStream.rangeClosed(0, 10).mapToDouble(power -> 1 << power).toArray());
 
-    private final double unit;
-    private final double[] bounds;
-    private final long[] limits;
+    private final double valuesPerReportedUnit;
+    private final double[] reportedUpperBounds;
+    private final long[] rawUpperBounds;
 
-    private Scale(double unit, double... bounds) {
-      this.unit = unit;
-      this.bounds =
-          DoubleStream.concat(Arrays.stream(bounds), DoubleStream.of(Double.POSITIVE_INFINITY))
+    private Scale(double valuesPerReportedUnit, double... reportedUpperBounds) {
+      this.valuesPerReportedUnit = valuesPerReportedUnit;
+      this.reportedUpperBounds =
+          DoubleStream.concat(
+                  Arrays.stream(reportedUpperBounds), DoubleStream.of(Double.POSITIVE_INFINITY))
               .toArray();
-      this.limits = Arrays.stream(this.bounds).mapToLong(bound -> (long) (bound * unit)).toArray();
+      this.rawUpperBounds =
+          Arrays.stream(this.reportedUpperBounds)
+              .mapToLong(bound -> (long) (bound * valuesPerReportedUnit))
+              .toArray();
     }
 
     /**
@@ -49,16 +53,18 @@ public final class Histogram {
      * bound if the percentile lies beyond it.
      *
      * @param counts how many values are in each bucket
-     * @param share from 0 to 1
+     * @param quantile from 0 to 1
      */
-    public double percentile(List<Long> counts, double share) {
-      double left = share * counts.stream().mapToLong(Long::longValue).sum();
+    public double percentile(List<Long> counts, double quantile) {
+      double left = quantile * counts.stream().mapToLong(Long::longValue).sum();
       int bucket = 0;
       while (bucket < counts.size() && (left > counts.get(bucket) || counts.get(bucket) == 0)) {
         left -= counts.get(bucket);
         bucket++;
       }
-      return bucket == counts.size() ? 0 : bounds[Math.min(bucket, bounds.length - 2)];
+      return bucket == counts.size()
+          ? 0
+          : reportedUpperBounds[Math.min(bucket, reportedUpperBounds.length - 2)];
     }
   }
 
@@ -66,13 +72,15 @@ public final class Histogram {
   public Histogram(Scale scale) {
     this.scale = scale;
     this.buckets =
-        Stream.generate(LongAdder::new).limit(scale.limits.length).toArray(LongAdder[]::new);
+        Stream.generate(LongAdder::new)
+            .limit(scale.rawUpperBounds.length)
+            .toArray(LongAdder[]::new);
   }
 
   /** Counts a value, in the unit of the scale. */
   public void add(long value) {
     int bucket = 0;
-    while (value > scale.limits[bucket]) {
+    while (value > scale.rawUpperBounds[bucket]) {
       bucket++;
     }
     buckets[bucket].increment();
@@ -90,8 +98,9 @@ public final class Histogram {
         .labels(labels)
         .classicHistogramBuckets(
             ClassicHistogramBuckets.of(
-                scale.bounds, Arrays.stream(buckets).mapToLong(LongAdder::sum).toArray()))
-        .sum(sum.sum() / scale.unit)
+                scale.reportedUpperBounds,
+                Arrays.stream(buckets).mapToLong(LongAdder::sum).toArray()))
+        .sum(sum.sum() / scale.valuesPerReportedUnit)
         .build();
   }
 }

@@ -16,7 +16,7 @@ import org.eclipse.jetty.client.Result;
 /** A response for which a thread waits. */
 final class AwaitedResponse extends InputStreamResponseListener {
   private final CompletableFuture<Void> begunOrFailed = new CompletableFuture<>();
-  private volatile boolean isWhole;
+  private volatile boolean isFullyReceived;
 
   @Override
   public void onHeaders(Response response) {
@@ -26,7 +26,7 @@ final class AwaitedResponse extends InputStreamResponseListener {
 
   @Override
   public void onSuccess(Response response) {
-    isWhole = true;
+    isFullyReceived = true;
     super.onSuccess(response);
   }
 
@@ -36,25 +36,27 @@ final class AwaitedResponse extends InputStreamResponseListener {
    */
   @Override
   public void onFailure(Response response, Throwable failure) {
-    if (!isWhole) {
+    if (!isFullyReceived) {
       super.onFailure(response, failure);
     }
   }
 
   @Override
   public void onComplete(Result result) {
-    super.onComplete(isWhole ? new Result(result.getRequest(), result.getResponse()) : result);
+    super.onComplete(
+        isFullyReceived ? new Result(result.getRequest(), result.getResponse()) : result);
     begunOrFailed.complete(null);
   }
 
   /**
    * Waits for the response to begin.
    *
-   * @param atMost zero for no limit but those of the request
+   * @param timeout zero for no limit but those of the request
    */
-  NodeStream await(Scheduler scheduler, Duration atMost) throws IOException {
+  NodeStream await(Scheduler scheduler, Duration timeout) throws IOException {
     try {
-      boolean unused = scheduler.await(begunOrFailed, atMost.isZero() ? Scheduler.FOREVER : atMost);
+      boolean unused =
+          scheduler.await(begunOrFailed, timeout.isZero() ? Scheduler.FOREVER : timeout);
       return new NodeStream(get(0, TimeUnit.NANOSECONDS), getInputStream());
     } catch (TimeoutException e) {
       throw new SocketTimeoutException("the answer did not begin in time");
@@ -62,7 +64,7 @@ final class AwaitedResponse extends InputStreamResponseListener {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for the answer");
     } catch (ExecutionException e) {
-      throw asIo(e.getCause());
+      throw asIoException(e.getCause());
     }
   }
 
@@ -72,7 +74,7 @@ final class AwaitedResponse extends InputStreamResponseListener {
    * @throws Error when it is one, such as running out of memory: it does not mean that the other
    *     node is unreachable
    */
-  static IOException asIo(Throwable failure) {
+  static IOException asIoException(Throwable failure) {
     if (failure instanceof Error error) {
       throw error;
     }

@@ -36,18 +36,19 @@ public record Endpoint<B, A>(
   /**
    * Declares a call without a body or an answer.
    *
-   * @param declaration such as {@code POST /local/groups/{group}/quarantine?checkpoint&keep}
+   * @param methodAndUrlTemplate such as {@code POST
+   *     /local/groups/{group}/quarantine?checkpoint&keep}
    */
-  public static Endpoint<Void, Void> of(String declaration) {
-    List<String> words = Splitter.on(CharMatcher.anyOf(" ?&")).splitToList(declaration);
+  public static Endpoint<Void, Void> of(String methodAndUrlTemplate) {
+    List<String> words = Splitter.on(CharMatcher.anyOf(" ?&")).splitToList(methodAndUrlTemplate);
     return new Endpoint<>(
         words.get(0), words.get(1), words.subList(2, words.size()), Optional.empty(), Void.class);
   }
 
   /** The same call with a body. Its route refuses a longer or malformed one with this message. */
-  public <T> Endpoint<T, A> taking(Class<T> type, int maxBytes, String refusal) {
+  public <T> Endpoint<T, A> taking(Class<T> type, int maxBytes, String errorMessage) {
     return new Endpoint<>(
-        method, path, parameters, Optional.of(new Body<>(type, maxBytes, refusal)), answer);
+        method, path, parameters, Optional.of(new Body<>(type, maxBytes, errorMessage)), answer);
   }
 
   /** The same call with an answer. */
@@ -58,20 +59,20 @@ public record Endpoint<B, A>(
   /**
    * A request without a body.
    *
-   * @param values the numbers in the path, then the parameters in their declared order. The last
-   *     parameters may be left out, and an empty OptionalInt is not sent
+   * @param pathAndQueryValues the numbers in the path, then the parameters in their declared order.
+   *     The last parameters may be left out, and an empty OptionalInt is not sent
    */
-  public Call<A> with(Object... values) {
-    return new Call<>(method, target(values), Optional.empty(), answer);
+  public Call<A> with(Object... pathAndQueryValues) {
+    return new Call<>(method, target(pathAndQueryValues), Optional.empty(), answer);
   }
 
   /** A request with a body, and with values as in {@link #with}. */
-  public Call<A> sending(B document, Object... values) {
-    return new Call<>(method, target(values), Optional.of(document), answer);
+  public Call<A> sending(B document, Object... pathAndQueryValues) {
+    return new Call<>(method, target(pathAndQueryValues), Optional.of(document), answer);
   }
 
-  private RequestTarget target(Object... values) {
-    Iterator<Object> rest = List.of(values).iterator();
+  private RequestTarget target(Object... pathAndQueryValues) {
+    Iterator<Object> rest = List.of(pathAndQueryValues).iterator();
     RequestTarget target =
         RequestTarget.of(VARIABLE.matcher(path).replaceAll(any -> rest.next().toString()));
     for (String name : parameters) {

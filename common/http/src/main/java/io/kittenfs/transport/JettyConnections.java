@@ -61,7 +61,7 @@ public final class JettyConnections implements Connections {
   private final Supplier<HttpClient> http = Suppliers.memoize(() -> start(connector(new NoTls())));
   private final Supplier<HttpClient> https;
 
-  private final Queue<HttpClient> started = new ConcurrentLinkedQueue<>();
+  private final Queue<HttpClient> startedClients = new ConcurrentLinkedQueue<>();
 
   /**
    * @param addressMapping maps an address to the one to connect to
@@ -69,10 +69,10 @@ public final class JettyConnections implements Connections {
    */
   public JettyConnections(UnaryOperator<InetSocketAddress> addressMapping, NodeTls tls) {
     this.addressMapping = addressMapping;
-    this.https = Suppliers.memoize(() -> start(connector(trusting(tls))));
+    this.https = Suppliers.memoize(() -> start(connector(sslContextFactory(tls))));
   }
 
-  private static SslContextFactory.Client trusting(NodeTls tls) {
+  private static SslContextFactory.Client sslContextFactory(NodeTls tls) {
     SslContextFactory.Client handshakes = new SslContextFactory.Client();
     handshakes.setSslContext(tls.clientContext());
     handshakes.setIncludeProtocols("TLSv1.2", "TLSv1.3");
@@ -142,14 +142,14 @@ public final class JettyConnections implements Connections {
     // Responses pass unchanged.
     client.getContentDecoderFactories().clear();
     client.getProtocolHandlers().clear();
-    client.getProtocolHandlers().put(new Accepted());
-    client.getProtocolHandlers().put(new Progressed());
-    started.add(client);
+    client.getProtocolHandlers().put(new UploadAcceptedHandler());
+    client.getProtocolHandlers().put(new UploadProgressHandler());
+    startedClients.add(client);
     return client;
   }
 
   /** Begins with an upload once the other node accepts it. */
-  private static final class Accepted extends ContinueProtocolHandler {
+  private static final class UploadAcceptedHandler extends ContinueProtocolHandler {
     @Override
     protected Runnable onContinue(Request request) {
       if (request.getBody() instanceof StreamedBody body) {
@@ -163,11 +163,11 @@ public final class JettyConnections implements Connections {
    * Passes on the other node's reports of progress. Like any byte, a report also resets the idle
    * timeout of its connection.
    */
-  private static final class Progressed extends ProcessingProtocolHandler {
+  private static final class UploadProgressHandler extends ProcessingProtocolHandler {
     @Override
     protected void onProcessing(Request request, HttpFields fields) {
       if (request.getBody() instanceof StreamedBody body) {
-        body.progressed();
+        body.reportProgress();
       }
     }
   }
@@ -234,7 +234,7 @@ public final class JettyConnections implements Connections {
 
   @Override
   public void close() {
-    for (HttpClient client : started) {
+    for (HttpClient client : startedClients) {
       try {
         client.stop();
       } catch (Exception e) {

@@ -15,7 +15,7 @@ import org.eclipse.jetty.http.HttpStatus;
  * not come from the intended node.
  */
 final class NodeAnswers {
-  private static final String PROBLEM = "application/problem+json";
+  private static final String PROBLEM_CONTENT_TYPE = "application/problem+json";
 
   /** The end of the error message for a 401 response from another node. */
   private static final String CREDENTIALS_REJECTED =
@@ -62,11 +62,11 @@ final class NodeAnswers {
 
   private static boolean isProblem(Response response) {
     String type = response.getHeaders().get(HttpHeader.CONTENT_TYPE);
-    return type != null && type.startsWith(PROBLEM);
+    return type != null && type.startsWith(PROBLEM_CONTENT_TYPE);
   }
 
-  static NodeUnreachableException unusableResponse(Request request, String what) {
-    return new NodeUnreachableException(nodeOf(request), what);
+  static NodeUnreachableException unusableResponse(Request request, String detail) {
+    return new NodeUnreachableException(nodeOf(request), detail);
   }
 
   /** The URL of the node that a request is for, as users know it. */

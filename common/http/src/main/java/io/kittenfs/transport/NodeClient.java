@@ -101,7 +101,7 @@ public final class NodeClient implements Closeable {
    *
    * @param group the id of a replicated group; empty for the solo group of the worker
    * @param after only keys after this one
-   * @param bytes how many bytes the keys of the page may take
+   * @param maxBytes how many bytes the keys of the page may take
    */
   public CompletableFuture<ListingPage> list(
       NodeAddress worker,
@@ -109,7 +109,7 @@ public final class NodeClient implements Closeable {
       ListScope scope,
       Optional<Key> after,
       int limit,
-      long bytes,
+      long maxBytes,
       Duration deadline) {
     String route =
         scope.coversHistory()
@@ -121,7 +121,7 @@ public final class NodeClient implements Closeable {
     if (!scope.delimiter().isEmpty()) {
       url.with("delimiter", scope.delimiter());
     }
-    if (scope.deleted()) {
+    if (scope.listsKeptValues()) {
       url.with("deleted", scope.kind() == ListScope.Kind.KEPT ? "all" : "true");
     }
     if (scope.coversHistory()) {
@@ -132,9 +132,10 @@ public final class NodeClient implements Closeable {
     }
     url.with("limit", limit);
     after.ifPresent(key -> url.with("after", key.text()));
-    group.ifPresent(id -> url.with(KvProtocol.GROUP, id));
+    group.ifPresent(id -> url.with(KvProtocol.GROUP_PARAMETER, id));
     Request request =
-        get(worker, url).headers(fields -> fields.put(KvProtocol.PAGE_BYTES, Long.toString(bytes)));
+        get(worker, url)
+            .headers(fields -> fields.put(KvProtocol.PAGE_BYTES_HEADER, Long.toString(maxBytes)));
     return http.ask(request, deadline, ListingPage.class);
   }
 
@@ -149,7 +150,7 @@ public final class NodeClient implements Closeable {
     RequestTarget url =
         RequestTarget.of(KvProtocol.EXPLAIN_ROUTE)
             .with("key", key.text())
-            .with(KvProtocol.GROUP, group);
+            .with(KvProtocol.GROUP_PARAMETER, group);
     return http.ask(get(worker, url), deadline, KeyReplica.class);
   }
 
@@ -233,10 +234,10 @@ public final class NodeClient implements Closeable {
    * Opens a stream, such as a worker's export.
    *
    * @param path percent-encoded, from the slash on, with the query
-   * @param idle the longest time without a byte
+   * @param idleTimeout the longest time without a byte
    */
-  public NodeStream open(NodeAddress node, String path, Duration idle) {
-    return http.open(http.request(node, "GET", RequestTarget.of(path)), Timeouts.idle(idle));
+  public NodeStream open(NodeAddress node, String path, Duration idleTimeout) {
+    return http.open(http.request(node, "GET", RequestTarget.of(path)), Timeouts.idle(idleTimeout));
   }
 
   /**
@@ -252,8 +253,8 @@ public final class NodeClient implements Closeable {
    * Makes a worker move its node-local keys into the cluster, {@code POST /adopt}. Returns its
    * response as unparsed JSON.
    */
-  public byte[] adopt(NodeAddress worker, Duration deadline) {
-    return http.call(http.command(worker, RequestTarget.of("/adopt")), deadline);
+  public byte[] adoptNodeLocalKeys(NodeAddress worker, Duration deadline) {
+    return http.call(http.emptyPost(worker, RequestTarget.of("/adopt")), deadline);
   }
 
   /**

@@ -35,7 +35,7 @@ public final class NodeHttp implements Closeable {
   private final Scheduler scheduler;
 
   /** How much of a request may have arrived at a server. */
-  public enum Sent {
+  public enum SendProgress {
     /** Not a byte. */
     NOTHING,
     /** At most its head, and nothing of its body. */
@@ -72,26 +72,26 @@ public final class NodeHttp implements Closeable {
         .newRequest(node.url())
         .method(method)
         .path(target.toString())
-        .headers(fields -> identify(node, fields));
+        .headers(fields -> addIdentityHeaders(node, fields));
   }
 
   /** The request for a call of an {@link Endpoint}. */
   public Request request(NodeAddress node, Endpoint.Call<?> call) {
     Request request =
         call.method().equals("POST")
-            ? command(node, call.target())
+            ? emptyPost(node, call.target())
             : request(node, call.method(), call.target());
     return call.body().map(this::body).map(request::body).orElse(request);
   }
 
-  private void identify(NodeAddress node, HttpFields.Mutable fields) {
-    cluster.get().ifPresent(id -> fields.put(NodeIdentity.CLUSTER, id.toString()));
-    node.worker().ifPresent(id -> fields.put(NodeIdentity.WORKER, id.toString()));
+  private void addIdentityHeaders(NodeAddress node, HttpFields.Mutable fields) {
+    cluster.get().ifPresent(id -> fields.put(NodeIdentity.CLUSTER_HEADER, id.toString()));
+    node.worker().ifPresent(id -> fields.put(NodeIdentity.WORKER_HEADER, id.toString()));
     credentials.ifPresent(value -> fields.put(HttpHeader.AUTHORIZATION, value));
   }
 
   /** Builds a POST request with an empty body. */
-  public Request command(NodeAddress node, RequestTarget target) {
+  public Request emptyPost(NodeAddress node, RequestTarget target) {
     return request(node, "POST", target).body(new BytesRequestContent((String) null, new byte[0]));
   }
 
@@ -115,15 +115,15 @@ public final class NodeHttp implements Closeable {
   }
 
   /** How much of a request that failed for this cause may have arrived. */
-  public static Sent howMuchWasSent(Request request, Throwable cause) {
+  public static SendProgress howMuchWasSent(Request request, Throwable cause) {
     // Over TLS, Jetty assigns the connection before the handshake has verified the other node. If
     // that check fails, nothing was sent although the request has a connection.
     if (request.getConnection() == null || NodeUnreachableException.isUntrusted(cause)) {
-      return Sent.NOTHING;
+      return SendProgress.NOTHING;
     }
     return request.getBody() instanceof StreamedBody body && !body.isAccepted()
-        ? Sent.HEAD
-        : Sent.ALL;
+        ? SendProgress.HEAD
+        : SendProgress.ALL;
   }
 
   /** Sends a request and its body, and waits for the response to begin, with any status. */
@@ -134,19 +134,19 @@ public final class NodeHttp implements Closeable {
   /**
    * Sends a request that another thread may abort, and waits for the response to begin.
    *
-   * @param begun receives the request once it can be aborted: one that is aborted before it begins
-   *     may never end
+   * @param onRequestStarted receives the request once it can be aborted: one that is aborted before
+   *     it begins may never end
    */
-  public NodeStream exchange(Request request, Timeouts timeouts, Consumer<Request> begun)
+  public NodeStream exchange(Request request, Timeouts timeouts, Consumer<Request> onRequestStarted)
       throws IOException {
     AwaitedResponse response = new AwaitedResponse();
     try {
       StreamedBody body = request.getBody() instanceof StreamedBody upload ? upload : null;
       if (body != null) {
-        body.watch(request);
+        body.attachTo(request);
       }
       send(request, timeouts, response);
-      begun.accept(request);
+      onRequestStarted.accept(request);
       if (body != null) {
         write(request, body, timeouts);
       }
@@ -198,7 +198,7 @@ public final class NodeHttp implements Closeable {
 
   private byte[] bodyOrThrow(Request request, ContentResponse response, Throwable failure) {
     if (failure != null) {
-      throw unreachable(request, AwaitedResponse.asIo(failure));
+      throw unreachable(request, AwaitedResponse.asIoException(failure));
     }
     return NodeAnswers.requireSuccess(response, response.getContent());
   }
@@ -234,7 +234,7 @@ public final class NodeHttp implements Closeable {
    */
   public byte[] call(Request request, Timeouts timeouts, CancellableCalls running) {
     try (NodeStream response = exchange(request, timeouts, running::register)) {
-      return successful(request, response);
+      return readSuccessfulBody(request, response);
     } catch (IOException e) {
       throw unreachable(request, e);
     } finally {
@@ -242,7 +242,7 @@ public final class NodeHttp implements Closeable {
     }
   }
 
-  private byte[] successful(Request request, NodeStream response) throws IOException {
+  private byte[] readSuccessfulBody(Request request, NodeStream response) throws IOException {
     byte[] body = response.body().readNBytes(MAX_ANSWER_BYTES + 1);
     if (body.length > MAX_ANSWER_BYTES) {
       throw NodeAnswers.unusableResponse(request, "sent a response that is too large.");
@@ -256,7 +256,7 @@ public final class NodeHttp implements Closeable {
       NodeStream response = send(request, timeouts);
       if (!response.isSuccess()) {
         try (response) {
-          byte[] unused = successful(request, response);
+          byte[] unused = readSuccessfulBody(request, response);
         }
       }
       return response;

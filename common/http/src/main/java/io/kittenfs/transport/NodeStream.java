@@ -56,10 +56,10 @@ public final class NodeStream implements Closeable {
   /**
    * Copies the body with constant memory.
    *
-   * @param brokenOff makes the exception for a failure of the other node, which must not look like
-   *     one of the receiver
+   * @param wrapReadFailure makes the exception for a failure of the other node, which must not look
+   *     like one of the receiver
    */
-  public void copyTo(OutputStream out, Function<IOException, RuntimeException> brokenOff)
+  public void copyTo(OutputStream out, Function<IOException, RuntimeException> wrapReadFailure)
       throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
     while (true) {
@@ -67,7 +67,7 @@ public final class NodeStream implements Closeable {
       try {
         read = body.read(buffer);
       } catch (IOException e) {
-        throw brokenOff.apply(e);
+        throw wrapReadFailure.apply(e);
       }
       if (read < 0) {
         return;
@@ -107,7 +107,7 @@ public final class NodeStream implements Closeable {
     }
     isClosed = true;
     try (body) {
-      if (isShort() && body.read() >= 0) {
+      if (isShortEnoughToDrain() && body.read() >= 0) {
         long unused = body.transferTo(OutputStream.nullOutputStream());
       }
     } catch (IOException e) {
@@ -117,7 +117,7 @@ public final class NodeStream implements Closeable {
     Future<?> unused = response.getRequest().abort(new EofException("the response is not needed"));
   }
 
-  private boolean isShort() {
+  private boolean isShortEnoughToDrain() {
     if (response.getRequest().getMethod().equals("HEAD") || HttpStatus.hasNoBody(status())) {
       return true;
     }

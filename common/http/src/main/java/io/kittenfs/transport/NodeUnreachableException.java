@@ -19,7 +19,7 @@ public final class NodeUnreachableException extends KittenException {
   private static final long serialVersionUID = 1L;
 
   private final boolean neverSent;
-  private final boolean somebodyElse;
+  private final boolean reachedWrongNode;
 
   /** No response came from this node, for this cause. */
   public NodeUnreachableException(String node, IOException cause) {
@@ -29,7 +29,7 @@ public final class NodeUnreachableException extends KittenException {
             || cause instanceof ConnectException
             || cause instanceof UnknownHostException
             || cause instanceof NoRouteToHostException;
-    this.somebodyElse = false;
+    this.reachedWrongNode = false;
   }
 
   private static String advice(IOException cause) {
@@ -57,10 +57,10 @@ public final class NodeUnreachableException extends KittenException {
     this(node, what, false);
   }
 
-  private NodeUnreachableException(String node, String what, boolean somebodyElse) {
+  private NodeUnreachableException(String node, String what, boolean reachedWrongNode) {
     super(ErrorCode.BAD_GATEWAY, "The node at " + node + " " + what);
     this.neverSent = false;
-    this.somebodyElse = somebodyElse;
+    this.reachedWrongNode = reachedWrongNode;
   }
 
   /** Another node than the intended one answers at that address, and did nothing. */
@@ -75,6 +75,6 @@ public final class NodeUnreachableException extends KittenException {
 
   /** Whether another node answers at that address, so that nothing was done. */
   public boolean isWrongNode() {
-    return somebodyElse;
+    return reachedWrongNode;
   }
 }

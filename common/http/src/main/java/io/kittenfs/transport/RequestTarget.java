@@ -22,8 +22,8 @@ public final class RequestTarget {
   }
 
   /** A route of a worker's copy of a replicated group. */
-  public static RequestTarget ofGroup(int group, String what) {
-    return of("/local/groups/" + group + "/" + what);
+  public static RequestTarget ofGroupRoute(int group, String subPath) {
+    return of("/local/groups/" + group + "/" + subPath);
   }
 
   /** Adds a parameter. */

@@ -21,7 +21,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
   private final Writer writer;
   private final Runnable onProgress;
   private final CompletableFuture<Void> acceptedOrAnswered = new CompletableFuture<>();
-  private volatile boolean isWanted;
+  private volatile boolean isAcceptedByReceiver;
   private volatile boolean isRefused;
 
   /** Writes a body. */
@@ -61,26 +61,26 @@ public final class StreamedBody extends OutputStreamRequestContent {
 
   /** Lets {@link #write} begin; called when the other node accepts the body. */
   public void markAccepted() {
-    isWanted = true;
+    isAcceptedByReceiver = true;
     acceptedOrAnswered.complete(null);
   }
 
   /** Called when the other node reports progress. */
-  public void progressed() {
+  public void reportProgress() {
     onProgress.run();
   }
 
   /** Whether part of the body may have left this node. */
   boolean isAccepted() {
-    return isWanted;
+    return isAcceptedByReceiver;
   }
 
   /**
    * Ties this body to its request. {@link #write} may begin at once, unless the request has an
    * Expect field; it returns without the body if the request ends or is answered first.
    */
-  void watch(Request request) {
-    request.headers(fields -> fields.put(KvProtocol.REPORT_PROGRESS, "true"));
+  void attachTo(Request request) {
+    request.headers(fields -> fields.put(KvProtocol.REPORT_PROGRESS_HEADER, "true"));
     if (!request.getHeaders().contains(HttpHeader.EXPECT)) {
       markAccepted();
     }
@@ -96,15 +96,15 @@ public final class StreamedBody extends OutputStreamRequestContent {
    * Writes the body once the other node wants it. Returns at once when that node answers without
    * reading the body, or refuses the rest.
    *
-   * @param atMost how long the other node may take to decide; zero for no limit
+   * @param acceptTimeout how long the other node may take to decide; zero for no limit
    */
-  void write(Scheduler scheduler, Duration atMost) throws IOException {
-    awaitDecision(scheduler, atMost);
-    if (!isWanted) {
+  void write(Scheduler scheduler, Duration acceptTimeout) throws IOException {
+    awaitAcceptanceOrAnswer(scheduler, acceptTimeout);
+    if (!isAcceptedByReceiver) {
       return;
     }
     try {
-      OutputStream out = new UntilRefused();
+      OutputStream out = new StreamUntilRefused();
       writer.writeTo(out);
       // Not closed after a failure: the body would look complete.
       out.close();
@@ -116,8 +116,8 @@ public final class StreamedBody extends OutputStreamRequestContent {
   }
 
   /** Fails once the other node has refused, so that its answer is read before it disconnects. */
-  private final class UntilRefused extends FilterOutputStream {
-    UntilRefused() {
+  private final class StreamUntilRefused extends FilterOutputStream {
+    StreamUntilRefused() {
       super(getOutputStream());
     }
 
@@ -130,9 +130,11 @@ public final class StreamedBody extends OutputStreamRequestContent {
     }
   }
 
-  private void awaitDecision(Scheduler scheduler, Duration atMost) throws IOException {
+  private void awaitAcceptanceOrAnswer(Scheduler scheduler, Duration acceptTimeout)
+      throws IOException {
     try {
-      if (!scheduler.await(acceptedOrAnswered, atMost.isZero() ? Scheduler.FOREVER : atMost)) {
+      if (!scheduler.await(
+          acceptedOrAnswered, acceptTimeout.isZero() ? Scheduler.FOREVER : acceptTimeout)) {
         throw new SocketTimeoutException("the node did not accept the body in time");
       }
     } catch (InterruptedException e) {

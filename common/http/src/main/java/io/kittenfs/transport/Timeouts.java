@@ -33,7 +33,7 @@ public record Timeouts(Duration silence, Duration deadline, Duration head) {
   }
 
   /** These limits with a limit for the beginning of the response. */
-  public Timeouts withHead(Duration atMost) {
-    return new Timeouts(silence, deadline, atMost);
+  public Timeouts withResponseHeadTimeout(Duration timeout) {
+    return new Timeouts(silence, deadline, timeout);
   }
 }

@@ -26,7 +26,8 @@ class NamesOfAuthorsTest {
           assertThat(author).matches("[ -~]{1,128}");
           assertThat(name).startsWith(Sender.nameIn(author));
           assertThat(Sender.isNamed(author, name) && Sender.isNamed(author, ID)).isTrue();
-          assertThat(Sender.isNamed(author, name.substring(Person.PREFIX.length()))).isFalse();
+          assertThat(Sender.isNamed(author, name.substring(Person.TOKEN_NAME_PREFIX.length())))
+              .isFalse();
           if (name.length() < 12) {
             assertThat(Sender.nameIn(author)).isEqualTo(name);
           }

@@ -27,7 +27,7 @@ class WaitLimitTest {
   void twoNodesWithTwoConnectionsForEachWaitStayBelowTheLimit(int files) {
     OpenFiles open = new OpenFiles(OptionalInt.of(files));
     int waits = fill(new WaitLimit(LARGE_HEAP, open), 1, false).size();
-    assertThat(2 * 2 * waits).isPositive().isLessThan(open.connections().orElseThrow());
+    assertThat(2 * 2 * waits).isPositive().isLessThan(open.maxConnections().orElseThrow());
   }
 
   @Test

@@ -46,7 +46,7 @@ class FailedConnectTest {
 
         assertThat(result.join().getFailure()).isInstanceOf(ConnectException.class);
         assertThat(NodeHttp.howMuchWasSent(second, result.join().getFailure()))
-            .isEqualTo(NodeHttp.Sent.NOTHING);
+            .isEqualTo(NodeHttp.SendProgress.NOTHING);
       } finally {
         ended.countDown();
       }

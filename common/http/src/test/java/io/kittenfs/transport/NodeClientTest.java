@@ -411,7 +411,7 @@ class NodeClientTest {
     Request request =
         client
             .http()
-            .command(node, RequestTarget.of("/"))
+            .emptyPost(node, RequestTarget.of("/"))
             .body(
                 new StreamedBody(
                     -1,

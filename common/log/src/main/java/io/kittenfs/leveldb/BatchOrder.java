@@ -7,16 +7,16 @@ package io.kittenfs.leveldb;
  * always the last one. Not thread-safe.
  */
 final class BatchOrder {
-  private static final long ANY_NUMBER = -1;
+  private static final long ANY_SEQUENCE_NUMBER = -1;
 
-  private long next = ANY_NUMBER;
+  private long nextSequenceNumber = ANY_SEQUENCE_NUMBER;
   private boolean isFirstOfLog = true;
   private boolean isFirstLog = true;
-  private boolean hole;
+  private boolean hasFoundGap;
 
   /** Continues with the next log. */
   void startLog() {
-    hole |= !isFirstLog && isFirstOfLog;
+    hasFoundGap |= !isFirstLog && isFirstOfLog;
     isFirstLog = false;
     isFirstOfLog = true;
   }
@@ -25,14 +25,17 @@ final class BatchOrder {
    * Whether this batch, the next readable one, directly follows the previous one. After the first
    * hole this is false for every batch.
    *
-   * @param offset where the batch begins in its log
-   * @param number of its first change
-   * @param changes the count of its changes
+   * @param offsetInLog where the batch begins in its log
+   * @param firstSequenceNumber of its first change
+   * @param changeCount the count of its changes
    */
-  boolean follows(long offset, long number, int changes) {
-    hole |= (isFirstOfLog && offset != 0) || (next != ANY_NUMBER && number != next);
+  boolean followsPreviousBatch(long offsetInLog, long firstSequenceNumber, int changeCount) {
+    hasFoundGap |=
+        (isFirstOfLog && offsetInLog != 0)
+            || (nextSequenceNumber != ANY_SEQUENCE_NUMBER
+                && firstSequenceNumber != nextSequenceNumber);
     isFirstOfLog = false;
-    next = number + changes;
-    return !hole;
+    nextSequenceNumber = firstSequenceNumber + changeCount;
+    return !hasFoundGap;
   }
 }

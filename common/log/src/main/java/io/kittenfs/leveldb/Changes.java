@@ -17,10 +17,13 @@ import java.util.function.BiConsumer;
  */
 public final class Changes {
   private final Map<ByteBuffer, Optional<byte[]>> rows = new HashMap<>();
-  private final Map<ByteBuffer, Integer> sizesBefore = new HashMap<>();
+  private final Map<ByteBuffer, Integer> oldValueSizes = new HashMap<>();
 
-  /** The keys in order. Null until {@link #keyFrom} needs them, since most writes never do. */
-  private NavigableSet<byte[]> sorted;
+  /**
+   * The keys in order. Null until {@link #firstChangedKeyFrom} needs them, since most writes never
+   * do.
+   */
+  private NavigableSet<byte[]> sortedKeys;
 
   /** Sets the value of a key; returns its previous change, as {@link #get} does. */
   public Optional<byte[]> put(byte[] key, byte[] value) {
@@ -33,8 +36,8 @@ public final class Changes {
   }
 
   private Optional<byte[]> set(byte[] key, Optional<byte[]> change) {
-    if (sorted != null) {
-      sorted.add(key);
+    if (sortedKeys != null) {
+      sortedKeys.add(key);
     }
     return rows.put(ByteBuffer.wrap(key), change);
   }
@@ -47,14 +50,14 @@ public final class Changes {
   }
 
   /** Undoes a change of a key, given what {@link #put} or {@link #delete} returned for it. */
-  public void restore(byte[] key, Optional<byte[]> before) {
-    if (before == null) {
+  public void restore(byte[] key, Optional<byte[]> previousChange) {
+    if (previousChange == null) {
       rows.remove(ByteBuffer.wrap(key));
-      if (sorted != null) {
-        sorted.remove(key);
+      if (sortedKeys != null) {
+        sortedKeys.remove(key);
       }
     } else {
-      rows.put(ByteBuffer.wrap(key), before);
+      rows.put(ByteBuffer.wrap(key), previousChange);
     }
   }
 
@@ -62,26 +65,26 @@ public final class Changes {
    * Notes the value that a key has in the database. If the key changes, this old value counts
    * towards {@link DeadBytes}.
    */
-  public void noteStored(byte[] key, byte[] value) {
-    sizesBefore.put(ByteBuffer.wrap(key), value.length);
+  public void noteStoredValue(byte[] key, byte[] value) {
+    oldValueSizes.put(ByteBuffer.wrap(key), value.length);
   }
 
   /** The size of the value that was noted for a key. */
-  OptionalInt sizeBefore(ByteBuffer key) {
-    Integer size = sizesBefore.get(key);
+  OptionalInt oldValueSize(ByteBuffer key) {
+    Integer size = oldValueSizes.get(key);
     return size == null ? OptionalInt.empty() : OptionalInt.of(size);
   }
 
   /**
-   * The first changed key at or after {@code from}; null if there is none, or if it lacks the
+   * The first changed key at or after {@code startKey}; null if there is none, or if it lacks the
    * prefix.
    */
-  public byte[] keyFrom(byte[] from, byte[] prefix) {
-    if (sorted == null) {
-      sorted = new TreeSet<>(Arrays::compareUnsigned);
-      forEach((key, value) -> sorted.add(key));
+  public byte[] firstChangedKeyFrom(byte[] startKey, byte[] prefix) {
+    if (sortedKeys == null) {
+      sortedKeys = new TreeSet<>(Arrays::compareUnsigned);
+      forEach((key, value) -> sortedKeys.add(key));
     }
-    byte[] key = sorted.ceiling(from);
+    byte[] key = sortedKeys.ceiling(startKey);
     return key != null && Cursor.startsWith(key, prefix) ? key : null;
   }
 

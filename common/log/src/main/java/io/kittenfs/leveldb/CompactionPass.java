@@ -30,7 +30,7 @@ public final class CompactionPass {
    * remembered for the following ranges, because each search for the next live row makes LevelDB
    * read all dead rows before it.
    */
-  private byte[] nextLive;
+  private byte[] nextLiveKey;
 
   CompactionPass(Database database, Compactor compactor, KeyRange range, double minDeadShare) {
     this.database = database;
@@ -39,7 +39,7 @@ public final class CompactionPass {
     this.coversWholeFamily = range.isFamily();
     this.minDeadShare = minDeadShare;
     this.remainingRange = range;
-    this.nextLive = remainingRange.from();
+    this.nextLiveKey = remainingRange.from();
   }
 
   /**
@@ -59,7 +59,7 @@ public final class CompactionPass {
     if (!remainingRange.isEmpty()) {
       KeyRange range = remainingRange.head(Compactor.MAX_STEP_BYTES, compactor::tableBytes);
       compactIfWorthIt(range);
-      remainingRange = remainingRange.after(range);
+      remainingRange = remainingRange.remainderAfter(range);
       return false;
     }
     if (hasWritten) {
@@ -86,21 +86,21 @@ public final class CompactionPass {
   }
 
   private long liveBytes(KeyRange range) {
-    if (range.endsBefore(nextLive)) {
+    if (range.endsBefore(nextLiveKey)) {
       return 0;
     }
     TableSize size = new TableSize();
     try (Cursor cursor = database.cursor()) {
-      cursor.seek(nextLive);
+      cursor.seek(nextLiveKey);
       while (cursor.next()) {
         if (range.endsBefore(cursor.key())) {
-          nextLive = cursor.key();
+          nextLiveKey = cursor.key();
           return size.bytes();
         }
         size.add(cursor.key(), cursor.value());
       }
     }
-    nextLive = remainingRange.to();
+    nextLiveKey = remainingRange.to();
     return size.bytes();
   }
 }

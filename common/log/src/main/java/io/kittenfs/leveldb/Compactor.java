@@ -69,7 +69,7 @@ public final class Compactor {
    * Whether a cursor still keeps the tables that the last step replaced. Further steps would then
    * take space instead of freeing it.
    */
-  public boolean isBlocked() {
+  public boolean isBlockedByCursor() {
     return !oldTablesAreUnused.getAsBoolean();
   }
 
@@ -77,7 +77,7 @@ public final class Compactor {
    * Whether LevelDB is behind with its automatic compactions. The steps of this compactor take
    * precedence over those, so while new rows arrive, each step would need more room than the last.
    */
-  public boolean isBehind() {
+  public boolean isEngineCompactionBehind() {
     return database.hasNewRows()
         && database.readFromEngine(engine -> engine.levelBytes(1)) > MAX_FIRST_LEVEL_BYTES;
   }
@@ -105,7 +105,7 @@ public final class Compactor {
 
   void compact(KeyRange range) throws IOException {
     database.compact(range);
-    oldTablesAreUnused = database.endOfOpenCursors();
+    oldTablesAreUnused = database.whenOpenCursorsAreClosed();
   }
 
   /**
@@ -114,12 +114,12 @@ public final class Compactor {
    *
    * @param minDeadShare ranges with a smaller share of dead bytes stay as they are
    */
-  public CompactionPass pass(byte family, double minDeadShare) {
+  public CompactionPass newPass(byte family, double minDeadShare) {
     return new CompactionPass(database, this, KeyRange.ofFamily(family), minDeadShare);
   }
 
   /** Creates a pass that removes one long run of deleted rows, as found by {@link DeadRuns}. */
-  public CompactionPass pass(KeyRange run) {
-    return new CompactionPass(database, this, run, 0);
+  public CompactionPass newPass(KeyRange deadRowRange) {
+    return new CompactionPass(database, this, deadRowRange, 0);
   }
 }

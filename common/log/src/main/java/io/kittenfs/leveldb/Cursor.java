@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 public final class Cursor implements Closeable {
   private final Database database;
   private final EngineIterator iterator;
-  private final Function<Byte, OptionalLong> versions;
+  private final Function<Byte, OptionalLong> versionByFamily;
   private Map.Entry<byte[], byte[]> entry;
   private boolean closed;
-  private boolean ended;
+  private boolean wasClosedByDatabase;
 
-  Cursor(Database database, EngineIterator iterator, Function<Byte, OptionalLong> versions) {
-    this.versions = versions;
+  Cursor(Database database, EngineIterator iterator, Function<Byte, OptionalLong> versionByFamily) {
+    this.versionByFamily = versionByFamily;
     this.database = database;
     this.iterator = iterator;
   }
@@ -35,9 +35,9 @@ public final class Cursor implements Closeable {
    * when a closed iterator is used.
    */
   private <T> T runWhileOpen(Supplier<T> step) {
-    Lock use = database.lockOpen();
+    Lock use = database.acquireLockIfOpen();
     try {
-      if (ended) {
+      if (wasClosedByDatabase) {
         throw new KittenException(
             ErrorCode.UNAVAILABLE, "This node's copy was replaced during the read. Try again.");
       }
@@ -95,7 +95,7 @@ public final class Cursor implements Closeable {
    * the rows were being changed when this cursor was opened.
    */
   public OptionalLong versionOf(byte family) {
-    return versions.apply(family);
+    return versionByFamily.apply(family);
   }
 
   /** The current key; only after a call that found one. Shared: do not modify it. */
@@ -118,7 +118,7 @@ public final class Cursor implements Closeable {
   public void close() {
     Lock use;
     try {
-      use = database.lockOpen();
+      use = database.acquireLockIfOpen();
     } catch (KittenException e) {
       // The database has closed this cursor, too.
       return;
@@ -135,10 +135,10 @@ public final class Cursor implements Closeable {
   }
 
   /** Called by the database under its exclusive lock, when no other use of this cursor can run. */
-  void end() {
+  void forceClose() {
     if (!closed) {
       closed = true;
-      ended = true;
+      wasClosedByDatabase = true;
       iterator.close();
     }
   }

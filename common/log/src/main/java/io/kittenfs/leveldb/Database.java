@@ -43,9 +43,9 @@ public final class Database implements Closeable {
    */
   private final Lock writeOrderLock = new ReentrantLock(true);
 
-  private final DeadBytes dead = new DeadBytes();
+  private final DeadBytes deadByteCounts = new DeadBytes();
   private final DeadRuns runs = new DeadRuns(this);
-  private final LongAdder reads = new LongAdder();
+  private final LongAdder rowsRead = new LongAdder();
 
   /** Whether anything was written since the opening or the last compaction. */
   private volatile boolean hasNewRows;
@@ -88,15 +88,15 @@ public final class Database implements Closeable {
       checkOpen();
       return resident.get(key);
     }
-    reads.increment();
+    rowsRead.increment();
     return readFromEngine(engine -> engine.get(key));
   }
 
   /** Reads from the engine while the database stays open. */
-  <T> T readFromEngine(Function<EngineDatabase, T> question) {
-    Lock use = lockOpen();
+  <T> T readFromEngine(Function<EngineDatabase, T> readOperation) {
+    Lock use = acquireLockIfOpen();
     try {
-      return question.apply(db);
+      return readOperation.apply(db);
     } catch (RuntimeException e) {
       throw databaseError(e);
     } finally {
@@ -120,14 +120,14 @@ public final class Database implements Closeable {
    *     earlier
    */
   public void write(Changes writes, boolean sync) throws IOException {
-    Lock use = lockOpen();
+    Lock use = acquireLockIfOpen();
     writeOrderLock.lock();
     try {
       hasNewRows = true;
       versions.runWrite(writes, () -> append(writes, sync));
       // Count the dead rows only after the write. Otherwise a compaction pass could find counted
       // rows still alive, and would remove them from the count for good.
-      dead.count(writes);
+      deadByteCounts.addRowsReplacedBy(writes);
       runs.sample(writes);
     } finally {
       writeOrderLock.unlock();
@@ -139,7 +139,7 @@ public final class Database implements Closeable {
     if (failure != null) {
       throw new IOException("The disk failed earlier; nothing was written", failure);
     }
-    runOrStopWrites(
+    runAndStopWritesOnFailure(
         () -> {
           if (db.write(writes, sync)) {
             db.sync();
@@ -160,11 +160,11 @@ public final class Database implements Closeable {
    * @throws IOException when the disk fails; the database accepts no more writes then
    */
   void compact(KeyRange range) throws IOException {
-    Lock use = lockOpen();
+    Lock use = acquireLockIfOpen();
     try {
       hasNewRows = false;
       writeTombstones(range.from(), range.to());
-      runOrStopWrites(() -> db.compact(range));
+      runAndStopWritesOnFailure(() -> db.compact(range));
       // The old log is open, and keeps its space, until a write goes to the new one.
       writeTombstones(range.to());
     } finally {
@@ -176,12 +176,12 @@ public final class Database implements Closeable {
    * Writes a tombstone at each place, or right behind it if that key exists, so that no row is
    * deleted.
    */
-  private void writeTombstones(byte[]... places) throws IOException {
+  private void writeTombstones(byte[]... targetKeys) throws IOException {
     writeOrderLock.lock();
     try {
       Changes tombstones = new Changes();
-      for (byte[] place : places) {
-        tombstones.delete(unusedKeyAt(place));
+      for (byte[] place : targetKeys) {
+        tombstones.delete(unusedKeyAtOrAfter(place));
       }
       append(tombstones, false);
     } finally {
@@ -189,10 +189,10 @@ public final class Database implements Closeable {
     }
   }
 
-  private byte[] unusedKeyAt(byte[] place) {
-    return readFromEngine(engine -> engine.get(place)) == null
-        ? place
-        : unusedKeyAt(Arrays.copyOf(place, place.length + 1));
+  private byte[] unusedKeyAtOrAfter(byte[] startKey) {
+    return readFromEngine(engine -> engine.get(startKey)) == null
+        ? startKey
+        : unusedKeyAtOrAfter(Arrays.copyOf(startKey, startKey.length + 1));
   }
 
   boolean hasNewRows() {
@@ -201,7 +201,7 @@ public final class Database implements Closeable {
 
   /** Counts the rows that have been deleted or replaced. */
   public DeadBytes deadBytes() {
-    return dead;
+    return deadByteCounts;
   }
 
   /** Finds long runs of deleted rows. */
@@ -213,12 +213,12 @@ public final class Database implements Closeable {
    * How many single rows have been read. Writes also read rows, so this count measures the whole
    * load on the database.
    */
-  public long reads() {
-    return reads.sum();
+  public long rowsRead() {
+    return rowsRead.sum();
   }
 
   /** Runs a change of the files; if it fails, the database accepts no more writes. */
-  private void runOrStopWrites(IoAction change) throws IOException {
+  private void runAndStopWritesOnFailure(IoAction change) throws IOException {
     try {
       change.run();
     } catch (IOException | RuntimeException | Error e) {
@@ -236,9 +236,9 @@ public final class Database implements Closeable {
    * @throws IOException when the disk fails
    */
   public void sync() throws IOException {
-    Lock use = lockOpen();
+    Lock use = acquireLockIfOpen();
     try {
-      runOrStopWrites(db::sync);
+      runAndStopWritesOnFailure(db::sync);
     } finally {
       use.unlock();
     }
@@ -260,7 +260,7 @@ public final class Database implements Closeable {
    */
   public NavigableMap<byte[], byte[]> residentRows() {
     checkOpen();
-    return resident.copy();
+    return resident.sortedSnapshot();
   }
 
   /**
@@ -284,11 +284,11 @@ public final class Database implements Closeable {
 
   /** A new consistent view of the whole database, as of now. The caller closes it. */
   public Cursor cursor() {
-    Lock use = lockOpen();
+    Lock use = acquireLockIfOpen();
     try {
       long[] before = versions.currentCounts();
       EngineIterator iterator = db.iterator();
-      Cursor cursor = new Cursor(this, iterator, versions.unchangedSince(before));
+      Cursor cursor = new Cursor(this, iterator, versions.versionsIfUnchangedSince(before));
       cursors.add(cursor);
       return cursor;
     } catch (RuntimeException e) {
@@ -303,7 +303,7 @@ public final class Database implements Closeable {
    * being changed. See {@link Cursor#versionOf}.
    */
   public OptionalLong versionOf(byte family) {
-    return versions.unchangedSince(versions.currentCounts()).apply(family);
+    return versions.versionsIfUnchangedSince(versions.currentCounts()).apply(family);
   }
 
   /**
@@ -315,7 +315,7 @@ public final class Database implements Closeable {
   }
 
   /** Becomes true when the cursors that are open now have been closed. */
-  BooleanSupplier endOfOpenCursors() {
+  BooleanSupplier whenOpenCursorsAreClosed() {
     List<Cursor> open = new ArrayList<>(cursors);
     return () -> open.stream().noneMatch(cursors::contains);
   }
@@ -325,31 +325,31 @@ public final class Database implements Closeable {
    * content. Open cursors are ended, and their next use throws UNAVAILABLE. Call this between two
    * writes: changes that were prepared for the old content must not be written to the new one.
    *
-   * @param next an open database with the same resident families that nothing else uses; it is
-   *     closed afterwards
-   * @param durably makes the replacement survive a restart; runs while no thread reads. If it
-   *     fails, it is unknown which content a restart would open: this database keeps the old one,
-   *     but accepts no writes, since a restart could lose them
+   * @param replacement an open database with the same resident families that nothing else uses; it
+   *     is closed afterwards
+   * @param persistReplacement makes the replacement survive a restart; runs while no thread reads.
+   *     If it fails, it is unknown which content a restart would open: this database keeps the old
+   *     one, but accepts no writes, since a restart could lose them
    * @throws KittenException UNAVAILABLE when either database is closed; nothing has changed then
-   * @throws IOException when {@code durably} fails; or when the old content did not close cleanly,
-   *     although it has been replaced
+   * @throws IOException when {@code persistReplacement} fails; or when the old content did not
+   *     close cleanly, although it has been replaced
    */
-  public void replace(Database next, IoAction durably) throws IOException {
+  public void replace(Database replacement, IoAction persistReplacement) throws IOException {
     EngineDatabase before;
     lock.writeLock().lock();
-    next.lock.writeLock().lock();
+    replacement.lock.writeLock().lock();
     try {
       checkOpen();
-      next.checkOpen();
-      endCursors();
-      runOrStopWrites(durably);
+      replacement.checkOpen();
+      forceCloseCursors();
+      runAndStopWritesOnFailure(persistReplacement);
       before = db;
-      db = next.detachEngine();
-      failure = next.failure;
-      resident.takeOver(next.resident);
-      versions.changeAll();
+      db = replacement.detachEngine();
+      failure = replacement.failure;
+      resident.replaceRowsWith(replacement.resident);
+      versions.markAllFamiliesChanged();
     } finally {
-      next.lock.writeLock().unlock();
+      replacement.lock.writeLock().unlock();
       lock.writeLock().unlock();
     }
     before.close();
@@ -358,13 +358,13 @@ public final class Database implements Closeable {
   /** Closes this object but leaves the engine's database open, for the caller to take over. */
   private EngineDatabase detachEngine() {
     closed = true;
-    endCursors();
+    forceCloseCursors();
     return db;
   }
 
   /** Call this only with the exclusive lock, when no cursor is in use. */
-  private void endCursors() {
-    cursors.forEach(Cursor::end);
+  private void forceCloseCursors() {
+    cursors.forEach(Cursor::forceClose);
     cursors.clear();
   }
 
@@ -389,7 +389,7 @@ public final class Database implements Closeable {
       if (!closed) {
         closed = true;
         try {
-          endCursors();
+          forceCloseCursors();
         } finally {
           db.close();
         }
@@ -400,7 +400,7 @@ public final class Database implements Closeable {
   }
 
   /** Keeps the database open until the returned lock is released. */
-  Lock lockOpen() {
+  Lock acquireLockIfOpen() {
     Lock use = lock.readLock();
     use.lock();
     try {

@@ -32,7 +32,7 @@ public final class DatabaseFiles {
   /** The file that holds the name and the size of the newest log at the last clean close. */
   private static final String LOG_SIZE_FILE = "LOG-SIZE";
 
-  private static final Pattern TABLE = Pattern.compile("([0-9]{1,18})\\.(sst|ldb)");
+  private static final Pattern TABLE_FILE_NAME = Pattern.compile("([0-9]{1,18})\\.(sst|ldb)");
 
   private DatabaseFiles() {}
 
@@ -46,7 +46,7 @@ public final class DatabaseFiles {
     static Manifest read(Path file) throws IOException {
       long[] oldest = {0};
       Map<Long, Long> tables = new TreeMap<>();
-      LogRecords.Prefix unused =
+      LogRecords.UsablePrefix unused =
           LogRecords.read(
               file,
               (offset, record) -> {
@@ -127,7 +127,7 @@ public final class DatabaseFiles {
 
   /** Whether a file is a table, which never changes once it is complete. */
   public static boolean isTable(Path file) {
-    return TABLE.matcher(file.getFileName().toString()).matches();
+    return TABLE_FILE_NAME.matcher(file.getFileName().toString()).matches();
   }
 
   /** The table files in a directory, by their numbers. */

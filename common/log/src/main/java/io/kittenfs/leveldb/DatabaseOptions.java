@@ -28,9 +28,9 @@ final class DatabaseOptions {
    *
    * @param maxBufferBytes the largest size at which LevelDB writes its buffer to a table; it holds
    *     two buffers at most
-   * @param databases how many share the buffers and the cache
+   * @param databaseCount how many share the buffers and the cache
    */
-  static Options create(int maxBufferBytes, int databases) {
+  static Options create(int maxBufferBytes, int databaseCount) {
     // Uncompressed, so that each engine can read the files of the other.
     return new Options()
         .createIfMissing(true)
@@ -39,8 +39,9 @@ final class DatabaseOptions {
         .paranoidChecks(true)
         .compressionType(CompressionType.NONE)
         .writeBufferSize(
-            Ints.constrainToRange(WRITE_BUFFER_BYTES / databases, MIN_BUFFER_BYTES, maxBufferBytes))
+            Ints.constrainToRange(
+                WRITE_BUFFER_BYTES / databaseCount, MIN_BUFFER_BYTES, maxBufferBytes))
         .blockSize(BLOCK_BYTES)
-        .cacheSize(BLOCK_CACHE_BYTES / databases);
+        .cacheSize(BLOCK_CACHE_BYTES / databaseCount);
   }
 }

@@ -25,12 +25,12 @@ public final class DeadBytes {
   }
 
   /** Counts the rows that these changes replace or delete, and their tombstones. */
-  void count(Changes writes) {
+  void addRowsReplacedBy(Changes writes) {
     writes
         .rows()
         .forEach(
             (key, value) -> {
-              OptionalInt before = writes.sizeBefore(key);
+              OptionalInt before = writes.oldValueSize(key);
               long emptyRow = (long) TableSize.ROW_OVERHEAD + key.remaining();
               if (value.isEmpty()) {
                 add(key.get(0), 2 * emptyRow + before.orElse(0));

@@ -33,8 +33,8 @@ public final class DeadRuns {
   private final Database database;
 
   // Guarded by this.
-  private final Map<Byte, Integer> deletions = new HashMap<>();
-  private final Queue<byte[]> samples = EvictingQueue.create(MAX_SAMPLES);
+  private final Map<Byte, Integer> deletionCountByFamily = new HashMap<>();
+  private final Queue<byte[]> sampledKeys = EvictingQueue.create(MAX_SAMPLES);
   private boolean hasNewSamples;
 
   DeadRuns(Database database) {
@@ -46,44 +46,44 @@ public final class DeadRuns {
    * given byte.
    */
   public synchronized void watch(byte... families) {
-    Bytes.asList(families).forEach(family -> deletions.putIfAbsent(family, 0));
+    Bytes.asList(families).forEach(family -> deletionCountByFamily.putIfAbsent(family, 0));
   }
 
   synchronized void sample(Changes writes) {
     writes.forEach(
         (key, value) -> {
-          if (value.isEmpty() && deletions.containsKey(key[0])) {
-            int count = (deletions.get(key[0]) + 1) % ROWS_PER_SAMPLE;
-            deletions.put(key[0], count);
+          if (value.isEmpty() && deletionCountByFamily.containsKey(key[0])) {
+            int count = (deletionCountByFamily.get(key[0]) + 1) % ROWS_PER_SAMPLE;
+            deletionCountByFamily.put(key[0], count);
             if (count == 0) {
-              samples.add(key);
+              sampledKeys.add(key);
               hasNewSamples = true;
             }
           }
         });
   }
 
-  /** Whether {@link #take} may find something. */
+  /** Whether {@link #takeNewRuns} may find something. */
   public synchronized boolean hasNewSamples() {
-    return hasNewSamples && samples.size() >= MIN_SAMPLES;
+    return hasNewSamples && sampledKeys.size() >= MIN_SAMPLES;
   }
 
   /**
    * Returns the runs that no earlier call has returned. This may read all dead rows of each run.
    */
-  public List<KeyRange> take() {
+  public List<KeyRange> takeNewRuns() {
     List<byte[]> sorted = takeSortedSamples();
     List<KeyRange> runs = new ArrayList<>();
     try (Cursor cursor = database.cursor()) {
       for (int first = 0; first + MIN_SAMPLES <= sorted.size(); ) {
-        KeyRange gap = gapFrom(sorted.get(first), cursor);
+        KeyRange gap = rangeUpToNextLiveKey(sorted.get(first), cursor);
         int end = first + 1;
         while (end < sorted.size() && !gap.endsBefore(sorted.get(end))) {
           end++;
         }
         if (end - first >= MIN_SAMPLES) {
           runs.add(gap);
-          forget(sorted.subList(first, end));
+          removeSamples(sorted.subList(first, end));
         }
         first = end;
       }
@@ -93,20 +93,20 @@ public final class DeadRuns {
 
   private synchronized List<byte[]> takeSortedSamples() {
     hasNewSamples = false;
-    return samples.stream().sorted(Arrays::compareUnsigned).toList();
+    return sampledKeys.stream().sorted(Arrays::compareUnsigned).toList();
   }
 
-  private synchronized void forget(List<byte[]> taken) {
+  private synchronized void removeSamples(List<byte[]> usedSamples) {
     Set<byte[]> same = Sets.newIdentityHashSet();
-    same.addAll(taken);
-    samples.removeAll(same);
+    same.addAll(usedSamples);
+    sampledKeys.removeAll(same);
   }
 
   /**
    * The range from a key up to the next live key with the same first byte, or to the end of such
    * keys.
    */
-  private static KeyRange gapFrom(byte[] key, Cursor cursor) {
+  private static KeyRange rangeUpToNextLiveKey(byte[] key, Cursor cursor) {
     cursor.seek(key);
     return new KeyRange(
         key,

@@ -23,7 +23,7 @@ final class DiskSize {
   }
 
   /** Notes a write: the next call determines the size again. */
-  void wrote() {
+  void markStale() {
     stale = true;
   }
 

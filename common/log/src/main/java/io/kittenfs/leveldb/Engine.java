@@ -16,31 +16,32 @@ public interface Engine {
   /**
    * The engine for this choice. Loads the native library at most once in a process.
    *
-   * @param scratch a directory for the native library, used by this node alone, on a file system
-   *     that allows execution
+   * @param libraryDirectory a directory for the native library, used by this node alone, on a file
+   *     system that allows execution
    * @throws IOException when the choice is NATIVE and the library does not load; the message gives
    *     the reason
    */
-  static Engine choose(EngineChoice choice, Path scratch) throws IOException {
-    return choose(choice, scratch, System.getProperty("os.name"), BootId.read());
+  static Engine choose(EngineChoice choice, Path libraryDirectory) throws IOException {
+    return choose(choice, libraryDirectory, System.getProperty("os.name"), BootId.read());
   }
 
   /**
    * Chooses the engine like {@link #choose(EngineChoice, Path)}, but for the given operating system
    * and boot id instead of those of this machine.
    *
-   * @param system as in {@code os.name}
+   * @param osName as in {@code os.name}
    * @param bootId the id of the system's current boot, from {@link BootId#read}; empty if there is
    *     none
    */
-  static Engine choose(EngineChoice choice, Path scratch, String system, Optional<String> bootId)
+  static Engine choose(
+      EngineChoice choice, Path libraryDirectory, String osName, Optional<String> bootId)
       throws IOException {
     if (choice == EngineChoice.NATIVE) {
-      return NativeEngine.load(scratch, bootId);
+      return NativeEngine.load(libraryDirectory, bootId);
     }
-    if (choice == EngineChoice.AUTO && NativeEngine.isDurableOn(system)) {
+    if (choice == EngineChoice.AUTO && NativeEngine.isDurableOn(osName)) {
       try {
-        return NativeEngine.load(scratch, bootId);
+        return NativeEngine.load(libraryDirectory, bootId);
       } catch (IOException e) {
         LoggerFactory.getLogger(Engine.class).info("Using LevelDB in Java: {}", e.getMessage());
       }
@@ -68,7 +69,7 @@ public interface Engine {
    * A variant of this engine that divides the memory for write buffers and the block cache among
    * several databases. Their number is queried whenever a database opens.
    */
-  default Engine sharedBy(IntSupplier databases) {
+  default Engine sharedBy(IntSupplier databaseCount) {
     return this;
   }
 }

@@ -26,7 +26,7 @@ public final class FailoverDatabase implements EngineDatabase {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Engine engine;
-  private final Places places;
+  private final DiskLocations places;
   private final Scheduler scheduler;
 
   /** All rows. Each write replaces the map, which is never modified. */
@@ -36,10 +36,10 @@ public final class FailoverDatabase implements EngineDatabase {
   private volatile EngineDatabase onDisk;
 
   /** The latest operation on {@link #onDisk}, which may still be running on another thread. */
-  private CompletableFuture<Void> lastUse = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> lastDiskOperation = CompletableFuture.completedFuture(null);
 
   /** The disks on which the database may lie. */
-  public interface Places {
+  public interface DiskLocations {
     /** The current directory of the database. */
     Path current();
 
@@ -53,7 +53,7 @@ public final class FailoverDatabase implements EngineDatabase {
     boolean move(Openable.Use<Path> filler);
   }
 
-  private FailoverDatabase(Engine engine, Places places, Scheduler scheduler) {
+  private FailoverDatabase(Engine engine, DiskLocations places, Scheduler scheduler) {
     this.engine = engine;
     this.places = places;
     this.scheduler = scheduler;
@@ -63,7 +63,7 @@ public final class FailoverDatabase implements EngineDatabase {
    * An engine whose only database is a failover database in the given places. If that database
    * cannot be opened, it begins empty on another disk.
    */
-  public static Engine engine(Engine engine, Places places, Scheduler scheduler) {
+  public static Engine engine(Engine engine, DiskLocations places, Scheduler scheduler) {
     return new Engine() {
       @Override
       public String name() {
@@ -80,7 +80,7 @@ public final class FailoverDatabase implements EngineDatabase {
         try {
           database.load();
         } catch (IOException | RuntimeException e) {
-          if (!database.move(database.rows, e.toString())) {
+          if (!database.moveToAnotherDisk(database.rows, e.toString())) {
             throw e;
           }
         }
@@ -90,7 +90,7 @@ public final class FailoverDatabase implements EngineDatabase {
   }
 
   private void load() throws IOException {
-    Directories.require(places.current().getParent());
+    Directories.requireExisting(places.current().getParent());
     engine.prepare(places.current());
     onDisk = engine.open(places.current());
     NavigableMap<byte[], byte[]> all = new TreeMap<>(rows);
@@ -132,21 +132,21 @@ public final class FailoverDatabase implements EngineDatabase {
    * Applies a change to the current disk. If that disk fails or hangs, writes the whole resulting
    * state to another disk instead.
    */
-  private void applyOrFailOver(Map<byte[], byte[]> state, Openable.Use<EngineDatabase> change)
-      throws IOException {
-    if (hasFault() && move(state, "its disk has a fault")) {
+  private void applyOrFailOver(
+      Map<byte[], byte[]> rowsAfterChange, Openable.Use<EngineDatabase> change) throws IOException {
+    if (hasFault() && moveToAnotherDisk(rowsAfterChange, "its disk has a fault")) {
       return;
     }
-    lastUse = startOnDisk(change);
-    while (!scheduler.awaitUninterruptibly(lastUse, TIMEOUT)) {
-      if (move(state, "its disk does not answer")) {
+    lastDiskOperation = startOnDisk(change);
+    while (!scheduler.awaitUninterruptibly(lastDiskOperation, TIMEOUT)) {
+      if (moveToAnotherDisk(rowsAfterChange, "its disk does not answer")) {
         return;
       }
     }
     try {
-      lastUse.join();
+      lastDiskOperation.join();
     } catch (CompletionException e) {
-      if (!move(state, e.getCause().toString())) {
+      if (!moveToAnotherDisk(rowsAfterChange, e.getCause().toString())) {
         throw new IOException("No disk takes this write", e);
       }
     }
@@ -165,12 +165,12 @@ public final class FailoverDatabase implements EngineDatabase {
    * Starts an operation on the current disk, on another thread, once the previous operation has
    * ended.
    */
-  private CompletableFuture<Void> startOnDisk(Openable.Use<EngineDatabase> use) {
+  private CompletableFuture<Void> startOnDisk(Openable.Use<EngineDatabase> operation) {
     EngineDatabase disk = onDisk;
-    return lastUse.handleAsync(
+    return lastDiskOperation.handleAsync(
         (none, earlierFailure) -> {
           try {
-            use.use(disk);
+            operation.use(disk);
             return null;
           } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -179,10 +179,10 @@ public final class FailoverDatabase implements EngineDatabase {
         scheduler.threads("failover-disk"));
   }
 
-  private boolean move(Map<byte[], byte[]> state, String why) throws IOException {
+  private boolean moveToAnotherDisk(Map<byte[], byte[]> allRows, String why) throws IOException {
     Path before = places.current();
     Changes all = new Changes();
-    state.forEach(all::put);
+    allRows.forEach(all::put);
     if (!places.move(
         directory -> {
           try (EngineDatabase copy = engine.open(directory)) {
@@ -195,7 +195,7 @@ public final class FailoverDatabase implements EngineDatabase {
     if (onDisk != null) {
       Future<?> unused = startOnDisk(EngineDatabase::close);
     }
-    lastUse = CompletableFuture.completedFuture(null);
+    lastDiskOperation = CompletableFuture.completedFuture(null);
     onDisk = engine.open(places.current());
     return true;
   }

@@ -18,11 +18,11 @@ final class FamilyVersions {
   private final byte[] families;
 
   /** By the position in {@link #families}; replaced, and never modified. */
-  private volatile long[] counts;
+  private volatile long[] changeCounts;
 
   FamilyVersions(byte... families) {
     this.families = families.clone();
-    this.counts = new long[families.length];
+    this.changeCounts = new long[families.length];
   }
 
   /**
@@ -30,37 +30,37 @@ final class FamilyVersions {
    * counts stay odd, so that nothing read from these families is reused.
    */
   void runWrite(Changes writes, IoAction write) throws IOException {
-    long[] during = counts.clone();
+    long[] during = changeCounts.clone();
     for (ByteBuffer key : writes.rows().keySet()) {
       int position = Bytes.indexOf(families, key.get(0));
       if (position >= 0) {
         during[position] |= 1;
       }
     }
-    counts = during;
+    changeCounts = during;
     write.run();
-    counts = Arrays.stream(during).map(count -> count + (count & 1)).toArray();
+    changeCounts = Arrays.stream(during).map(count -> count + (count & 1)).toArray();
   }
 
   /** Notes that all rows were replaced. Nothing may read or write meanwhile. */
-  void changeAll() {
-    counts = Arrays.stream(counts).map(count -> (count | 1) + 1).toArray();
+  void markAllFamiliesChanged() {
+    changeCounts = Arrays.stream(changeCounts).map(count -> (count | 1) + 1).toArray();
   }
 
-  /** The current counts, for {@link #unchangedSince}. */
+  /** The current counts, for {@link #versionsIfUnchangedSince}. */
   long[] currentCounts() {
-    return counts;
+    return changeCounts;
   }
 
   /**
    * A function that returns a family's count, or empty if the family is being changed or has
    * changed since the given counts were taken.
    */
-  Function<Byte, OptionalLong> unchangedSince(long[] before) {
-    long[] after = counts;
+  Function<Byte, OptionalLong> versionsIfUnchangedSince(long[] earlierCounts) {
+    long[] after = changeCounts;
     return family -> {
       int position = Bytes.indexOf(families, family);
-      return before[position] == after[position] && after[position] % 2 == 0
+      return earlierCounts[position] == after[position] && after[position] % 2 == 0
           ? OptionalLong.of(after[position])
           : OptionalLong.empty();
     };

@@ -18,7 +18,7 @@ final class JavaEngine implements Engine {
   private static final int WRITE_BUFFER_BYTES = 4 << 20;
 
   private final Optional<String> bootId;
-  private final IntSupplier databases;
+  private final IntSupplier databaseCount;
 
   /**
    * Creates the engine.
@@ -30,9 +30,9 @@ final class JavaEngine implements Engine {
     this(bootId, () -> 1);
   }
 
-  private JavaEngine(Optional<String> bootId, IntSupplier databases) {
+  private JavaEngine(Optional<String> bootId, IntSupplier databaseCount) {
     this.bootId = bootId;
-    this.databases = databases;
+    this.databaseCount = databaseCount;
   }
 
   @Override
@@ -56,7 +56,7 @@ final class JavaEngine implements Engine {
         /* mapsFiles= */ false,
         () ->
             new DbImpl(
-                DatabaseOptions.create(WRITE_BUFFER_BYTES, databases.getAsInt()),
+                DatabaseOptions.create(WRITE_BUFFER_BYTES, databaseCount.getAsInt()),
                 directory.toString(),
                 EnvImpl.createEnv(MmapLimiter.newLimiter(0))));
   }

@@ -47,7 +47,7 @@ public final class KeyRange {
   }
 
   /** The rest of this range after a {@link #head}. */
-  KeyRange after(KeyRange head) {
+  KeyRange remainderAfter(KeyRange head) {
     return new KeyRange(head.to, to);
   }
 
@@ -82,7 +82,7 @@ public final class KeyRange {
     return head;
   }
 
-  private static byte[] append(byte[] key, int last) {
-    return Bytes.concat(key, new byte[] {(byte) last});
+  private static byte[] append(byte[] key, int lastByte) {
+    return Bytes.concat(key, new byte[] {(byte) lastByte});
   }
 }

@@ -99,7 +99,7 @@ final class LevelDbDirectory implements EngineDatabase {
             }
           });
       db.write(batch, new WriteOptions().sync(sync));
-      size.wrote();
+      size.markStale();
       return follower.sawNewLog();
     } catch (IOException e) {
       failed = true;
@@ -133,7 +133,7 @@ final class LevelDbDirectory implements EngineDatabase {
 
   @Override
   public long logBytes() {
-    return follower.bytes();
+    return follower.logSizeBytes();
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  * Detects that LevelDB began a new log, which LevelDB does not report. After each write it reads
  * the next header of the newest log that it knows: if the write is not there, it went to a new log.
  * This is exact and costs one read of a few bytes; listing the directory would cost more with every
- * table. Used by one thread at a time, except for {@link #bytes}.
+ * table. Used by one thread at a time, except for {@link #logSizeBytes}.
  *
  * <p>A log consists of blocks of 32 KiB, and a block of chunks, which never cross its end:
  * checksum(4) length(2, little-endian) type(1) data. If a batch has several chunks, only the last
@@ -32,7 +32,7 @@ final class LogFollower implements Closeable {
       ByteBuffer.allocateDirect(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private FileChannel log;
   private long end;
-  private volatile long bytes;
+  private volatile long logSizeBytes;
 
   /** Starts with the newest log of a database that was just opened. */
   LogFollower(Path directory) throws IOException {
@@ -51,8 +51,8 @@ final class LogFollower implements Closeable {
   }
 
   /** The size of the log of the latest write. */
-  long bytes() {
-    return bytes;
+  long logSizeBytes() {
+    return logSizeBytes;
   }
 
   private FileChannel openNewest() throws IOException {
@@ -68,7 +68,7 @@ final class LogFollower implements Closeable {
   private void open() throws IOException {
     log = openNewest();
     end = 0;
-    bytes = 0;
+    logSizeBytes = 0;
     while (skipBatch()) {
       // The next write will be after the last batch.
     }
@@ -87,7 +87,7 @@ final class LogFollower implements Closeable {
         end += left;
       }
       if (type == WHOLE_BATCH_CHUNK || type == LAST_CHUNK) {
-        bytes = end;
+        logSizeBytes = end;
         return true;
       }
     }

@@ -31,21 +31,21 @@ final class LogRecords {
    * @param length up to the end of the last record that the reader took
    * @param hasMore whether a complete record follows this beginning
    */
-  record Prefix(long length, boolean hasMore) {}
+  record UsablePrefix(long length, boolean hasMore) {}
 
   /** Reads what LevelDB's own recovery would, until the reader stops. */
-  static Prefix read(Path file, RecordReader reader) throws IOException {
+  static UsablePrefix read(Path file, RecordReader reader) throws IOException {
     Env files = EnvImpl.createEnv();
     try (SequentialFile in = files.newSequentialFile(files.toFile(file.toString()))) {
       LogReader records = new LogReader(in, new FailOnReadErrors(), true, 0);
       long end = 0;
       for (Slice record = records.readRecord(); record != null; record = records.readRecord()) {
         if (!reader.read(records.getLastRecordOffset(), record)) {
-          return new Prefix(end, true);
+          return new UsablePrefix(end, true);
         }
-        end = endOf(records.getLastRecordOffset(), record.length());
+        end = recordEndOffset(records.getLastRecordOffset(), record.length());
       }
-      return new Prefix(end, false);
+      return new UsablePrefix(end, false);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -65,7 +65,7 @@ final class LogRecords {
     }
   }
 
-  private static long endOf(long offset, int length) {
+  private static long recordEndOffset(long offset, int length) {
     long end = offset;
     long left = length;
     do {

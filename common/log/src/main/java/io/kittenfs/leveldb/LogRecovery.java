@@ -56,7 +56,7 @@ final class LogRecovery {
         Optional<DatabaseFiles.Manifest> manifest = DatabaseFiles.check(directory, running);
         if (manifest.isPresent()) {
           CurrentFile.restore(manifest.get().file());
-          cutLogsFrom(manifest.get().oldestLog());
+          truncateLogsFrom(manifest.get().oldestLog());
         }
       }
     } catch (OverlappingFileLockException e) {
@@ -64,26 +64,31 @@ final class LogRecovery {
     }
   }
 
-  private void cutLogsFrom(long oldest) throws IOException {
+  private void truncateLogsFrom(long oldestLogNumber) throws IOException {
     BatchOrder order = new BatchOrder();
     List<Path> logs =
-        LogFiles.list(directory).stream().filter(log -> LogFiles.number(log) >= oldest).toList();
-    if (!logs.isEmpty() && LogFiles.number(logs.get(0)) != oldest) {
+        LogFiles.list(directory).stream()
+            .filter(log -> LogFiles.number(log) >= oldestLogNumber)
+            .toList();
+    if (!logs.isEmpty() && LogFiles.number(logs.get(0)) != oldestLogNumber) {
       // The oldest log in use is missing, with everything in it.
       order.startLog();
     }
     for (Path log : logs) {
       order.startLog();
-      cut(log, LogRecords.read(log, (offset, record) -> follows(order, offset, record.input())));
+      truncate(
+          log,
+          LogRecords.read(
+              log, (offset, record) -> followsPreviousBatch(order, offset, record.input())));
     }
   }
 
-  private static boolean follows(BatchOrder order, long offset, SliceInput batch) {
+  private static boolean followsPreviousBatch(BatchOrder order, long offset, SliceInput batch) {
     return batch.available() < BATCH_HEADER_BYTES
-        || order.follows(offset, batch.readLong(), batch.readInt());
+        || order.followsPreviousBatch(offset, batch.readLong(), batch.readInt());
   }
 
-  private void cut(Path log, LogRecords.Prefix usable) throws IOException {
+  private void truncate(Path log, LogRecords.UsablePrefix usable) throws IOException {
     long rest = Files.size(log) - usable.length();
     if (rest == 0) {
       return;
@@ -91,7 +96,7 @@ final class LogRecovery {
     boolean isDamaged =
         usable.hasMore()
             ? !running.indicatesPowerLoss()
-            : running.wasClosed() && !isBlank(log, usable.length());
+            : running.wasClosed() && !hasOnlyZerosFrom(log, usable.length());
     if (isDamaged) {
       throw new DamagedDatabaseException(
           log + " cannot be read from byte " + usable.length() + " on." + DatabaseFiles.REMEDY);
@@ -109,9 +114,9 @@ final class LogRecovery {
   }
 
   /** Whether only zeros follow, as where the native engine has allocated space ahead. */
-  private static boolean isBlank(Path log, long from) throws IOException {
+  private static boolean hasOnlyZerosFrom(Path log, long startOffset) throws IOException {
     try (InputStream rest = new BufferedInputStream(Files.newInputStream(log))) {
-      rest.skipNBytes(from);
+      rest.skipNBytes(startOffset);
       int next = rest.read();
       while (next == 0) {
         next = rest.read();

@@ -26,7 +26,7 @@ public final class MappingRisks {
   /**
    * The free space that opening a database needs, because it writes the rows of a log to a table.
    */
-  private static final int OPENING_BYTES = 48 << 20;
+  private static final int FREE_BYTES_NEEDED_TO_OPEN = 48 << 20;
 
   /** The most bytes of tables that are read as a trial; more would delay the start too long. */
   private static final long MAX_READ_BYTES = 1 << 30;
@@ -34,23 +34,23 @@ public final class MappingRisks {
   private MappingRisks() {}
 
   /** The risk for the databases in a node's directory; empty if none is known. */
-  public static Optional<String> of(Path data) {
-    if (hasChecksums(data)) {
+  public static Optional<String> findRisk(Path dataDirectory) {
+    if (hasChecksums(dataDirectory)) {
       return Optional.of("this file system reports damage as a read error");
     }
-    if (TrialWrite.seemsFull(data, OPENING_BYTES)) {
+    if (TrialWrite.seemsFull(dataDirectory, FREE_BYTES_NEEDED_TO_OPEN)) {
       return Optional.of("the disk is nearly full");
     }
     try {
-      return ofTables(suspectTables(data));
+      return findRiskInTables(suspectTables(dataDirectory));
     } catch (IOException | UncheckedIOException e) {
       return Optional.of("a file cannot be read: " + e.getMessage());
     }
   }
 
-  private static boolean hasChecksums(Path data) {
+  private static boolean hasChecksums(Path dataDirectory) {
     try {
-      return CHECKSUMMING_FILE_SYSTEMS.contains(Files.getFileStore(data).type());
+      return CHECKSUMMING_FILE_SYSTEMS.contains(Files.getFileStore(dataDirectory).type());
     } catch (IOException e) {
       // Some containers do not list their mounts.
       return false;
@@ -58,12 +58,12 @@ public final class MappingRisks {
   }
 
   /** The tables of the databases whose process has crashed, or that are known to be damaged. */
-  private static List<Path> suspectTables(Path data) throws IOException {
+  private static List<Path> suspectTables(Path dataDirectory) throws IOException {
     List<Path> tables = new ArrayList<>();
     Optional<String> bootId = BootId.read();
     try (Stream<Path> directories =
         Files.find(
-            data,
+            dataDirectory,
             3,
             (path, attributes) -> path.toFile().getName().matches("registry|db(-[0-9]+)?"))) {
       for (Path directory : directories.toList()) {
@@ -77,7 +77,7 @@ public final class MappingRisks {
     return tables;
   }
 
-  private static Optional<String> ofTables(List<Path> tables) throws IOException {
+  private static Optional<String> findRiskInTables(List<Path> tables) throws IOException {
     if (tables.stream().mapToLong(table -> table.toFile().length()).sum() > MAX_READ_BYTES) {
       return Optional.of("the last run has crashed or found damage");
     }

@@ -13,7 +13,7 @@ import org.iq80.leveldb.DBFactory;
 
 /** The C++ LevelDB through JNI (leveldbjni). */
 final class NativeEngine implements Engine {
-  private static final String LIBRARY_PATH = "library.leveldbjni.path";
+  private static final String LIBRARY_PATH_PROPERTY = "library.leveldbjni.path";
 
   /**
    * The size of the write buffer. It is large because keys are hashes, so each new table overlaps
@@ -31,15 +31,15 @@ final class NativeEngine implements Engine {
    */
   private static final int MAX_OPEN_TABLES = 4_000;
 
-  private final int openTables;
+  private final int maxOpenTables;
   private final DBFactory factory;
   private final Optional<String> bootId;
-  private final IntSupplier databases;
+  private final IntSupplier databaseCount;
 
   private NativeEngine(
-      DBFactory factory, Optional<String> bootId, int openTables, IntSupplier databases) {
-    this.databases = databases;
-    this.openTables = openTables;
+      DBFactory factory, Optional<String> bootId, int maxOpenTables, IntSupplier databaseCount) {
+    this.databaseCount = databaseCount;
+    this.maxOpenTables = maxOpenTables;
     this.factory = factory;
     this.bootId = bootId;
   }
@@ -49,28 +49,30 @@ final class NativeEngine implements Engine {
    * for Windows and macOS do not flush the disk's own cache, and the one for Windows replaces a
    * file in two steps; see the package io.kittenfs.leveldb.
    *
-   * @param system as in {@code os.name}
+   * @param osName as in {@code os.name}
    */
-  static boolean isDurableOn(String system) {
-    return system.equals("Linux");
+  static boolean isDurableOn(String osName) {
+    return osName.equals("Linux");
   }
 
   /**
-   * Loads the native library by unpacking it to {@code scratch}. The loader uses a new file name at
-   * each start, and a killed process leaves its file behind, so this first removes the files of
-   * earlier starts.
+   * Loads the native library by unpacking it to {@code libraryDirectory}. The loader uses a new
+   * file name at each start, and a killed process leaves its file behind, so this first removes the
+   * files of earlier starts.
    *
    * @param bootId the id of the system's current boot, from {@link BootId#read}; empty if there is
    *     none
    */
-  static synchronized NativeEngine load(Path scratch, Optional<String> bootId) throws IOException {
+  static synchronized NativeEngine load(Path libraryDirectory, Optional<String> bootId)
+      throws IOException {
     try {
-      Files.createDirectories(scratch);
-      removeLeftovers(scratch);
-      if (System.getProperty(LIBRARY_PATH) == null) {
-        System.setProperty(LIBRARY_PATH, scratch.toString());
+      Files.createDirectories(libraryDirectory);
+      removeLeftovers(libraryDirectory);
+      if (System.getProperty(LIBRARY_PATH_PROPERTY) == null) {
+        System.setProperty(LIBRARY_PATH_PROPERTY, libraryDirectory.toString());
       }
-      return new NativeEngine(JniDBFactory.factory, bootId, openTables(OpenFiles.read()), () -> 1);
+      return new NativeEngine(
+          JniDBFactory.factory, bootId, maxOpenTables(OpenFiles.read()), () -> 1);
     } catch (LinkageError e) {
       throw new IOException("The native LevelDB library does not load here: " + e.getMessage(), e);
     }
@@ -80,12 +82,12 @@ final class NativeEngine implements Engine {
    * How many tables a database keeps open. A read from any other table opens it and checks its
    * whole index: with a third of the tables closed, reads are several times slower.
    */
-  static int openTables(OpenFiles files) {
-    return Math.min(MAX_OPEN_TABLES, Math.max(MAPPED_TABLES, files.perDatabase()));
+  static int maxOpenTables(OpenFiles files) {
+    return Math.min(MAX_OPEN_TABLES, Math.max(MAPPED_TABLES, files.maxFilesPerDatabase()));
   }
 
-  private static void removeLeftovers(Path scratch) throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(scratch, "*leveldbjni*")) {
+  private static void removeLeftovers(Path libraryDirectory) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(libraryDirectory, "*leveldbjni*")) {
       for (Path file : files) {
         try {
           Files.deleteIfExists(file);
@@ -98,7 +100,7 @@ final class NativeEngine implements Engine {
 
   @Override
   public Engine sharedBy(IntSupplier count) {
-    return new NativeEngine(factory, bootId, openTables, count);
+    return new NativeEngine(factory, bootId, maxOpenTables, count);
   }
 
   @Override
@@ -116,8 +118,8 @@ final class NativeEngine implements Engine {
         () ->
             factory.open(
                 directory.toFile(),
-                DatabaseOptions.create(WRITE_BUFFER_BYTES, databases.getAsInt())
-                    .maxOpenFiles(openTables)));
+                DatabaseOptions.create(WRITE_BUFFER_BYTES, databaseCount.getAsInt())
+                    .maxOpenFiles(maxOpenTables)));
   }
 
   /**

@@ -28,7 +28,7 @@ public final class ReplacedTables {
    * Whether a removal was tried at this size. A file that LevelDB does not remove must not cause
    * writes forever.
    */
-  private boolean wasTried;
+  private boolean wasRemovalTried;
 
   /** Takes a database and its only compactor. */
   public ReplacedTables(Database database, Compactor compactor) {
@@ -40,20 +40,20 @@ public final class ReplacedTables {
    * Returns whether there are tables to {@link #remove}. Lists the files. The tables that a
    * compaction is writing look the same, but grow: call this some seconds apart.
    */
-  public boolean check() {
+  public boolean hasRemovableTables() {
     long now = database.temporaryBytes();
     if (now != bytes) {
       bytes = now;
-      cursorsHaveEnded = database.endOfOpenCursors();
-      wasTried = false;
+      cursorsHaveEnded = database.whenOpenCursorsAreClosed();
+      wasRemovalTried = false;
       return false;
     }
-    return bytes >= MIN_BYTES && !wasTried && cursorsHaveEnded.getAsBoolean();
+    return bytes >= MIN_BYTES && !wasRemovalTried && cursorsHaveEnded.getAsBoolean();
   }
 
   /** Removes the replaced tables, which also merges the newest rows into the tables. */
   public void remove() throws IOException {
-    wasTried = true;
+    wasRemovalTried = true;
     compactor.removeOldTables();
   }
 }

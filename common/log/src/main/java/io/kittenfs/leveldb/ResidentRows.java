@@ -21,11 +21,11 @@ final class ResidentRows {
   private final byte[] families;
   private volatile Map<ByteBuffer, byte[]> rows = new ConcurrentHashMap<>();
 
-  /** The last {@link #copy}; null before the first, and after all rows were replaced. */
-  private NavigableMap<byte[], byte[]> copy;
+  /** The last {@link #sortedSnapshot}; null before the first, and after all rows were replaced. */
+  private NavigableMap<byte[], byte[]> sortedSnapshot;
 
   /** The keys of the rows that have changed since the last copy was made. */
-  private final Set<ByteBuffer> outdated = new HashSet<>();
+  private final Set<ByteBuffer> keysChangedSinceSnapshot = new HashSet<>();
 
   private final Signal changes = new Signal();
 
@@ -39,7 +39,7 @@ final class ResidentRows {
   /** Loads the rows of a database; nothing may write to it meanwhile. */
   synchronized void load(Cursor cursor) {
     rows.clear();
-    copy = null;
+    sortedSnapshot = null;
     for (byte family : families) {
       byte[] prefix = {family};
       cursor.seek(prefix);
@@ -53,9 +53,9 @@ final class ResidentRows {
    * Replaces the rows with those of another database, in one step; the other object must not change
    * afterwards.
    */
-  synchronized void takeOver(ResidentRows other) {
+  synchronized void replaceRowsWith(ResidentRows other) {
     rows = other.rows;
-    copy = null;
+    sortedSnapshot = null;
     changes.raise();
   }
 
@@ -74,11 +74,11 @@ final class ResidentRows {
   }
 
   /** Applies changes that are already in the database. */
-  synchronized void publish(Map<ByteBuffer, Optional<byte[]>> written) {
-    written.forEach(
+  synchronized void publish(Map<ByteBuffer, Optional<byte[]>> writtenRows) {
+    writtenRows.forEach(
         (key, value) -> {
           if (isResident(key.array())) {
-            outdated.add(key);
+            keysChangedSinceSnapshot.add(key);
             if (value.isPresent()) {
               rows.put(key, value.get());
             } else {
@@ -86,11 +86,11 @@ final class ResidentRows {
             }
           }
         });
-    if (outdated.size() > rows.size()) {
+    if (keysChangedSinceSnapshot.size() > rows.size()) {
       // Drop the cached copy, so that the set of outdated keys stays small while nobody asks for a
       // copy.
-      copy = null;
-      outdated.clear();
+      sortedSnapshot = null;
+      keysChangedSinceSnapshot.clear();
     }
     changes.raise();
   }
@@ -99,19 +99,21 @@ final class ResidentRows {
    * All rows as of one moment, sorted by key; unmodifiable. Returns the same object until a row
    * changes.
    */
-  synchronized NavigableMap<byte[], byte[]> copy() {
-    if (copy != null && outdated.isEmpty()) {
-      return copy;
+  synchronized NavigableMap<byte[], byte[]> sortedSnapshot() {
+    if (sortedSnapshot != null && keysChangedSinceSnapshot.isEmpty()) {
+      return sortedSnapshot;
     }
     // Copying a sorted map is many times faster than sorting all rows.
     NavigableMap<byte[], byte[]> fresh =
-        copy == null ? new TreeMap<>(Arrays::compareUnsigned) : new TreeMap<>(copy);
-    for (ByteBuffer key : copy == null ? rows.keySet() : outdated) {
+        sortedSnapshot == null
+            ? new TreeMap<>(Arrays::compareUnsigned)
+            : new TreeMap<>(sortedSnapshot);
+    for (ByteBuffer key : sortedSnapshot == null ? rows.keySet() : keysChangedSinceSnapshot) {
       fresh.compute(key.array(), (same, old) -> rows.get(key));
     }
-    outdated.clear();
-    copy = Collections.unmodifiableNavigableMap(fresh);
-    return copy;
+    keysChangedSinceSnapshot.clear();
+    sortedSnapshot = Collections.unmodifiableNavigableMap(fresh);
+    return sortedSnapshot;
   }
 
   /** Is raised after each possible change. */

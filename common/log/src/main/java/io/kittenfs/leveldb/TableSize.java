@@ -21,7 +21,7 @@ final class TableSize {
   private byte[] lastKey = {};
   private int rowsInBlock;
   private long bytesInBlock;
-  private long bytesBefore;
+  private long bytesInEarlierBlocks;
 
   /** Adds the row with the next higher key. */
   void add(byte[] key, byte[] value) {
@@ -31,13 +31,13 @@ final class TableSize {
     bytesInBlock +=
         ROW_OVERHEAD + key.length + value.length + (isRestart ? Integer.BYTES : -shared);
     if (bytesInBlock >= DatabaseOptions.BLOCK_BYTES) {
-      bytesBefore += bytesInBlock + BLOCK_OVERHEAD + shared;
+      bytesInEarlierBlocks += bytesInBlock + BLOCK_OVERHEAD + shared;
       bytesInBlock = 0;
       rowsInBlock = 0;
     }
   }
 
   long bytes() {
-    return bytesBefore + bytesInBlock;
+    return bytesInEarlierBlocks + bytesInBlock;
   }
 }

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * node: it is thrown at once, and nothing of the batch is written. If there are other copies, they
  * have the batch, so this applier must not be used again.
  *
- * <p>Not thread-safe, except for {@link #index}.
+ * <p>Not thread-safe, except for {@link #lastCommandIndex}.
  */
 public final class BatchApplier {
   private static final Logger LOGGER = LoggerFactory.getLogger(BatchApplier.class);
@@ -76,17 +76,17 @@ public final class BatchApplier {
    * The number of written commands that changed something. It is stored in the database, so it
    * continues after a restart and is the same on every copy.
    */
-  public long index() {
-    return index(database::get);
+  public long lastCommandIndex() {
+    return lastCommandIndex(database::get);
   }
 
   /**
-   * The {@link #index()} of a view of the database.
+   * The {@link #lastCommandIndex()} of a view of the database.
    *
-   * @param view returns the value of a database key, or null
+   * @param readRow returns the value of a database key, or null
    */
-  public static long index(UnaryOperator<byte[]> view) {
-    byte[] last = view.apply(INDEX_KEY);
+  public static long lastCommandIndex(UnaryOperator<byte[]> readRow) {
+    byte[] last = readRow.apply(INDEX_KEY);
     return last == null ? 0 : Longs.fromByteArray(last);
   }
 
@@ -94,16 +94,16 @@ public final class BatchApplier {
    * The last entry of a replicated log that is recorded in the database. Later entries that changed
    * nothing may have been applied, too; applied again, they change nothing again.
    */
-  public LogPosition position() {
-    return position(database::get);
+  public LogPosition appliedPosition() {
+    return appliedPosition(database::get);
   }
 
   /**
-   * The {@link #position()} that is stored in a view of the database. The function returns the
-   * value of a database key, or null.
+   * The {@link #appliedPosition()} that is stored in a view of the database. The function returns
+   * the value of a database key, or null.
    */
-  public static LogPosition position(UnaryOperator<byte[]> view) {
-    byte[] last = view.apply(POSITION_KEY);
+  public static LogPosition appliedPosition(UnaryOperator<byte[]> readRow) {
+    byte[] last = readRow.apply(POSITION_KEY);
     return last == null ? LogPosition.NONE : LogPosition.decode(last);
   }
 
@@ -111,16 +111,16 @@ public final class BatchApplier {
    * Records that the database has every entry up to this one. Otherwise only entries that change
    * something are recorded.
    *
-   * @return {@link #position} from now on, also after a loss of power
+   * @return {@link #appliedPosition} from now on, also after a loss of power
    * @throws IOException when it is unknown whether that was written
    */
   public LogPosition markApplied(LogPosition entry) throws IOException {
-    if (entry.index() > position().index()) {
+    if (entry.index() > appliedPosition().index()) {
       Changes mark = new Changes();
       mark.put(POSITION_KEY, entry.encode());
       database.write(mark, true);
     }
-    return position();
+    return appliedPosition();
   }
 
   /**
@@ -131,7 +131,7 @@ public final class BatchApplier {
   public Batch apply(List<? extends Command<?>> commands) {
     PendingWrites writes = new PendingWrites(database);
     List<Outcome> outcomes = new ArrayList<>(commands.size());
-    long next = index() + 1;
+    long next = lastCommandIndex() + 1;
     for (Command<?> command : commands) {
       writes.begin(next);
       outcomes.add(apply(command, writes));
@@ -155,7 +155,7 @@ public final class BatchApplier {
    *     the last one
    */
   public Batch apply(LogPosition entry, List<? extends Command<?>> commands) {
-    LogPosition last = position();
+    LogPosition last = appliedPosition();
     if (entry.index() <= last.index()) {
       return new Batch(List.of(), List.of(), new Changes());
     }

@@ -39,10 +39,10 @@ public interface CommandLog extends Closeable {
    * Holds back the next write while the supplier submits its commands, so that they share that
    * write.
    *
-   * @param submitting must not wait for anything
+   * @param submitCommands must not wait for anything
    */
-  default <T> T submitTogether(Supplier<T> submitting) {
-    return submitting.get();
+  default <T> T submitTogether(Supplier<T> submitCommands) {
+    return submitCommands.get();
   }
 
   /**
@@ -83,24 +83,24 @@ public interface CommandLog extends Closeable {
    * Reads the database once {@link #awaitReadable} allows it, and reads again if another leader may
    * have taken over in the meantime.
    *
-   * @param reading may run twice
+   * @param readOperation may run twice
    * @throws KittenException as {@link #awaitReadable}, or when the reading throws one
    */
-  default <T> T read(Supplier<T> reading) {
+  default <T> T read(Supplier<T> readOperation) {
     awaitReadable();
-    return reading.get();
+    return readOperation.get();
   }
 
   /**
    * Reads the database like {@link #read} if that is allowed at once; returns empty instead of
    * waiting.
    *
-   * @param reading may run twice
+   * @param readOperation may run twice
    */
-  default <T> Optional<T> tryRead(Supplier<T> reading) {
+  default <T> Optional<T> tryRead(Supplier<T> readOperation) {
     CompletableFuture<Void> allowed = readable();
     return allowed.isDone() && !allowed.isCompletedExceptionally()
-        ? Optional.of(reading.get())
+        ? Optional.of(readOperation.get())
         : Optional.empty();
   }
 

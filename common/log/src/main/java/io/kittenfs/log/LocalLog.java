@@ -36,7 +36,7 @@ public final class LocalLog implements CommandLog {
   private final CommitObserver observer;
   private final Scheduler scheduler;
   private final TaskQueue writer;
-  private final Deque<Pending<?>> waiting = new ArrayDeque<>();
+  private final Deque<WaitingCommand<?>> waiting = new ArrayDeque<>();
   private long waitingBytes;
   private boolean closed;
 
@@ -52,7 +52,7 @@ public final class LocalLog implements CommandLog {
   /** Whether a write still awaits the periodic sync. Used only by the writer. */
   private boolean unsynced;
 
-  private record Pending<R>(Command<R> command, int weight, CompletableFuture<R> future) {}
+  private record WaitingCommand<R>(Command<R> command, int weight, CompletableFuture<R> future) {}
 
   /**
    * Starts a log without an observer.
@@ -85,7 +85,8 @@ public final class LocalLog implements CommandLog {
   public <R> CompletableFuture<R> submit(Command<R> command) {
     // The command's size is computed on the caller's thread, so that an exception from it reaches
     // the caller and not the writer.
-    Pending<R> pending = new Pending<>(command, command.weight(), new CompletableFuture<>());
+    WaitingCommand<R> pending =
+        new WaitingCommand<>(command, command.weight(), new CompletableFuture<>());
     synchronized (waiting) {
       if (closed) {
         pending.future.completeExceptionally(
@@ -111,14 +112,14 @@ public final class LocalLog implements CommandLog {
   }
 
   @Override
-  public <T> T submitTogether(Supplier<T> submitting) {
+  public <T> T submitTogether(Supplier<T> submitCommands) {
     synchronized (waiting) {
-      return submitting.get();
+      return submitCommands.get();
     }
   }
 
   /** Whether the queue is full. An empty queue accepts a command of any size. */
-  private boolean hasNoRoomFor(Pending<?> pending) {
+  private boolean hasNoRoomFor(WaitingCommand<?> pending) {
     return waiting.size() >= MAX_WAITING_COMMANDS
         || (!waiting.isEmpty() && waitingBytes + pending.weight > MAX_WAITING_BYTES);
   }
@@ -148,7 +149,7 @@ public final class LocalLog implements CommandLog {
 
   @Override
   public long commandIndex() {
-    return applier.index();
+    return applier.lastCommandIndex();
   }
 
   @Override
@@ -175,7 +176,7 @@ public final class LocalLog implements CommandLog {
     synchronized (waiting) {
       closed = true;
     }
-    writer.execute(this::writeRest);
+    writer.execute(this::writeRemainingAndStop);
     writer.close();
   }
 
@@ -201,17 +202,17 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  private void writeRest() {
-    for (List<Pending<?>> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
+  private void writeRemainingAndStop() {
+    for (List<WaitingCommand<?>> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
       commit(batch);
     }
     sync();
     broken = true;
   }
 
-  private List<Pending<?>> takeBatch() {
+  private List<WaitingCommand<?>> takeBatch() {
     synchronized (waiting) {
-      List<Pending<?>> batch = new ArrayList<>(Math.min(waiting.size(), MAX_BATCH_COMMANDS));
+      List<WaitingCommand<?>> batch = new ArrayList<>(Math.min(waiting.size(), MAX_BATCH_COMMANDS));
       long bytes = 0;
       while (!waiting.isEmpty() && batch.size() < MAX_BATCH_COMMANDS) {
         bytes += waiting.peek().weight;
@@ -225,9 +226,9 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  private void commit(List<Pending<?>> batch) {
+  private void commit(List<WaitingCommand<?>> batch) {
     if (broken) {
-      fail(batch, brokenLog(ErrorCode.UNAVAILABLE));
+      fail(batch, brokenLogError(ErrorCode.UNAVAILABLE));
       return;
     }
     long begun = scheduler.nanoTime();
@@ -259,7 +260,7 @@ public final class LocalLog implements CommandLog {
    * and no other copy has applied it, so only that command fails and the store continues. The batch
    * is split in halves, so that the others still share most of their syncs.
    */
-  private void commitInHalves(List<Pending<?>> batch, KittenException failure) {
+  private void commitInHalves(List<WaitingCommand<?>> batch, KittenException failure) {
     if (batch.size() == 1) {
       fail(batch, failure);
     } else {
@@ -269,7 +270,7 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  private static void fail(List<Pending<?>> batch, KittenException failure) {
+  private static void fail(List<WaitingCommand<?>> batch, KittenException failure) {
     batch.forEach(pending -> pending.future.completeExceptionally(failure));
   }
 
@@ -279,10 +280,12 @@ public final class LocalLog implements CommandLog {
    *
    * @param batch is failed with the code before anything is logged, because memory may have run out
    */
-  private void stop(List<Pending<?>> batch, ErrorCode code, String what, Throwable cause) {
+  private void stop(
+      List<WaitingCommand<?>> batch, ErrorCode code, String failureDescription, Throwable cause) {
     broken = true;
-    fail(batch, brokenLog(code));
-    LOGGER.error("{}; the store refuses writes until it is opened again", what, cause);
+    fail(batch, brokenLogError(code));
+    LOGGER.error(
+        "{}; the store refuses writes until it is opened again", failureDescription, cause);
   }
 
   private void write(BatchApplier.Batch applied) throws IOException {
@@ -305,7 +308,7 @@ public final class LocalLog implements CommandLog {
     }
   }
 
-  private static KittenException brokenLog(ErrorCode code) {
+  private static KittenException brokenLogError(ErrorCode code) {
     return new KittenException(
         code,
         code == ErrorCode.UNAVAILABLE

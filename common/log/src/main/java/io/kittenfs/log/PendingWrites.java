@@ -54,23 +54,23 @@ final class PendingWrites implements Transaction {
     }
     byte[] stored = database.get(key);
     if (stored != null) {
-      changes.noteStored(key, stored);
+      changes.noteStoredValue(key, stored);
     }
     return stored;
   }
 
   @Override
-  public void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
+  public void scan(byte[] prefix, byte[] startKey, BiPredicate<byte[], byte[]> rowVisitor) {
     try (Cursor cursor = database.cursor()) {
-      cursor.seek(from);
+      cursor.seek(startKey);
       boolean hasStored = cursor.nextWithin(prefix);
-      byte[] changed = changes.keyFrom(from, prefix);
+      byte[] changed = changes.firstChangedKeyFrom(startKey, prefix);
       while (hasStored || changed != null) {
         int order =
             changed == null ? -1 : hasStored ? Arrays.compareUnsigned(cursor.key(), changed) : 1;
         byte[] key = order < 0 ? cursor.key() : changed;
         Optional<byte[]> value = order < 0 ? Optional.of(cursor.value()) : changes.get(key);
-        if (value.isPresent() && !row.test(key, value.get())) {
+        if (value.isPresent() && !rowVisitor.test(key, value.get())) {
           return;
         }
         if (order <= 0) {
@@ -78,7 +78,7 @@ final class PendingWrites implements Transaction {
         }
         if (order >= 0) {
           // Appending a zero byte gives the smallest key after this one.
-          changed = changes.keyFrom(Arrays.copyOf(key, key.length + 1), prefix);
+          changed = changes.firstChangedKeyFrom(Arrays.copyOf(key, key.length + 1), prefix);
         }
       }
     }

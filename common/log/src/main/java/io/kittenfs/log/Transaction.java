@@ -17,11 +17,11 @@ public interface Transaction {
   /**
    * Reads the rows with a prefix in the order of their keys.
    *
-   * @param from the first key that is wanted
-   * @param row receives a key and its value, and returns whether it wants the next row; it must
-   *     change no row with the prefix
+   * @param startKey the first key that is wanted
+   * @param rowVisitor receives a key and its value, and returns whether it wants the next row; it
+   *     must change no row with the prefix
    */
-  void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row);
+  void scan(byte[] prefix, byte[] startKey, BiPredicate<byte[], byte[]> rowVisitor);
 
   /** Sets the value of a key when the batch commits. */
   void put(byte[] key, byte[] value);

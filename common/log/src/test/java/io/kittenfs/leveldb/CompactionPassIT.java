@@ -48,7 +48,7 @@ class CompactionPassIT {
   }
 
   private int runPass() throws IOException {
-    CompactionPass pass = new Compactor(database).pass(FAMILY, 0.05);
+    CompactionPass pass = new Compactor(database).newPass(FAMILY, 0.05);
     int steps = 1;
     while (!pass.step()) {
       steps++;
@@ -102,15 +102,15 @@ class CompactionPassIT {
     fill(60);
     deleteEverySecond(60);
     Compactor compactor = new Compactor(database);
-    CompactionPass pass = compactor.pass(FAMILY, 0.05);
+    CompactionPass pass = compactor.newPass(FAMILY, 0.05);
     assertThat(pass.step()).isFalse();
     try (Cursor cursor = database.cursor()) {
       assertThat(pass.step()).isFalse();
-      assertThat(compactor.isBlocked()).isTrue();
+      assertThat(compactor.isBlockedByCursor()).isTrue();
       assertThat(database.temporaryBytes()).isGreaterThan(30L * VALUE.length());
       assertThat(cursor.get(TestDatabases.bytes("r1"))).hasSize(VALUE.length());
     }
-    assertThat(compactor.isBlocked()).isFalse();
+    assertThat(compactor.isBlockedByCursor()).isFalse();
     assertThat(pass.step()).isTrue();
     assertThat(database.diskBytes()).isLessThan(60 * 30_000L);
   }

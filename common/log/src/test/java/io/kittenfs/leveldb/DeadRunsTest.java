@@ -44,23 +44,23 @@ class DeadRunsTest {
   @Test
   void scatteredOnesAreNone() throws IOException {
     delete(IntStream.range(0, ROWS).filter(number -> number % 1_000 > 0));
-    assertThat(database.deadRuns().take()).isEmpty();
+    assertThat(database.deadRuns().takeNewRuns()).isEmpty();
     assertThat(database.deadRuns().hasNewSamples()).isFalse();
   }
 
   @Test
   void aRunIsTakenOnceAndEndsAtTheNextLiveRow() throws IOException {
     delete(IntStream.range(10_000, 20_000));
-    List<KeyRange> runs = database.deadRuns().take();
+    List<KeyRange> runs = database.deadRuns().takeNewRuns();
     assertThat(runs).hasSize(1);
     assertThat(Arrays.compareUnsigned(runs.get(0).from(), key(10_700))).isNegative();
     assertThat(runs.get(0).to()).isEqualTo(key(20_000));
-    assertThat(database.deadRuns().take()).isEmpty();
+    assertThat(database.deadRuns().takeNewRuns()).isEmpty();
 
     Compactor compactor = new Compactor(database);
     compactor.flush();
     long before = compactor.tableBytes(runs.get(0));
-    for (CompactionPass pass = compactor.pass(runs.get(0)); !pass.step(); ) {
+    for (CompactionPass pass = compactor.newPass(runs.get(0)); !pass.step(); ) {
       assertThat(database.get(key(20_000))).isNotNull();
     }
     assertThat(compactor.tableBytes(runs.get(0))).isLessThan(before / 10);

@@ -24,7 +24,7 @@ class DiskSizeTest {
   @Test
   void afterAWriteItIsTheNewOne() throws IOException {
     write("b", 5);
-    size.wrote();
+    size.markStale();
     assertThat(size.bytes()).isEqualTo(15);
   }
 

@@ -20,7 +20,7 @@ class FailoverDatabaseTest {
   private static final byte[] VALUE = {2};
 
   /** Two directories, of which the first answers no question until it is thawed. */
-  private static final class FrozenAndGood implements FailoverDatabase.Places {
+  private static final class FrozenAndGood implements FailoverDatabase.DiskLocations {
     private final CountDownLatch thawed = new CountDownLatch(1);
     private final Path good;
     private volatile Path current;

@@ -28,7 +28,7 @@ class KeyRangeTest {
     while (!rest.isEmpty()) {
       KeyRange head = rest.head(100, size);
       sizes.add(size.applyAsLong(head));
-      rest = rest.after(head);
+      rest = rest.remainderAfter(head);
     }
     return sizes;
   }

@@ -18,17 +18,17 @@ class MappingRisksTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void anUnreadableTableCountsAfterACrash(@TempDir Path data) throws IOException {
-    assumeThat(MappingRisks.of(data)).isEmpty();
+    assumeThat(MappingRisks.findRisk(data)).isEmpty();
     Path database = Files.createDirectories(data.resolve("cluster/0/db"));
     Files.writeString(database.resolve("000005.sst"), "rows");
     RunningFile running = new RunningFile(database, BootId.read());
     running.markOpen();
-    assertThat(MappingRisks.of(data)).isEmpty();
+    assertThat(MappingRisks.findRisk(data)).isEmpty();
 
     Files.createDirectory(database.resolve("000006.sst"));
-    assertThat(MappingRisks.of(data)).get().asString().contains("cannot be read");
+    assertThat(MappingRisks.findRisk(data)).get().asString().contains("cannot be read");
 
     running.markClosed();
-    assertThat(MappingRisks.of(data)).isEmpty();
+    assertThat(MappingRisks.findRisk(data)).isEmpty();
   }
 }

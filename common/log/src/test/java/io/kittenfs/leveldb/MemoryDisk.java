@@ -141,7 +141,7 @@ final class MemoryDisk {
     for (Log log : logs) {
       order.startLog();
       for (Batch batch : readable(log, sizes, random, loss)) {
-        if (order.follows(batch.begin(), batch.number(), batch.changes().size())) {
+        if (order.followsPreviousBatch(batch.begin(), batch.number(), batch.changes().size())) {
           apply(batch, left);
           next = batch.number() + batch.changes().size();
         }

@@ -13,11 +13,11 @@ class OpenTablesTest {
   @ParameterizedTest
   @CsvSource({"1024, 1000", "20000, 1666", "65536, 4000", "1048576, 4000"})
   void theNumberFollowsTheLimitOfFiles(int limit, int tables) {
-    assertThat(NativeEngine.openTables(new OpenFiles(OptionalInt.of(limit)))).isEqualTo(tables);
+    assertThat(NativeEngine.maxOpenTables(new OpenFiles(OptionalInt.of(limit)))).isEqualTo(tables);
   }
 
   @Test
   void withAnUnknownLimitOnlyMappedTablesStayOpen() {
-    assertThat(NativeEngine.openTables(new OpenFiles(OptionalInt.empty()))).isEqualTo(1000);
+    assertThat(NativeEngine.maxOpenTables(new OpenFiles(OptionalInt.empty()))).isEqualTo(1000);
   }
 }

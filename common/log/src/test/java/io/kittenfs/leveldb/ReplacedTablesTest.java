@@ -36,19 +36,19 @@ class ReplacedTablesTest {
 
   @Test
   void notWithoutSuchTables() {
-    assertThat(replaced.check()).isFalse();
-    assertThat(replaced.check()).isFalse();
+    assertThat(replaced.hasRemovableTables()).isFalse();
+    assertThat(replaced.hasRemovableTables()).isFalse();
   }
 
   @Test
   void notBeforeTheirCursorIsClosed() throws IOException {
     try (Cursor cursor = database.cursor()) {
       database.compact(ROWS);
-      assertThat(replaced.check()).isFalse();
-      assertThat(replaced.check()).isFalse();
+      assertThat(replaced.hasRemovableTables()).isFalse();
+      assertThat(replaced.hasRemovableTables()).isFalse();
       assertThat(cursor.next()).isTrue();
     }
-    assertThat(replaced.check()).isTrue();
+    assertThat(replaced.hasRemovableTables()).isTrue();
     replaced.remove();
     assertThat(database.temporaryBytes()).isZero();
   }
@@ -56,11 +56,11 @@ class ReplacedTablesTest {
   @Test
   void onlyOnceForAFileThatLevelDbDoesNotRemove() throws IOException {
     Path foreign = Files.write(directory.resolve("db/copy.sst"), new byte[2 << 20]);
-    assertThat(replaced.check()).isFalse();
-    assertThat(replaced.check()).isTrue();
+    assertThat(replaced.hasRemovableTables()).isFalse();
+    assertThat(replaced.hasRemovableTables()).isTrue();
     replaced.remove();
     assertThat(foreign).exists();
-    assertThat(replaced.check()).isFalse();
-    assertThat(replaced.check()).isFalse();
+    assertThat(replaced.hasRemovableTables()).isFalse();
+    assertThat(replaced.hasRemovableTables()).isFalse();
   }
 }

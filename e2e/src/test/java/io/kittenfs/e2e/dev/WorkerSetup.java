@@ -159,7 +159,7 @@ public final class WorkerSetup {
   public KittenServer start(Consumer<String> mustStop) throws IOException {
     return start(
         new ServerSettings(
-            ServerSettings.Order.WORKERS_FIRST, Optional.empty(), List.of(settings())),
+            ServerSettings.StartOrder.WORKERS_FIRST, Optional.empty(), List.of(settings())),
         mustStop);
   }
 
@@ -167,7 +167,7 @@ public final class WorkerSetup {
   KittenServer startWith(MasterSettings own, Consumer<String> mustStop) throws IOException {
     return start(
         new ServerSettings(
-            ServerSettings.Order.MASTER_FIRST, Optional.of(own), List.of(settings())),
+            ServerSettings.StartOrder.MASTER_FIRST, Optional.of(own), List.of(settings())),
         mustStop);
   }
 

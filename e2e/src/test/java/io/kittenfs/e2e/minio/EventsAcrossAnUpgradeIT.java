@@ -74,7 +74,7 @@ class EventsAcrossAnUpgradeIT {
                 () ->
                     server
                         .root()
-                        .basic("GET", "/kv?prefix=" + InternalKeys.EVENT_NOTES, "")
+                        .basic("GET", "/kv?prefix=" + InternalKeys.WEBHOOK_NOTES_PREFIX, "")
                         .json()
                         .path("keys")
                         .isEmpty());

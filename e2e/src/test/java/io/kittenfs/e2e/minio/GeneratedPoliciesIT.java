@@ -159,7 +159,11 @@ class GeneratedPoliciesIT {
 
   private String policy() {
     return WireJson.text(
-        Map.of("Version", PolicyStatement.VERSION, "Statement", some(4, this::statement)));
+        Map.of(
+            "Version",
+            PolicyStatement.POLICY_LANGUAGE_VERSION,
+            "Statement",
+            some(4, this::statement)));
   }
 
   /** Whose requests are sent. */
@@ -299,7 +303,9 @@ class GeneratedPoliciesIT {
 
   private void prepare(ServerProcess server) throws IOException, InterruptedException {
     for (String name : List.of("tried", "of-group")) {
-      assertThat(store(server, name, UserPolicy.all(ClusterSettings.NONE).get("readonly")).status())
+      assertThat(
+              store(server, name, UserPolicy.documentsByName(ClusterSettings.NONE).get("readonly"))
+                  .status())
           .isEqualTo(200);
     }
     server.run(
@@ -321,7 +327,7 @@ class GeneratedPoliciesIT {
   }
 
   private static String allowAll(ServerProcess... servers) {
-    String policy = UserPolicy.all(ClusterSettings.NONE).get("readwrite");
+    String policy = UserPolicy.documentsByName(ClusterSettings.NONE).get("readwrite");
     assertThat(servers).allMatch(server -> store(server, "tried", policy).status() == 200);
     return policy;
   }

@@ -95,7 +95,7 @@ record S3Sender(RawClient client, String bucket) {
         path + "?" + parameters + (inUrl ? "&X-Amz-Signature=" + signature : ""),
         request.body,
         headers.entrySet().stream()
-            .map(it -> RequestFields.asBytes(it.getKey() + ": " + it.getValue()))
+            .map(it -> RequestFields.toHeaderEncoding(it.getKey() + ": " + it.getValue()))
             .toArray(String[]::new));
   }
 

@@ -174,7 +174,7 @@ class SafeWriteCannotDestroyTest {
 
   /** Otherwise held values do not notice a jump. */
   private void confirmTime() {
-    Path file = directory.resolve("worker-0").resolve(CautiousClock.CONFIRMED);
+    Path file = directory.resolve("worker-0").resolve(CautiousClock.CONFIRMED_TIME_FILE);
     try {
       SyncedFile.replace(file, clock.instant().toString().getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {

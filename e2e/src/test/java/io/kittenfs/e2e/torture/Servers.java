@@ -66,7 +66,8 @@ final class Servers implements RunningCluster {
     Protection.addCertificate(home, List.of("localhost"));
     return new HandshakeCertificates.Builder()
         .addTrustedCertificate(
-            Certificates.decodeCertificatePem(Files.readString(home.tls().resolve("ca.pem"))))
+            Certificates.decodeCertificatePem(
+                Files.readString(home.tlsDirectory().resolve("ca.pem"))))
         .build();
   }
 

@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 
 /** Finds where the history of a folder is incomplete. Safe for use by many threads. */
 public record HistoryGaps(ClusterKeys keys, Supplier<ClusterSettings> rules) {
-  public List<Gap> below(String prefix) {
+  public List<Gap> gapsUnderPrefix(String prefix) {
     return keys.gaps(prefix).gapsUnder(prefix, rules.get().of(prefix));
   }
 
-  public List<Gap> at(String prefix, Instant time) {
-    return below(prefix).stream().filter(gap -> gap.contains(time)).toList();
+  public List<Gap> gapsAtTime(String prefix, Instant time) {
+    return gapsUnderPrefix(prefix).stream().filter(gap -> gap.contains(time)).toList();
   }
 
   /**
@@ -24,9 +24,9 @@ public record HistoryGaps(ClusterKeys keys, Supplier<ClusterSettings> rules) {
    * gap. Empty if no gap is recorded, or the last one has no end yet.
    */
   public Optional<Instant> completeFrom(String prefix) {
-    return below(prefix).stream()
+    return gapsUnderPrefix(prefix).stream()
         .map(Gap::to)
         .max(Instant::compareTo)
-        .filter(end -> end.toEpochMilli() < Span.OPEN);
+        .filter(end -> end.toEpochMilli() < Span.OPEN_END_MILLIS);
   }
 }

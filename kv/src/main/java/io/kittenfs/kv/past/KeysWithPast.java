@@ -35,9 +35,9 @@ import java.util.function.Supplier;
 public record KeysWithPast(
     ClusterKeys real, PastNames names, Supplier<ClusterSettings> rules, InstantSource clock)
     implements ClusterKeys {
-  private Optional<PastObjects> pastOf(String start) {
+  private Optional<PastObjects> pastObjectsOf(String keyOrPrefix) {
     return names
-        .of(start)
+        .pastBucketOf(keyOrPrefix)
         .map(
             past -> {
               if (past.time().isAfter(clock.instant()) || past.time().isBefore(Instant.EPOCH)) {
@@ -48,7 +48,7 @@ public record KeysWithPast(
             });
   }
 
-  private Key writable(Key key) {
+  private Key requireWritable(Key key) {
     names.requireWritable(key.text());
     return key;
   }
@@ -57,22 +57,22 @@ public record KeysWithPast(
    * Whether a key cannot belong to a {@link PastBucket}, so that {@link #names} need not be asked.
    */
   private static boolean cannotBeInPastBucket(Key key) {
-    return PastNames.createdBy(key.text()).isEmpty();
+    return PastNames.bucketCreatedByWriteOf(key.text()).isEmpty();
   }
 
   @Override
   public Optional<Value> get(Key key, ReadOptions options) {
-    Optional<PastObjects> past = pastOf(key.text());
+    Optional<PastObjects> past = pastObjectsOf(key.text());
     return past.isPresent() ? past.get().get(key, options) : real.get(key, options);
   }
 
   @Override
-  public KeyListing list(ListScope scope, Optional<Key> after, int atMost) {
+  public KeyListing list(ListScope scope, Optional<Key> after, int sizeHint) {
     Optional<PastObjects> past =
-        pastOf(scope.prefix()).filter(any -> scope.kind() != ListScope.Kind.UPLOADS);
+        pastObjectsOf(scope.prefix()).filter(any -> scope.kind() != ListScope.Kind.UPLOADS);
     return past.isPresent()
-        ? past.get().list(scope, after, atMost)
-        : real.list(scope, after, atMost);
+        ? past.get().list(scope, after, sizeHint)
+        : real.list(scope, after, sizeHint);
   }
 
   @Override
@@ -106,26 +106,26 @@ public record KeysWithPast(
 
   @Override
   public WriteResult put(Key key, PutOptions options, ReplayableBody body) {
-    return real.put(writable(key), options, body);
+    return real.put(requireWritable(key), options, body);
   }
 
   @Override
   public WriteResult join(Key key, PutOptions options, List<ValuePart> parts) {
-    return real.join(writable(key), options, parts);
+    return real.join(requireWritable(key), options, parts);
   }
 
   @Override
   public KeyOutcome run(KeyCall.Change call) {
     // A deletion cannot create a bucket, so it is refused only for a key in a PastBucket.
-    if (!(call instanceof KeyCall.Delete) || names.of(call.key().text()).isPresent()) {
+    if (!(call instanceof KeyCall.Delete) || names.pastBucketOf(call.key().text()).isPresent()) {
       names.requireWritable(call.key().text());
     }
     return real.run(call);
   }
 
   @Override
-  public UsagePage usage(String from, int limit) {
-    return real.usage(from, limit);
+  public UsagePage usage(String firstBucket, int limit) {
+    return real.usage(firstBucket, limit);
   }
 
   @Override

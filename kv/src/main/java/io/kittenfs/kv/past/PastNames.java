@@ -32,7 +32,7 @@ public final class PastNames {
 
   private static final int MAX_CACHED_NAMES = 1_000;
 
-  private final BucketDirectory real;
+  private final BucketDirectory realBuckets;
   private final Cache<PastBucket, Boolean> namesWithoutRealBucket;
 
   /**
@@ -42,8 +42,8 @@ public final class PastNames {
    */
   private final Set<PastBucket> namesOfRealBuckets = ConcurrentHashMap.newKeySet();
 
-  public PastNames(BucketDirectory real, Scheduler scheduler) {
-    this.real = real;
+  public PastNames(BucketDirectory realBuckets, Scheduler scheduler) {
+    this.realBuckets = realBuckets;
     this.namesWithoutRealBucket =
         CacheBuilder.newBuilder()
             .maximumSize(MAX_CACHED_NAMES)
@@ -62,35 +62,39 @@ public final class PastNames {
    * The past bucket that contains a key or a prefix. Blocks only if the bucket's name has the form
    * of a past bucket.
    */
-  public Optional<PastBucket> of(String start) {
-    return PastBucket.namedIn(start).filter(this::hasNoRealBucket);
+  public Optional<PastBucket> pastBucketOf(String keyOrPrefix) {
+    return PastBucket.namedIn(keyOrPrefix).filter(this::hasNoRealBucket);
   }
 
-  private boolean hasNoRealBucket(PastBucket named) {
-    if (!namesOfRealBuckets.contains(named) && namesWithoutRealBucket.getIfPresent(named) == null) {
-      if (exists(named)) {
-        namesOfRealBuckets.add(named);
-      } else if (real.keys().gaps(named.bucket() + "/").completeFrom() >= Span.OPEN) {
+  private boolean hasNoRealBucket(PastBucket pastBucket) {
+    if (!namesOfRealBuckets.contains(pastBucket)
+        && namesWithoutRealBucket.getIfPresent(pastBucket) == null) {
+      if (existsAsRealBucket(pastBucket)) {
+        namesOfRealBuckets.add(pastBucket);
+      } else if (realBuckets.keys().gaps(pastBucket.bucket() + "/").completeFrom()
+          >= Span.OPEN_END_MILLIS) {
         throw Releases.notUpgraded();
       } else {
-        namesWithoutRealBucket.put(named, true);
+        namesWithoutRealBucket.put(pastBucket, true);
       }
     }
-    return !namesOfRealBuckets.contains(named);
+    return !namesOfRealBuckets.contains(pastBucket);
   }
 
-  private boolean exists(PastBucket named) {
-    return real.existsLiterally(named.name())
-        || real.keys().hasAny(ListScope.of(named.name() + "/").withKind(ListScope.Kind.HISTORY));
+  private boolean existsAsRealBucket(PastBucket pastBucket) {
+    return realBuckets.existsAsOrdinaryBucket(pastBucket.name())
+        || realBuckets
+            .keys()
+            .hasAny(ListScope.of(pastBucket.name() + "/").withKind(ListScope.Kind.HISTORY));
   }
 
   /**
    * Refuses a change of a key or of settings that would create a real bucket with the name of a
    * past bucket.
    */
-  void requireWritable(String start) {
-    createdBy(start)
-        .filter(named -> hasNoRealBucket(named) || !exists(named))
+  void requireWritable(String keyOrPrefix) {
+    bucketCreatedByWriteOf(keyOrPrefix)
+        .filter(named -> hasNoRealBucket(named) || !existsAsRealBucket(named))
         .ifPresent(
             named -> {
               throw named.readOnlyError();
@@ -101,17 +105,17 @@ public final class PastNames {
    * The name of the past bucket that a write of this key would create: as an object in that bucket,
    * or as its marker key.
    */
-  static Optional<PastBucket> createdBy(String start) {
+  static Optional<PastBucket> bucketCreatedByWriteOf(String keyOrPrefix) {
     return PastBucket.namedIn(
-        start.startsWith(InternalKeys.BUCKETS)
-            ? start.substring(InternalKeys.BUCKETS.length()) + "/"
-            : start);
+        keyOrPrefix.startsWith(InternalKeys.BUCKET_MARKER_PREFIX)
+            ? keyOrPrefix.substring(InternalKeys.BUCKET_MARKER_PREFIX.length()) + "/"
+            : keyOrPrefix);
   }
 
   /**
    * Wraps {@code changes} so that each change of settings first passes {@link #requireWritable}.
    */
-  public RuleChanges guarding(RuleChanges changes) {
+  public RuleChanges withWritableCheck(RuleChanges changes) {
     return new RuleChanges() {
       @Override
       public void apply(SettingsChange change) {

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> rules) {
   private static final int MAX_ENTRIES_PER_GAP_CHECK = 1_001;
 
-  Optional<Value> get(Key shown, ReadOptions options) {
-    Key key = Key.of(past.toRealKey(shown.text()));
+  Optional<Value> get(Key keyInPastBucket, ReadOptions options) {
+    Key key = Key.of(past.toRealKey(keyInPastBucket.text()));
     if (options.source() instanceof ReadSource.Held
         || (options.source() instanceof ReadSource.Version version
             && version.id().filter(id -> !id.isNull()).isPresent())) {
@@ -61,7 +61,7 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
             .filter(found -> !found.info().isMarker())
             .orElseThrow(
                 () ->
-                    gone(
+                    goneError(
                         "The bucket keeps no version of kv:"
                             + key
                             + " from that time. An admin's kittenfs cp --at also reads what undo keeps."));
@@ -127,25 +127,25 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
   private static VersionEntry entryOf(ListedKey listed) {
     VersionEntry entry = VersionsOfKey.of(listed).versions().get(0);
     if (entry.value() == null) {
-      throw gone("The object kv:" + entry.key() + " of that time is no longer kept.");
+      throw goneError("The object kv:" + entry.key() + " of that time is no longer kept.");
     }
     return entry;
   }
 
-  private void requireNoGap(String prefix, Predicate<Gap> matters) {
+  private void requireNoGap(String prefix, Predicate<Gap> isRelevant) {
     new HistoryGaps(keys, rules)
-        .at(prefix, past.time()).stream()
-            .filter(matters)
+        .gapsAtTime(prefix, past.time()).stream()
+            .filter(isRelevant)
             .max(Comparator.comparing(Gap::to))
             .ifPresent(
                 gap -> {
-                  throw gone(
+                  throw goneError(
                       "Objects of that time may be missing, because the history of kv:%s is incomplete until %s."
                           .formatted(gap.prefix(), gap.to()));
                 });
   }
 
-  private static KittenException gone(String why) {
+  private static KittenException goneError(String why) {
     return new KittenException(ErrorCode.GONE, why + " kittenfs ls --at lists what is left.");
   }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class ListQuery {
   /** Whether to list deleted keys. */
-  public static final String DELETED = "deleted";
+  public static final String DELETED_PARAMETER = "deleted";
 
   private static final int MAX_LIMIT = 10_000;
 
@@ -61,10 +61,10 @@ public final class ListQuery {
   }
 
   private ListScope.Kind kind() {
-    if (query.get(DELETED).filter("all"::equals).isPresent()) {
+    if (query.get(DELETED_PARAMETER).filter("all"::equals).isPresent()) {
       return ListScope.Kind.KEPT;
     }
-    return query.flag(DELETED) ? ListScope.Kind.DELETED : ListScope.Kind.PRESENT;
+    return query.flag(DELETED_PARAMETER) ? ListScope.Kind.DELETED : ListScope.Kind.PRESENT;
   }
 
   /** Only keys after this one. */
@@ -73,10 +73,10 @@ public final class ListQuery {
   }
 
   /**
-   * The maximum number of keys to list: {@code ?limit=}, or {@code missing} if the request has
+   * The maximum number of keys to list: {@code ?limit=}, or {@code defaultLimit} if the request has
    * none.
    */
-  public int limit(int missing) {
-    return query.number("limit", missing, 1, MAX_LIMIT);
+  public int limit(int defaultLimit) {
+    return query.number("limit", defaultLimit, 1, MAX_LIMIT);
   }
 }

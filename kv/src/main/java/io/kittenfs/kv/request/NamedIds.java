@@ -16,9 +16,9 @@ public final class NamedIds {
    * @throws io.kittenfs.error.KittenException INVALID_REQUEST when it is not a valid id
    */
   public static OptionalInt group(Exchange exchange) {
-    return exchange.query().get(KvProtocol.GROUP).isEmpty()
+    return exchange.query().get(KvProtocol.GROUP_PARAMETER).isEmpty()
         ? OptionalInt.empty()
-        : OptionalInt.of(exchange.query().number(KvProtocol.GROUP, 0, 0, Group.MAX_ID));
+        : OptionalInt.of(exchange.query().number(KvProtocol.GROUP_PARAMETER, 0, 0, Group.MAX_ID));
   }
 
   /** The id in the segment {@code {group}} of the path. */

@@ -32,12 +32,12 @@ public final class ReadConsistency {
     if (query.raw().isEmpty()) {
       return ReadSource.CURRENT;
     }
-    return switch (query.get(KvProtocol.CONSISTENCY).orElse("linearizable")) {
+    return switch (query.get(KvProtocol.CONSISTENCY_PARAMETER).orElse("linearizable")) {
       case "linearizable" -> ReadSource.CURRENT;
-      case KvProtocol.STALE ->
+      case KvProtocol.STALE_CONSISTENCY ->
           new ReadSource.Stale(
               query
-                  .get(KvProtocol.MAX_STALE)
+                  .get(KvProtocol.MAX_STALE_PARAMETER)
                   .map(ReadConsistency::parseMaxStale)
                   .orElse(DEFAULT_MAX_STALE),
               (worker, age) -> addStalenessHeaders(exchange, worker, age));
@@ -61,7 +61,7 @@ public final class ReadConsistency {
   private static void addStalenessHeaders(Exchange exchange, int worker, Duration age) {
     exchange.header(KvProtocol.ANSWERING_COPY_HEADER, Integer.toString(worker));
     exchange.header(
-        KvProtocol.STALENESS,
+        KvProtocol.STALENESS_HEADER,
         Long.toString(LongMath.divide(age.toNanos(), 1_000_000, RoundingMode.CEILING)));
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Reads the time to live of a key: {@code ?ttl=90}, in seconds, or with a unit, {@code ?ttl=10m}.
  */
 public final class TimeToLive {
-  private static final String NAME = "ttl";
+  private static final String TTL_PARAMETER = "ttl";
 
   private static final Duration MAX_TTL = Duration.ofDays(3650);
 
@@ -22,16 +22,16 @@ public final class TimeToLive {
    * @throws KittenException INVALID_REQUEST when it is invalid
    */
   public static Optional<Duration> of(Exchange exchange) {
-    return of(exchange.query().get(NAME));
+    return of(exchange.query().get(TTL_PARAMETER));
   }
 
   /**
    * Parses the time to live of a new value from the text of its parameter; empty if there is none.
    */
   public static Optional<Duration> of(Optional<String> parameter) {
-    Optional<Duration> ttl = parameter.map(text -> parse(NAME, text));
+    Optional<Duration> ttl = parameter.map(text -> parse(TTL_PARAMETER, text));
     if (ttl.filter(Duration::isZero).isPresent()) {
-      throw invalid(NAME, "");
+      throw invalid(TTL_PARAMETER, "");
     }
     return ttl;
   }
@@ -42,8 +42,8 @@ public final class TimeToLive {
    *
    * @throws KittenException INVALID_REQUEST when it is missing or invalid
    */
-  public static Optional<Duration> ofExisting(Exchange exchange) {
-    Duration ttl = parse(exchange, NAME).orElseThrow(TimeToLive::missingTtlError);
+  public static Optional<Duration> newTtlOfExistingKey(Exchange exchange) {
+    Duration ttl = parse(exchange, TTL_PARAMETER).orElseThrow(TimeToLive::missingTtlError);
     return ttl.isZero() ? Optional.empty() : Optional.of(ttl);
   }
 
@@ -52,31 +52,33 @@ public final class TimeToLive {
    *
    * @throws KittenException INVALID_REQUEST when it is invalid
    */
-  public static Optional<Duration> parse(Exchange exchange, String name) {
-    return exchange.query().get(name).map(text -> parse(name, text));
+  public static Optional<Duration> parse(Exchange exchange, String parameterName) {
+    return exchange.query().get(parameterName).map(text -> parse(parameterName, text));
   }
 
-  private static Duration parse(String name, String text) {
+  private static Duration parse(String parameterName, String text) {
     if (text.strip().endsWith("M")) {
-      throw invalid(name, " M is ambiguous: write 3m for three minutes, or 90d for three months.");
+      throw invalid(
+          parameterName, " M is ambiguous: write 3m for three minutes, or 90d for three months.");
     }
     Optional<Duration> ttl =
         text.matches("[0-9]{1,9}")
             ? Optional.of(Duration.ofSeconds(Long.parseLong(text)))
             : DurationText.parse(text);
-    return ttl.filter(time -> time.compareTo(MAX_TTL) <= 0).orElseThrow(() -> invalid(name, ""));
+    return ttl.filter(time -> time.compareTo(MAX_TTL) <= 0)
+        .orElseThrow(() -> invalid(parameterName, ""));
   }
 
   private static KittenException missingTtlError() {
-    return invalid(NAME, " 0 removes the expiry time.");
+    return invalid(TTL_PARAMETER, " 0 removes the expiry time.");
   }
 
-  private static KittenException invalid(String name, String more) {
+  private static KittenException invalid(String parameterName, String extraAdvice) {
     return KittenException.invalid(
         "The parameter ?"
-            + name
+            + parameterName
             + "= must be a time such as 30s, 10m, 2h or 7d, or a number of seconds, and"
             + " at most ten years."
-            + more);
+            + extraAdvice);
   }
 }

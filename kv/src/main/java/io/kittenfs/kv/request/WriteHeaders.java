@@ -23,9 +23,12 @@ public final class WriteHeaders {
    *
    * @throws KittenException INVALID_REQUEST when it is malformed
    */
-  public static Optional<IdempotencyKey> key(Exchange exchange) {
-    return IdempotencyKey.parse(exchange.headers(KvProtocol.IDEMPOTENCY_KEY))
-        .map(key -> new IdempotencyKey(key.text(), exchange.header(KvProtocol.FINGERPRINT)));
+  public static Optional<IdempotencyKey> idempotencyKey(Exchange exchange) {
+    return IdempotencyKey.parse(exchange.headers(KvProtocol.IDEMPOTENCY_KEY_HEADER))
+        .map(
+            key ->
+                new IdempotencyKey(
+                    key.text(), exchange.header(KvProtocol.REQUEST_FINGERPRINT_HEADER)));
   }
 
   /** The options of a request that may create a key. */
@@ -42,11 +45,11 @@ public final class WriteHeaders {
   public static ChangeOptions of(Exchange exchange, Precondition condition) {
     return new ChangeOptions(
         condition,
-        key(exchange),
+        idempotencyKey(exchange),
         !exchange.mayDestroy() || exchange.query().flag(KvProtocol.HOLD_PARAMETER),
         author(exchange),
         exchange
-            .header(KvProtocol.EVENT)
+            .header(KvProtocol.EVENT_TYPE_HEADER)
             .filter(any -> isFromNode(exchange))
             .flatMap(name -> Enums.getIfPresent(EventType.class, name).toJavaUtil())
             .filter(EventType::creates)
@@ -59,7 +62,7 @@ public final class WriteHeaders {
    */
   public static String author(Exchange exchange) {
     return (isFromNode(exchange)
-            ? exchange.header(KvProtocol.AUTHOR)
+            ? exchange.header(KvProtocol.AUTHOR_HEADER)
             : exchange.notes().sender().map(RequestNotes.Sender::author))
         .orElse("");
   }

@@ -22,15 +22,15 @@ enum FeedFormat {
   /** The pause after which an {@code EventSource} connects again after a problem. */
   private static final int RETRY_MILLIS = 2_000;
 
-  private final String type;
+  private final String contentType;
 
-  FeedFormat(String type) {
-    this.type = type;
+  FeedFormat(String contentType) {
+    this.contentType = contentType;
   }
 
   static FeedFormat of(Exchange exchange) {
     return Stream.of(EVENTS, LINES)
-        .filter(format -> Accept.of(exchange).asksFor(format.type))
+        .filter(format -> Accept.of(exchange).asksFor(format.contentType))
         .findFirst()
         .orElse(PAGE);
   }
@@ -38,7 +38,7 @@ enum FeedFormat {
   /** Sets the status and headers of the response, unless they have been sent. */
   void begin(Exchange exchange) {
     if (!exchange.committed()) {
-      exchange.begin(200, type);
+      exchange.begin(200, contentType);
       // Without this header, an nginx proxy would delay events until its buffer is full.
       exchange.header("X-Accel-Buffering", "no");
     }
@@ -47,9 +47,9 @@ enum FeedFormat {
   /** A page of a stream: its changes, then its cursor. */
   byte[] encodePage(FeedReader.Page page) {
     StringBuilder text = new StringBuilder();
-    page.changes().forEach(change -> text.append(item("", change.json())));
+    page.changes().forEach(change -> text.append(formatItem("", change.json())));
     return text.append(
-            item("id: " + page.cursor() + "\nevent: cursor\n", json(page.withoutChanges())))
+            formatItem("id: " + page.cursor() + "\nevent: cursor\n", json(page.withoutChanges())))
         .toString()
         .getBytes(StandardCharsets.UTF_8);
   }
@@ -69,7 +69,7 @@ enum FeedFormat {
             ? "event: gone\n"
             : "retry: " + RETRY_MILLIS + "\nevent: problem\n";
     return exchange.sendPiece(
-        item(fields, json(problem.document(exchange.requestId())))
+        formatItem(fields, json(problem.document(exchange.requestId())))
             .getBytes(StandardCharsets.UTF_8));
   }
 
@@ -84,8 +84,8 @@ enum FeedFormat {
         && (refusal.code() == ErrorCode.GONE || refusal.code() == ErrorCode.UNAVAILABLE);
   }
 
-  private String item(String fields, String json) {
-    return this == EVENTS ? fields + "data: " + json + "\n\n" : json + "\n";
+  private String formatItem(String sseFieldLines, String json) {
+    return this == EVENTS ? sseFieldLines + "data: " + json + "\n\n" : json + "\n";
   }
 
   private static String json(Object document) {

@@ -35,17 +35,17 @@ final class KeyWaiters implements HintPolls.Listener {
   private final Scheduler scheduler;
 
   /** The threads, by group, so that a group that does not answer delays only its own keys. */
-  private final Map<Integer, Executor> threads = new ConcurrentHashMap<>();
+  private final Map<Integer, Executor> executorByGroup = new ConcurrentHashMap<>();
 
   /** The watched keys. This map and its entries are guarded by this. */
-  private final Map<String, Watched> watched = new HashMap<>();
+  private final Map<String, WatchedKey> watchedKeys = new HashMap<>();
 
-  private static final class Watched {
+  private static final class WatchedKey {
     final Key key;
     final Set<Waiter> waiters = new LinkedHashSet<>();
     boolean isCheckScheduled;
 
-    Watched(Key key) {
+    WatchedKey(Key key) {
       this.key = key;
     }
   }
@@ -65,7 +65,7 @@ final class KeyWaiters implements HintPolls.Listener {
      * has seen a value, so for that client a missing key is a change.
      */
     boolean endsWait(Optional<ValueInfo> now) {
-      return now.map(value -> options.check(value) != ReadOptions.Verdict.NOT_MODIFIED)
+      return now.map(value -> options.check(value) != ReadOptions.ConditionOutcome.NOT_MODIFIED)
           .orElse(options.ifNoneMatch().isPresent() || options.ifModifiedSince().isPresent());
     }
   }
@@ -80,38 +80,39 @@ final class KeyWaiters implements HintPolls.Listener {
   /**
    * Registers a waiting read. Does not block.
    *
-   * @param answer runs once, when the key has changed or the time is over, on a thread that may
-   *     wait briefly
+   * @param onChangeOrTimeout runs once, when the key has changed or the time is over, on a thread
+   *     that may wait briefly
    * @return an action that ends the wait early
    */
-  synchronized Runnable await(Key key, ReadOptions options, Duration atMost, Runnable answer) {
-    Watched entry = watched.computeIfAbsent(key.text(), unused -> new Watched(key));
-    Waiter waiter = new Waiter(options, answer);
+  synchronized Runnable await(
+      Key key, ReadOptions options, Duration maxWait, Runnable onChangeOrTimeout) {
+    WatchedKey entry = watchedKeys.computeIfAbsent(key.text(), unused -> new WatchedKey(key));
+    Waiter waiter = new Waiter(options, onChangeOrTimeout);
     entry.waiters.add(waiter);
     waiter.timeout =
         scheduler.after(
-            polls.isStopped() ? Duration.ZERO : atMost, () -> answerSoon(entry, waiter));
+            polls.isStopped() ? Duration.ZERO : maxWait, () -> answerSoon(entry, waiter));
     polls.start();
     scheduleCheck(entry);
     return () -> answerSoon(entry, waiter);
   }
 
-  private void execute(Watched entry, Runnable task) {
-    threads
+  private void execute(WatchedKey entry, Runnable task) {
+    executorByGroup
         .computeIfAbsent(
             feeds.groupOf(entry.key),
             group -> new ThreadShare(scheduler.threads("waiters"), THREADS_PER_GROUP))
         .execute(task);
   }
 
-  private synchronized void scheduleCheck(Watched entry) {
+  private synchronized void scheduleCheck(WatchedKey entry) {
     if (!entry.isCheckScheduled && !entry.waiters.isEmpty()) {
       entry.isCheckScheduled = true;
       execute(entry, () -> checkWaiters(entry));
     }
   }
 
-  private void checkWaiters(Watched entry) {
+  private void checkWaiters(WatchedKey entry) {
     List<Waiter> waiters;
     synchronized (this) {
       entry.isCheckScheduled = false;
@@ -132,18 +133,18 @@ final class KeyWaiters implements HintPolls.Listener {
     }
   }
 
-  private synchronized void retryLater(Watched entry) {
+  private synchronized void retryLater(WatchedKey entry) {
     if (!entry.isCheckScheduled && !entry.waiters.isEmpty()) {
       entry.isCheckScheduled = true;
       scheduler.after(RETRY_PAUSE, () -> execute(entry, () -> checkWaiters(entry)));
     }
   }
 
-  private synchronized void answerSoon(Watched entry, Waiter waiter) {
+  private synchronized void answerSoon(WatchedKey entry, Waiter waiter) {
     if (entry.waiters.remove(waiter)) {
       waiter.timeout.cancel();
       if (entry.waiters.isEmpty()) {
-        watched.remove(entry.key.text());
+        watchedKeys.remove(entry.key.text());
       }
       execute(entry, waiter.answer);
     }
@@ -151,22 +152,25 @@ final class KeyWaiters implements HintPolls.Listener {
 
   /** Answers all waiting reads now. */
   synchronized void stop() {
-    for (Watched entry : List.copyOf(watched.values())) {
+    for (WatchedKey entry : List.copyOf(watchedKeys.values())) {
       List.copyOf(entry.waiters).forEach(waiter -> answerSoon(entry, waiter));
     }
   }
 
   @Override
   public synchronized boolean isWaiting() {
-    return !watched.isEmpty();
+    return !watchedKeys.isEmpty();
   }
 
   @Override
   public synchronized void changed(int group, ChangeHints hints) {
-    hints.keys().stream().map(watched::get).filter(Objects::nonNull).forEach(this::scheduleCheck);
+    hints.keys().stream()
+        .map(watchedKeys::get)
+        .filter(Objects::nonNull)
+        .forEach(this::scheduleCheck);
     if (hints.gap() || !hints.slots().isEmpty()) {
       Set<Integer> arrived = Set.copyOf(hints.slots());
-      watched.values().stream()
+      watchedKeys.values().stream()
           .filter(entry -> hints.gap() || arrived.contains(entry.key.slot()))
           .forEach(this::scheduleCheck);
     }
@@ -174,7 +178,7 @@ final class KeyWaiters implements HintPolls.Listener {
 
   @Override
   public synchronized void unknown(int group) {
-    watched.values().stream()
+    watchedKeys.values().stream()
         .filter(entry -> feeds.groupOf(entry.key) == group)
         .forEach(this::scheduleCheck);
   }

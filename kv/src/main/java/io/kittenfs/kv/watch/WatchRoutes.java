@@ -57,7 +57,7 @@ public final class WatchRoutes {
     routes
         .openTo(Access.PER_FEED)
         .getAsync(
-            KvProtocol.CHANGES,
+            KvProtocol.CHANGES_ROUTE,
             this::subscribe,
             (exchange, refusal) -> FeedFormat.of(exchange).fail(exchange, refusal));
     routes.onStop(
@@ -114,7 +114,7 @@ public final class WatchRoutes {
    * Wraps a read route so that a request with {@code ?wait=} first waits until its key exists or
    * has changed.
    */
-  public NonBlockingRoute waiting(NonBlockingRoute read) {
+  public NonBlockingRoute withWaitForChange(NonBlockingRoute read) {
     return (exchange, key, body) -> {
       Optional<Duration> wait = waitOf(exchange);
       return wait.isEmpty()

@@ -29,7 +29,7 @@ final class ValueQueue {
   private final KeyOperations keys;
   private final Receiver receiver;
   private final List<KeyCall.Read> queuedSmallReads = new ArrayList<>();
-  private long bytes;
+  private long queuedBytes;
 
   /** Takes a value, which is closed afterwards. */
   @FunctionalInterface
@@ -50,8 +50,9 @@ final class ValueQueue {
       return;
     }
     queuedSmallReads.add(new KeyCall.Read(key, (int) size));
-    bytes += size;
-    if (bytes >= MAX_READ_AHEAD_BYTES || queuedSmallReads.size() == ClusterKeys.KEYS_PER_BATCH) {
+    queuedBytes += size;
+    if (queuedBytes >= MAX_READ_AHEAD_BYTES
+        || queuedSmallReads.size() == ClusterKeys.KEYS_PER_BATCH) {
       flush();
     }
   }
@@ -64,7 +65,7 @@ final class ValueQueue {
       passToReceiver(key, outcomes.get(i).found().flatMap(found -> open(key, found)));
     }
     queuedSmallReads.clear();
-    bytes = 0;
+    queuedBytes = 0;
   }
 
   /** Opens a value that was read ahead. A value that has outgrown its listed size is read again. */

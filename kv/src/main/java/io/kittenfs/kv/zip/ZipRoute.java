@@ -57,7 +57,7 @@ public record ZipRoute(
 
   private void answer(Exchange exchange) throws IOException {
     String folder = requireFolder(exchange.query().get("prefix").orElse(""));
-    List<String> selection = selection(exchange.query(), folder);
+    List<String> selection = selectedPaths(exchange.query(), folder);
     try (Bulkhead.Place anonymous = limits.anonymousArchives().place();
         Bulkhead.Place archive = limits.archives().place();
         Bulkhead.Place list = limits.lists().place()) {
@@ -68,7 +68,7 @@ public record ZipRoute(
       list.take();
       List<KeyOutcome> files = requirePresent(selection);
       exchange.begin(200, "application/zip");
-      exchange.header("Content-Disposition", disposition(folder));
+      exchange.header("Content-Disposition", contentDisposition(folder));
       exchange.header("Cache-Control", "no-store");
       if (!exchange.method().equals("HEAD")) {
         write(exchange, folder, selection, files.iterator());
@@ -77,7 +77,7 @@ public record ZipRoute(
   }
 
   /** Keys and folders in the order of a list, without those that a selected folder contains. */
-  private static List<String> selection(Query query, String folder) {
+  private static List<String> selectedPaths(Query query, String folder) {
     SortedSet<String> named = new TreeSet<>();
     query.forEach(
         (parameter, name) -> {
@@ -121,7 +121,7 @@ public record ZipRoute(
     return files;
   }
 
-  private static String disposition(String folder) {
+  private static String contentDisposition(String folder) {
     String name =
         Iterables.getLast(Splitter.on('/').omitEmptyStrings().split(folder), "files") + ".zip";
     // The plain filename parameter is needed too, because curl -J ignores filename*.
@@ -166,7 +166,8 @@ public record ZipRoute(
 
   private static void add(ZipWriter zip, ZipNames names, String path, Value value)
       throws IOException {
-    String name = isFolder(path) && value.length() == 0 ? names.folders(path) : names.ofFile(path);
+    String name =
+        isFolder(path) && value.length() == 0 ? names.escapedFolderPart(path) : names.ofFile(path);
     if (!name.isEmpty()) {
       zip.add(name, value.info().modified(), value.length(), value::writeTo);
     }

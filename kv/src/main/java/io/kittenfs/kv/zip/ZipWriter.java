@@ -33,34 +33,34 @@ import java.util.zip.ZipEntry;
  * programs cannot read a stored entry whose checksum follows it. Folders have no data at all.
  */
 final class ZipWriter implements Closeable {
-  private static final int LOCAL_HEADER = 0x04034b50;
-  private static final int DESCRIPTOR = 0x08074b50;
-  private static final int CENTRAL_HEADER = 0x02014b50;
-  private static final int ZIP64_END = 0x06064b50;
-  private static final int ZIP64_LOCATOR = 0x07064b50;
-  private static final int END = 0x06054b50;
-  private static final int ZIP64_EXTRA = 0x0001;
-  private static final int TIME_EXTRA = 0x5455;
+  private static final int LOCAL_HEADER_SIGNATURE = 0x04034b50;
+  private static final int DATA_DESCRIPTOR_SIGNATURE = 0x08074b50;
+  private static final int CENTRAL_HEADER_SIGNATURE = 0x02014b50;
+  private static final int ZIP64_END_SIGNATURE = 0x06064b50;
+  private static final int ZIP64_LOCATOR_SIGNATURE = 0x07064b50;
+  private static final int END_OF_DIRECTORY_SIGNATURE = 0x06054b50;
+  private static final int ZIP64_EXTRA_FIELD_ID = 0x0001;
+  private static final int TIME_EXTRA_FIELD_ID = 0x5455;
   private static final int TIME_EXTRA_BYTES = 9;
-  private static final int VERSION = 20;
+  private static final int BASE_ZIP_VERSION = 20;
   private static final int ZIP64_VERSION = 45;
   private static final int MADE_ON_UNIX = 3 << 8;
-  private static final int UTF_8 = 1 << 11;
-  private static final int HAS_DESCRIPTOR = 1 << 3;
+  private static final int UTF_8_NAMES_FLAG = 1 << 11;
+  private static final int HAS_DESCRIPTOR_FLAG = 1 << 3;
   private static final int FILE_MODE = 0100644 << 16;
   private static final int FOLDER_MODE = 040755 << 16;
-  private static final long MAX_32 = 0xffffffffL;
-  private static final int MAX_16 = 0xffff;
+  private static final long MAX_UINT32 = 0xffffffffL;
+  private static final int MAX_UINT16 = 0xffff;
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
    * The largest entry that is written without ZIP64. It leaves room for the bytes that deflating
    * adds, since the header must announce ZIP64 in advance.
    */
-  private static final long MAX_SMALL_ENTRY = MAX_32 - (16 << 20);
+  private static final long MAX_ENTRY_BYTES_WITHOUT_ZIP64 = MAX_UINT32 - (16 << 20);
 
-  private static final Instant FIRST_TIME = Instant.parse("1980-01-01T00:00:00Z");
-  private static final Instant LAST_TIME = Instant.ofEpochSecond(MAX_32);
+  private static final Instant EARLIEST_ENTRY_TIME = Instant.parse("1980-01-01T00:00:00Z");
+  private static final Instant LATEST_ENTRY_TIME = Instant.ofEpochSecond(MAX_UINT32);
 
   /** The bytes of an entry. */
   @FunctionalInterface
@@ -74,7 +74,7 @@ final class ZipWriter implements Closeable {
   private final LittleEndianDataOutputStream directory;
   private final Deflater deflater = new Deflater(Deflater.NO_COMPRESSION, true);
   private final DeflaterOutputStream deflated;
-  private long entries;
+  private long entryCount;
 
   /**
    * @param temporary the directory for the temporary file that holds the central directory
@@ -100,20 +100,21 @@ final class ZipWriter implements Closeable {
     }
 
     boolean isLarge() {
-      return size > MAX_SMALL_ENTRY;
+      return size > MAX_ENTRY_BYTES_WITHOUT_ZIP64;
     }
 
     boolean needsZip64() {
-      return isLarge() || offset >= MAX_32;
+      return isLarge() || offset >= MAX_UINT32;
     }
   }
 
   /** Adds a file or, if the name ends in a slash, a folder. */
   void add(String name, Instant modified, long size, Content content) throws IOException {
-    Instant time = Comparators.max(FIRST_TIME, Comparators.min(modified, LAST_TIME));
+    Instant time =
+        Comparators.max(EARLIEST_ENTRY_TIME, Comparators.min(modified, LATEST_ENTRY_TIME));
     Entry entry = new Entry(name.getBytes(StandardCharsets.UTF_8), time, size, counted.getCount());
     writeLocalHeader(entry);
-    entries++;
+    entryCount++;
     if (entry.isFolder()) {
       writeCentralHeader(entry, 0, 0, FOLDER_MODE);
       return;
@@ -124,7 +125,7 @@ final class ZipWriter implements Closeable {
     deflated.finish();
     Preconditions.checkState(deflater.getBytesRead() == size, "%s has another size", name);
     long packed = deflater.getBytesWritten();
-    writeInts(out, DESCRIPTOR, checksum.getValue());
+    writeInts(out, DATA_DESCRIPTOR_SIGNATURE, checksum.getValue());
     if (entry.isLarge()) {
       writeLongs(out, packed, size);
     } else {
@@ -135,24 +136,28 @@ final class ZipWriter implements Closeable {
 
   private void writeLocalHeader(Entry entry) throws IOException {
     long[] zip64 = new long[entry.isLarge() ? 2 : 0];
-    writeInts(out, LOCAL_HEADER);
+    writeInts(out, LOCAL_HEADER_SIGNATURE);
     writeMethodAndTime(out, entry);
-    writeInts(out, 0, entry.isLarge() ? MAX_32 : 0, entry.isLarge() ? MAX_32 : 0);
-    writeShorts(out, entry.name().length, extraBytes(zip64));
+    writeInts(out, 0, entry.isLarge() ? MAX_UINT32 : 0, entry.isLarge() ? MAX_UINT32 : 0);
+    writeShorts(out, entry.name().length, extraFieldsLength(zip64));
     writeNameAndExtras(out, entry, zip64);
   }
 
-  private void writeCentralHeader(Entry entry, long checksum, long packed, int mode)
-      throws IOException {
+  private void writeCentralHeader(
+      Entry entry, long checksum, long compressedSize, int fileAttributes) throws IOException {
     boolean isWide = entry.needsZip64();
-    long[] zip64 = isWide ? new long[] {entry.size(), packed, entry.offset()} : new long[0];
-    writeInts(directory, CENTRAL_HEADER);
+    long[] zip64 = isWide ? new long[] {entry.size(), compressedSize, entry.offset()} : new long[0];
+    writeInts(directory, CENTRAL_HEADER_SIGNATURE);
     writeShorts(directory, MADE_ON_UNIX | ZIP64_VERSION);
     writeMethodAndTime(directory, entry);
-    writeInts(directory, checksum, isWide ? MAX_32 : packed, isWide ? MAX_32 : entry.size());
+    writeInts(
+        directory,
+        checksum,
+        isWide ? MAX_UINT32 : compressedSize,
+        isWide ? MAX_UINT32 : entry.size());
     // No comment, the first disk, and no internal attributes.
-    writeShorts(directory, entry.name().length, extraBytes(zip64), 0, 0, 0);
-    writeInts(directory, mode, isWide ? MAX_32 : entry.offset());
+    writeShorts(directory, entry.name().length, extraFieldsLength(zip64), 0, 0, 0);
+    writeInts(directory, fileAttributes, isWide ? MAX_UINT32 : entry.offset());
     writeNameAndExtras(directory, entry, zip64);
   }
 
@@ -160,25 +165,25 @@ final class ZipWriter implements Closeable {
     LocalDateTime time = LocalDateTime.ofInstant(entry.time(), ZoneOffset.UTC);
     writeShorts(
         to,
-        entry.needsZip64() ? ZIP64_VERSION : VERSION,
-        entry.isFolder() ? UTF_8 : UTF_8 | HAS_DESCRIPTOR,
+        entry.needsZip64() ? ZIP64_VERSION : BASE_ZIP_VERSION,
+        entry.isFolder() ? UTF_8_NAMES_FLAG : UTF_8_NAMES_FLAG | HAS_DESCRIPTOR_FLAG,
         entry.isFolder() ? ZipEntry.STORED : ZipEntry.DEFLATED,
         time.getHour() << 11 | time.getMinute() << 5 | time.getSecond() >> 1,
         (time.getYear() - 1980) << 9 | time.getMonthValue() << 5 | time.getDayOfMonth());
   }
 
-  private static int extraBytes(long[] zip64) {
-    return TIME_EXTRA_BYTES + (zip64.length == 0 ? 0 : 4 + zip64.length * Long.BYTES);
+  private static int extraFieldsLength(long[] zip64Values) {
+    return TIME_EXTRA_BYTES + (zip64Values.length == 0 ? 0 : 4 + zip64Values.length * Long.BYTES);
   }
 
-  private static void writeNameAndExtras(DataOutput to, Entry entry, long[] zip64)
+  private static void writeNameAndExtras(DataOutput to, Entry entry, long[] zip64Values)
       throws IOException {
     to.write(entry.name());
-    if (zip64.length > 0) {
-      writeShorts(to, ZIP64_EXTRA, zip64.length * Long.BYTES);
-      writeLongs(to, zip64);
+    if (zip64Values.length > 0) {
+      writeShorts(to, ZIP64_EXTRA_FIELD_ID, zip64Values.length * Long.BYTES);
+      writeLongs(to, zip64Values);
     }
-    writeShorts(to, TIME_EXTRA, TIME_EXTRA_BYTES - 4);
+    writeShorts(to, TIME_EXTRA_FIELD_ID, TIME_EXTRA_BYTES - 4);
     // The flags of the extra field: only the modification time follows.
     to.writeByte(1);
     writeInts(to, entry.time().getEpochSecond());
@@ -189,26 +194,26 @@ final class ZipWriter implements Closeable {
     long start = counted.getCount();
     directory.flush();
     long length = Channels.newInputStream(centralDirectoryFile.position(0)).transferTo(counted);
-    if (entries >= MAX_16 || start + length >= MAX_32) {
+    if (entryCount >= MAX_UINT16 || start + length >= MAX_UINT32) {
       writeZip64End(start, length);
     }
-    int count = (int) Math.min(entries, MAX_16);
-    writeInts(out, END);
+    int count = (int) Math.min(entryCount, MAX_UINT16);
+    writeInts(out, END_OF_DIRECTORY_SIGNATURE);
     writeShorts(out, 0, 0, count, count);
-    writeInts(out, Math.min(length, MAX_32), Math.min(start, MAX_32));
+    writeInts(out, Math.min(length, MAX_UINT32), Math.min(start, MAX_UINT32));
     writeShorts(out, 0);
     out.flush();
   }
 
-  private void writeZip64End(long start, long length) throws IOException {
+  private void writeZip64End(long directoryOffset, long directoryLength) throws IOException {
     int restOfRecord = 44;
-    writeInts(out, ZIP64_END);
+    writeInts(out, ZIP64_END_SIGNATURE);
     writeLongs(out, restOfRecord);
     writeShorts(out, ZIP64_VERSION, ZIP64_VERSION);
     writeInts(out, 0, 0);
-    writeLongs(out, entries, entries, length, start);
-    writeInts(out, ZIP64_LOCATOR, 0);
-    writeLongs(out, start + length);
+    writeLongs(out, entryCount, entryCount, directoryLength, directoryOffset);
+    writeInts(out, ZIP64_LOCATOR_SIGNATURE, 0);
+    writeLongs(out, directoryOffset + directoryLength);
     writeInts(out, 1);
   }
 

@@ -110,7 +110,7 @@ public final class CredentialRoutes {
         .orElseGet(
             () ->
                 new Sender(
-                    control.isOpen() ? "anybody" : "secret",
+                    control.allowsAllRequests() ? "anybody" : "secret",
                     null,
                     null,
                     List.of(Credential.Right.ADMIN),
@@ -124,7 +124,7 @@ public final class CredentialRoutes {
   }
 
   private boolean hasCa() {
-    return tls.isServed() && tls.hasOwnAuthorities();
+    return tls.servesTls() && tls.hasOwnAuthorities();
   }
 
   /**

@@ -68,7 +68,7 @@ public final class NewTokens {
    * @param token the secret text, which is not stored
    * @param known what the nodes store
    */
-  record Made(String token, Credential known) {}
+  record CreatedToken(String token, Credential known) {}
 
   /** The body of a request. */
   private record Wanted(
@@ -79,7 +79,7 @@ public final class NewTokens {
       String accessKey,
       String secretKey,
       String password,
-      List<Grant.Given> grants,
+      List<Grant.PrefixAndVerbs> grants,
       List<String> policies,
       String parent) {
     /** Whether the request has grants or policies, which replace rights and prefixes. */
@@ -103,7 +103,7 @@ public final class NewTokens {
    *
    * @throws KittenException INVALID_REQUEST when the body is invalid
    */
-  Made createFromRequest(Exchange exchange, Instant now) throws IOException {
+  CreatedToken createFromRequest(Exchange exchange, Instant now) throws IOException {
     return make(parseRequest(exchange, FIELDS), now);
   }
 
@@ -112,10 +112,10 @@ public final class NewTokens {
    * themselves. The key is a child token of {@code owner}, so it never has more rights than the
    * owner.
    */
-  Made createOwnKeyFromRequest(Exchange exchange, Credential owner, Instant now)
+  CreatedToken createOwnKeyFromRequest(Exchange exchange, Credential owner, Instant now)
       throws IOException {
-    Made made = make(parseRequest(exchange, FIELDS_OF_OWN_KEY).asChildOf(owner), now);
-    return new Made(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
+    CreatedToken made = make(parseRequest(exchange, FIELDS_OF_OWN_KEY).asChildOf(owner), now);
+    return new CreatedToken(made.token(), made.known().named(owner.nameOfKey(made.known().name())));
   }
 
   private static Wanted parseRequest(Exchange exchange, Set<String> fields) throws IOException {
@@ -143,10 +143,10 @@ public final class NewTokens {
     }
   }
 
-  private Made make(Wanted wanted, Instant now) {
-    check(wanted);
+  private CreatedToken make(Wanted wanted, Instant now) {
+    validateRequest(wanted);
     String token = Credential.newTokenText(random);
-    return new Made(
+    return new CreatedToken(
         token,
         Credential.of(
                 Credential.hashOf(token),
@@ -160,9 +160,9 @@ public final class NewTokens {
   }
 
   /** A token with new keys that copies everything else from the old token. */
-  Made successorOf(Credential old, Instant now) {
+  CreatedToken successorOf(Credential old, Instant now) {
     String token = Credential.newTokenText(random);
-    return new Made(
+    return new CreatedToken(
         token,
         Credential.of(
                 Credential.hashOf(token),
@@ -185,11 +185,11 @@ public final class NewTokens {
             Set.of("password", "login_only"),
             usage);
     return Objects.requireNonNullElse(body.loginOnly(), false)
-        ? user.renewed(random).with(hashLoginPassword(user.accessKey(), body.password()))
+        ? user.withNewTokenText(random).with(hashLoginPassword(user.accessKey(), body.password()))
         : user.withPassword(body.password(), random);
   }
 
-  private static void check(Wanted wanted) {
+  private static void validateRequest(Wanted wanted) {
     // The name appears in the log.
     if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
       throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + REQUEST_HELP);

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * The routes with which admins manage all access tokens, and people their own password and keys.
  */
 public final class TokenRoutes {
-  private static final String OWN_KEYS = "/ui/own/keys";
+  private static final String OWN_KEYS_PATH = "/ui/own/keys";
   private final MasterNode node;
   private final AdmittedTokens admitted;
   private final NewTokens newTokens;
@@ -72,9 +72,9 @@ public final class TokenRoutes {
     routes
         .openTo(Access.KNOWN)
         .put("/tokens/{id}/password", exchange -> setPassword(exchange, control))
-        .get(OWN_KEYS, exchange -> list(exchange, childOf(owner(exchange, control))))
-        .post(OWN_KEYS, exchange -> createOwnKey(exchange, control), "endpoint", "ca_file")
-        .delete(OWN_KEYS + "/{id}", exchange -> deleteOwnKey(exchange, control));
+        .get(OWN_KEYS_PATH, exchange -> list(exchange, isChildOf(owner(exchange, control))))
+        .post(OWN_KEYS_PATH, exchange -> createOwnKey(exchange, control), "endpoint", "ca_file")
+        .delete(OWN_KEYS_PATH + "/{id}", exchange -> deleteOwnKey(exchange, control));
   }
 
   /**
@@ -82,28 +82,30 @@ public final class TokenRoutes {
    * parent, the rights and prefixes in the result only summarize what it may do.
    */
   private static TokenInfo describeToken(
-      Credential known,
+      Credential credential,
       TokenResolver resolver,
-      String token,
+      String secretText,
       Map<String, String> configurations,
       LocalDate lastUsedOn) {
-    Credential shown = resolver.withId(known.id()).orElse(known);
+    Credential shown = resolver.withId(credential.id()).orElse(credential);
     List<String> prefixes =
-        known.account().equals(Account.NONE) ? known.prefixes() : shown.prefixesFor(any -> true);
+        credential.account().equals(Account.NONE)
+            ? credential.prefixes()
+            : shown.prefixesFor(any -> true);
     return new TokenInfo(
         new Token(
-            known.id(),
-            known.name(),
+            credential.id(),
+            credential.name(),
             shown.shownRights().stream().map(Credential.Right::wireName).toList(),
             prefixes.isEmpty() ? null : prefixes,
-            known.createdAt(),
+            credential.createdAt(),
             shown.expiresAt(),
-            token,
-            token == null && known.keys() == null ? null : known.accessKey(),
-            token == null ? null : known.secretKey(),
+            secretText,
+            secretText == null && credential.keys() == null ? null : credential.accessKey(),
+            secretText == null ? null : credential.secretKey(),
             configurations,
             lastUsedOn),
-        known.account());
+        credential.account());
   }
 
   private TokenResolver resolver() {
@@ -113,14 +115,14 @@ public final class TokenRoutes {
         node.view().settings());
   }
 
-  private void list(Exchange exchange, Predicate<Credential> shown) throws IOException {
+  private void list(Exchange exchange, Predicate<Credential> filter) throws IOException {
     RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
     TokenResolver resolver = resolver();
     Json.write(
         exchange,
         200,
         now.view().tokens().stream()
-            .filter(token -> !token.wasDeleted() && shown.test(token))
+            .filter(token -> !token.wasDeleted() && filter.test(token))
             .map(
                 token ->
                     describeToken(
@@ -136,7 +138,7 @@ public final class TokenRoutes {
               + " `kittenfs serve --plain-http`, or with `--host ADDRESS` if other machines need"
               + " to reach it. Separate nodes need --cluster-secret-file.");
     }
-    NewTokens.Made made = newTokens.createFromRequest(exchange, node.now());
+    NewTokens.CreatedToken made = newTokens.createFromRequest(exchange, node.now());
     requireUsable(made.known(), settings);
     Credential known = made.known();
     requireFormatFor(known);
@@ -151,7 +153,7 @@ public final class TokenRoutes {
     if (known.account().equals(Account.NONE) || isTaken) {
       propagation.change(node, new CreateToken(known));
     } else {
-      change(known);
+      applyAccountChange(known);
     }
     sendNewToken(exchange, made);
   }
@@ -177,31 +179,31 @@ public final class TokenRoutes {
                     "Only a user, or a person who has signed on, has keys of their own."));
   }
 
-  private static Predicate<Credential> childOf(Credential owner) {
+  private static Predicate<Credential> isChildOf(Credential owner) {
     return token -> owner.id().equals(token.account().parent());
   }
 
   private void createOwnKey(Exchange exchange, AccessControl control) throws IOException {
     Credential owner = owner(exchange, control);
     owner.requireMayChangeKeys();
-    NewTokens.Made made = newTokens.createOwnKeyFromRequest(exchange, owner, node.now());
+    NewTokens.CreatedToken made = newTokens.createOwnKeyFromRequest(exchange, owner, node.now());
     requireUsable(made.known(), settings);
     exchange.notes().markAsAdministrative();
-    change(AccountChange.of(made.known()).by(owner));
+    applyAccountChange(AccountChange.of(made.known()).sentBy(owner));
     sendNewToken(exchange, made);
   }
 
   private void deleteOwnKey(Exchange exchange, AccessControl control) {
     Credential owner = owner(exchange, control);
     owner.requireMayChangeKeys();
-    Credential key = requestedToken(exchange, childOf(owner));
+    Credential key = requestedToken(exchange, isChildOf(owner));
     owner.requireMayChange(key);
     exchange.notes().markAsAdministrative();
-    change(AccountChange.deleting(key));
+    applyAccountChange(AccountChange.deleting(key));
     exchange.status(204);
   }
 
-  private void sendNewToken(Exchange exchange, NewTokens.Made made) throws IOException {
+  private void sendNewToken(Exchange exchange, NewTokens.CreatedToken made) throws IOException {
     Json.write(
         exchange,
         201,
@@ -213,11 +215,11 @@ public final class TokenRoutes {
             null));
   }
 
-  private void change(Credential... tokens) {
-    change(AccountChange.of(tokens));
+  private void applyAccountChange(Credential... tokens) {
+    applyAccountChange(AccountChange.of(tokens));
   }
 
-  private void change(AccountChange change) {
+  private void applyAccountChange(AccountChange change) {
     propagation.change(node, new ChangeAccounts(change, node.now()));
   }
 
@@ -225,9 +227,9 @@ public final class TokenRoutes {
     return requestedToken(exchange, any -> true);
   }
 
-  private Credential requestedToken(Exchange exchange, Predicate<Credential> among) {
+  private Credential requestedToken(Exchange exchange, Predicate<Credential> filter) {
     return node.tokens().stream()
-        .filter(among)
+        .filter(filter)
         .filter(it -> !it.wasDeleted() && it.id().equals(exchange.pathParameter("id")))
         .findAny()
         .orElseThrow(
@@ -267,7 +269,7 @@ public final class TokenRoutes {
               ? "This token is a user. Give it another password with `kittenfs user passwd`."
               : "This token has expired, or was rotated already. Nothing was changed.");
     }
-    NewTokens.Made made = newTokens.successorOf(old, now);
+    NewTokens.CreatedToken made = newTokens.successorOf(old, now);
     String id = made.known().id();
     Credential ending =
         old.expiringAt(old.isExpired(end) ? old.expiresAt() : end)
@@ -277,7 +279,7 @@ public final class TokenRoutes {
                     .withParent(id)
                     .withPolicy(null)
                     .with(Account.Flag.ROTATED, true));
-    change(
+    applyAccountChange(
         Stream.concat(
                 Stream.of(made.known(), ending),
                 node.tokens().stream()
@@ -304,11 +306,12 @@ public final class TokenRoutes {
     Credential changed = newTokens.withPassword(user, exchange);
     requireFormatFor(changed);
     exchange.notes().markAsAdministrative();
-    change(changed);
+    applyAccountChange(changed);
     exchange.status(204);
   }
 
-  private static Map<String, String> clientConfigurations(Query query, NewTokens.Made made) {
+  private static Map<String, String> clientConfigurations(
+      Query query, NewTokens.CreatedToken made) {
     Credential known = made.known();
     return query
         .get("endpoint")

@@ -32,8 +32,8 @@ public final class TokenUseRoutes {
     this.http = http;
   }
 
-  public void addTo(Routes forwarded) {
-    forwarded.serve(TokenUses.REPORT, this::answer);
+  public void addTo(Routes forwardedRoutes) {
+    forwardedRoutes.serve(TokenUses.REPORT, this::answer);
   }
 
   private void answer(Exchange exchange) throws IOException {

@@ -62,56 +62,56 @@ public final class ClusterEvents {
         SlotTable.SLOTS);
   }
 
-  private void info(String type, String format, Object... parts) {
-    String text = text(format, parts);
+  private void info(String type, String format, Object... arguments) {
+    String text = formatMessage(format, arguments);
     LOGGER.info("{}", text);
     history.add(type, EventHistory.Level.INFO, text);
   }
 
-  private void warn(String type, String format, Object... parts) {
-    String text = text(format, parts);
+  private void warn(String type, String format, Object... arguments) {
+    String text = formatMessage(format, arguments);
     LOGGER.warn("{}", text);
     history.add(type, EventHistory.Level.WARN, text);
   }
 
-  private static String text(String format, Object... parts) {
-    return MessageFormatter.arrayFormat(format, parts).getMessage();
+  private static String formatMessage(String format, Object... arguments) {
+    return MessageFormatter.arrayFormat(format, arguments).getMessage();
   }
 
   /** Reports what changed since the last call. */
-  public synchronized void observe(ClusterOverview now) {
-    if (!now.facts().session().equals(previousOverview.facts().session())) {
+  public synchronized void reportChanges(ClusterOverview overview) {
+    if (!overview.facts().session().equals(previousOverview.facts().session())) {
       warn(
           "master-cleared",
           "The master was cleared: it forgot {} workers and the owners of {} slots, and learns them"
               + " again from heartbeats",
           previousOverview.workers().size(),
           previousOverview.ownedSlotCount());
-      previousOverview = now.cleared();
+      previousOverview = overview.withoutWorkersAndOwners();
     }
-    previousOverview.workers().forEach((index, worker) -> reportIfRemoved(index, worker, now));
-    now.workers().forEach((index, worker) -> workerChanged(index, worker, now));
-    earlyRemovalsByWorker.keySet().retainAll(now.workers().keySet());
-    slotsChanged(now);
-    rebalanceChanged(now);
-    List<Group> groups = now.facts().snapshot().view().groups();
-    groups.forEach(this::membersChanged);
-    groups.forEach(this::leaderChanged);
-    previousOverview = now;
+    previousOverview.workers().forEach((index, worker) -> reportIfRemoved(index, worker, overview));
+    overview.workers().forEach((index, worker) -> reportWorkerChanges(index, worker, overview));
+    earlyRemovalsByWorker.keySet().retainAll(overview.workers().keySet());
+    reportSlotChanges(overview);
+    reportRebalanceChanges(overview);
+    List<Group> groups = overview.facts().snapshot().view().groups();
+    groups.forEach(this::reportMemberChanges);
+    groups.forEach(this::reportLeaderChange);
+    previousOverview = overview;
   }
 
   /**
    * Makes the given overview the baseline for the next comparison, without reporting how it differs
    * from the previous one. Another master has already reported those changes.
    */
-  public synchronized void resetBaseline(ClusterOverview now) {
-    previousOverview = now;
+  public synchronized void resetBaseline(ClusterOverview overview) {
+    previousOverview = overview;
   }
 
   /** Reports a new role of this master. */
-  public void reportNewRole(String self, Role role) {
+  public void reportNewRole(String ownUrl, Role role) {
     switch (role.kind()) {
-      case ACTING -> info("master-acts", "The master at {} acts", self);
+      case ACTING -> info("master-acts", "The master at {} acts", ownUrl);
       case WAITING -> info("master-waits", "No master acts. {}", role.reason());
       default ->
           LOGGER.info(
@@ -125,17 +125,17 @@ public final class ClusterEvents {
    * Reports that node-local keys of the worker with this index were adopted, that is, turned into
    * ordinary keys of the cluster.
    */
-  public void reportAdoptedKeys(int index, long keys, long bytes) {
+  public void reportAdoptedKeys(int workerIndex, long keys, long bytes) {
     info(
         "keys-adopted",
         "The cluster adopted {} node-local keys ({} bytes) of worker {}",
         keys,
         bytes,
-        index);
+        workerIndex);
   }
 
-  private void reportIfRemoved(int index, WorkerStatus worker, ClusterOverview now) {
-    if (now.workers().containsKey(index)) {
+  private void reportIfRemoved(int index, WorkerStatus worker, ClusterOverview overview) {
+    if (overview.workers().containsKey(index)) {
       return;
     }
     if (LostData.of(worker).isNothing()
@@ -148,13 +148,13 @@ public final class ClusterEvents {
     }
   }
 
-  private void workerChanged(int index, WorkerStatus worker, ClusterOverview now) {
+  private void reportWorkerChanges(int index, WorkerStatus worker, ClusterOverview overview) {
     WorkerStatus earlier = previousOverview.workers().get(index);
     if (earlier == null) {
-      reportNewWorker(index, worker, now);
+      reportNewWorker(index, worker, overview);
     } else {
       reportLivenessChange(
-          previousOverview.facts().members().get(index), now.facts().members().get(index));
+          previousOverview.facts().members().get(index), overview.facts().members().get(index));
       if (!worker.url().equals(earlier.url())) {
         info(
             "worker-moved",
@@ -164,8 +164,8 @@ public final class ClusterEvents {
             earlier.url());
       }
     }
-    drainChanged(index, earlier, worker, now);
-    DiskReport disk = now.facts().members().get(index).disk();
+    reportDrainChanges(index, earlier, worker, overview);
+    DiskReport disk = overview.facts().members().get(index).disk();
     if (disk != null && disk.housekeeping() != null) {
       reportEarlyRemovals(index, disk.housekeeping().undoGivenUp());
     }
@@ -187,12 +187,12 @@ public final class ClusterEvents {
     }
   }
 
-  private void reportNewWorker(int index, WorkerStatus worker, ClusterOverview now) {
-    if (now.facts().members().get(index).isPending()) {
+  private void reportNewWorker(int index, WorkerStatus worker, ClusterOverview overview) {
+    if (overview.facts().members().get(index).isPending()) {
       info(
           "worker-known", "Worker {} at {} is known but has not reported yet", index, worker.url());
     } else if (previousOverview.ownedSlotCount() == 0
-        && !now.hasUnclaimedAssignments()
+        && !overview.hasUnclaimedAssignments()
         && worker.slots() > 0) {
       info(
           "worker-back",
@@ -226,8 +226,8 @@ public final class ClusterEvents {
     }
   }
 
-  private void drainChanged(
-      int index, WorkerStatus earlier, WorkerStatus worker, ClusterOverview now) {
+  private void reportDrainChanges(
+      int index, WorkerStatus earlier, WorkerStatus worker, ClusterOverview overview) {
     boolean drained = earlier != null && earlier.draining();
     int slots = worker.slots();
     if (worker.draining() && !drained) {
@@ -236,58 +236,59 @@ public final class ClusterEvents {
       info("drain-stopped", "Draining of worker {} was cancelled; it has {} slots", index, slots);
     }
     boolean hadSlots = earlier != null && (!drained || earlier.slots() > 0);
-    if (worker.draining() && slots == 0 && hadSlots && now.ownedSlotCount() > 0) {
+    if (worker.draining() && slots == 0 && hadSlots && overview.ownedSlotCount() > 0) {
       info("drain-ended", "Worker {} is drained: it owns no slots", index);
     }
   }
 
-  private void slotsChanged(ClusterOverview now) {
-    if (previousOverview.ownedSlotCount() == 0 && now.ownedSlotCount() > 0) {
-      if (now.hasUnclaimedAssignments()) {
+  private void reportSlotChanges(ClusterOverview overview) {
+    if (previousOverview.ownedSlotCount() == 0 && overview.ownedSlotCount() > 0) {
+      if (overview.hasUnclaimedAssignments()) {
         info(
             "slots-given",
             "{} slots were assigned to workers ({})",
-            now.ownedSlotCount(),
-            describeSlotsPerWorker(now));
+            overview.ownedSlotCount(),
+            describeSlotsPerWorker(overview));
       } else {
         warn(
             "slots-learned",
             "The master had no slot map, and learned the owners of {} slots from the workers",
-            now.ownedSlotCount());
+            overview.ownedSlotCount());
       }
     }
-    if (now.areAllSlotsClaimed() && !previousOverview.areAllSlotsClaimed()) {
+    if (overview.areAllSlotsClaimed() && !previousOverview.areAllSlotsClaimed()) {
       info(
           "slots-claimed",
           "All {} slots are claimed by their owners ({})",
           SlotTable.SLOTS,
-          describeSlotsPerWorker(now));
-    } else if (previousOverview.areAllSlotsClaimed() && !now.areAllSlotsClaimed()) {
-      warn("slots-unclaimed", "{}", MoveObstacles.whyNoSlotCanMove(now.facts()).orElse(null));
+          describeSlotsPerWorker(overview));
+    } else if (previousOverview.areAllSlotsClaimed() && !overview.areAllSlotsClaimed()) {
+      warn("slots-unclaimed", "{}", MoveObstacles.whyNoSlotCanMove(overview.facts()).orElse(null));
     }
   }
 
-  private void membersChanged(Group group) {
+  private void reportMemberChanges(Group group) {
     int id = group.id();
     Optional<Group> earlier = previousOverview.facts().snapshot().view().group(id);
     Set<PeerId> were = earlier.map(Group::peers).map(Set::copyOf).orElse(Set.of());
     Set<PeerId> are = Set.copyOf(group.peers());
-    Set<PeerId> wereToCome = set(earlier.flatMap(Group::joining));
-    Set<PeerId> wereToGo = set(earlier.flatMap(Group::leaving));
-    Set<PeerId> areToCome = set(group.joining());
-    Set<PeerId> areToGo = set(group.leaving());
-    report(id, Sets.difference(were, are), "is no longer a member");
+    Set<PeerId> wereToCome = toSet(earlier.flatMap(Group::joining));
+    Set<PeerId> wereToGo = toSet(earlier.flatMap(Group::leaving));
+    Set<PeerId> areToCome = toSet(group.joining());
+    Set<PeerId> areToGo = toSet(group.leaving());
+    reportGroupMembers(id, Sets.difference(were, are), "is no longer a member");
     if (earlier.isPresent()) {
-      report(id, Sets.difference(are, were), "became a member");
+      reportGroupMembers(id, Sets.difference(are, were), "became a member");
     }
-    report(id, Sets.difference(areToCome, wereToCome), "will become a member");
-    report(id, Sets.difference(areToGo, wereToGo), "will leave");
+    reportGroupMembers(id, Sets.difference(areToCome, wereToCome), "will become a member");
+    reportGroupMembers(id, Sets.difference(areToGo, wereToGo), "will leave");
     Set<PeerId> doNotCome = Sets.difference(Sets.difference(wereToCome, areToCome), are);
-    report(id, doNotCome, "will not become a member after all");
-    report(id, Sets.intersection(Sets.difference(wereToGo, areToGo), are), "remains a member");
+    reportGroupMembers(id, doNotCome, "will not become a member after all");
+    reportGroupMembers(
+        id, Sets.intersection(Sets.difference(wereToGo, areToGo), are), "remains a member");
   }
 
-  private void leaderChanged(Group group) {
+  private void reportLeaderChange(Group group) {
     int id = group.id();
     Optional<Integer> earlier =
         previousOverview.facts().snapshot().view().group(id).flatMap(Group::leader);
@@ -297,41 +298,47 @@ public final class ClusterEvents {
         .ifPresent(leader -> info("group-leader", "Group {}: worker {} is the leader", id, leader));
   }
 
-  private static Set<PeerId> set(Optional<PeerId> peer) {
+  private static Set<PeerId> toSet(Optional<PeerId> peer) {
     return peer.map(Set::of).orElse(Set.of());
   }
 
-  private void report(int group, Set<PeerId> peers, String what) {
+  private void reportGroupMembers(int group, Set<PeerId> peers, String changeDescription) {
     peers.forEach(
-        peer -> info("group-members", "Group {}: worker {} {}", group, peer.worker(), what));
+        peer ->
+            info(
+                "group-members",
+                "Group {}: worker {} {}",
+                group,
+                peer.worker(),
+                changeDescription));
   }
 
   /** How many slots each worker has, such as "worker 0: 512, worker 1: 512". */
-  private static String describeSlotsPerWorker(ClusterOverview now) {
-    return now.workers().entrySet().stream()
+  private static String describeSlotsPerWorker(ClusterOverview overview) {
+    return overview.workers().entrySet().stream()
         .map(it -> "worker " + it.getKey() + ": " + it.getValue().slots())
         .collect(Collectors.joining(", "));
   }
 
-  private void rebalanceChanged(ClusterOverview now) {
-    Instant start = now.rebalanceStart();
+  private void reportRebalanceChanges(ClusterOverview overview) {
+    Instant start = overview.rebalanceStart();
     if (start == null) {
       return;
     }
-    Rebalance rebalance = now.facts().snapshot().rebalance();
+    Rebalance rebalance = overview.facts().snapshot().rebalance();
     boolean isNew = !start.equals(previousOverview.rebalanceStart());
     if (isNew) {
-      info("rebalance-started", "A rebalance of {} slots started", rebalance.planned());
+      info("rebalance-started", "A rebalance of {} slots started", rebalance.plannedMoveCount());
     }
-    Instant end = now.rebalanceEnd();
+    Instant end = overview.rebalanceEnd();
     if (end != null && (isNew || !end.equals(previousOverview.rebalanceEnd()))) {
       info(
           "rebalance-ended",
           "The rebalance {}: {} of {} slots moved, {} bytes in {} s",
           rebalance.state() == RebalanceStatus.State.STOPPED ? "was stopped" : "ended",
-          rebalance.doneMoveCount(now.facts().table()),
-          rebalance.planned(),
-          now.bytesMoved(),
+          rebalance.doneMoveCount(overview.facts().table()),
+          rebalance.plannedMoveCount(),
+          overview.bytesMoved(),
           Duration.between(start, end).toMillis() / 1000.0);
     }
   }

@@ -29,7 +29,7 @@ public record ClusterOverview(
    * Returns an overview without workers and slot owners, as after the master was cleared. The
    * session id stays the same.
    */
-  public ClusterOverview cleared() {
+  public ClusterOverview withoutWorkersAndOwners() {
     return new ClusterOverview(
         new ClusterFacts(
             facts.session(), facts.snapshot().cleared(), new TreeMap<>(), facts.clocks()),
@@ -39,7 +39,7 @@ public record ClusterOverview(
 
   /** How many slots have an owner. */
   int ownedSlotCount() {
-    return SlotTable.SLOTS - facts.table().count(SlotTable.NOBODY);
+    return SlotTable.SLOTS - facts.table().slotCountOf(SlotTable.NO_OWNER);
   }
 
   /** Whether all slots were claimed by their owners. */
@@ -50,13 +50,13 @@ public record ClusterOverview(
   /** Whether slots were assigned to groups that have not claimed them yet. */
   boolean hasUnclaimedAssignments() {
     SlotAssignments slots = facts.snapshot().slots();
-    return slots.unclaimed().anyMatch(slots::isAssigned);
+    return slots.unclaimedSlots().anyMatch(slots::isAssigned);
   }
 
   /** When the last rebalance started; null if it has nothing to move. */
   Instant rebalanceStart() {
     Rebalance rebalance = facts.snapshot().rebalance();
-    return rebalance.planned() == 0 ? null : rebalance.startedAt();
+    return rebalance.plannedMoveCount() == 0 ? null : rebalance.startedAt();
   }
 
   /**

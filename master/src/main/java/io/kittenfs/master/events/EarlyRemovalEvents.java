@@ -19,8 +19,8 @@ final class EarlyRemovalEvents {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   // The totals that were last seen and last reported; null until there are any.
-  private EarlyRemovals seen;
-  private EarlyRemovals reported;
+  private EarlyRemovals lastSeenTotals;
+  private EarlyRemovals lastReportedTotals;
 
   private Instant reportedAt = Instant.EPOCH;
 
@@ -31,16 +31,18 @@ final class EarlyRemovalEvents {
    */
   List<EarlyRemovals> totalsToReport(EarlyRemovals totals, Instant now) {
     List<EarlyRemovals> due = new ArrayList<>();
-    boolean hasRestarted = seen != null && (totals == null || !totals.first().equals(seen.first()));
-    if (hasRestarted && !seen.equals(reported)) {
-      due.add(seen);
+    boolean hasRestarted =
+        lastSeenTotals != null
+            && (totals == null || !totals.first().equals(lastSeenTotals.first()));
+    if (hasRestarted && !lastSeenTotals.equals(lastReportedTotals)) {
+      due.add(lastSeenTotals);
     }
-    seen = totals;
+    lastSeenTotals = totals;
     if (totals != null
-        && !totals.equals(reported)
+        && !totals.equals(lastReportedTotals)
         && Duration.between(reportedAt, now).abs().compareTo(INTERVAL) >= 0) {
       due.add(totals);
-      reported = totals;
+      lastReportedTotals = totals;
       reportedAt = now;
     }
     return due;

@@ -40,12 +40,12 @@ public final class ProblemEvents {
 
   private final EventHistory history;
   private final LongSupplier nanoTime;
-  private final Map<Identity, Ongoing> ongoing = new LinkedHashMap<>();
+  private final Map<ProblemKey, OngoingProblem> ongoing = new LinkedHashMap<>();
 
-  private record Identity(ProblemType type, String subject, Optional<String> prefix) {}
+  private record ProblemKey(ProblemType type, String subject, Optional<String> prefix) {}
 
-  private static final class Ongoing {
-    final long since;
+  private static final class OngoingProblem {
+    final long firstSeenNanos;
 
     /**
      * The wordings that the problem has had since it first qualified for an event. Numbers are
@@ -58,8 +58,8 @@ public final class ProblemEvents {
 
     FoundProblem latest;
 
-    Ongoing(long since) {
-      this.since = since;
+    OngoingProblem(long firstSeenNanos) {
+      this.firstSeenNanos = firstSeenNanos;
     }
   }
 
@@ -73,12 +73,13 @@ public final class ProblemEvents {
 
   /** Reports what has changed since the last call. */
   public void observe(ProblemList list) {
-    Map<Identity, FoundProblem> present = new LinkedHashMap<>();
+    Map<ProblemKey, FoundProblem> present = new LinkedHashMap<>();
     list.found()
-        .forEach(it -> present.putIfAbsent(new Identity(it.type(), it.subject(), it.prefix()), it));
-    for (Iterator<Identity> all = ongoing.keySet().iterator(); all.hasNext(); ) {
-      Identity identity = all.next();
-      Ongoing state = ongoing.get(identity);
+        .forEach(
+            it -> present.putIfAbsent(new ProblemKey(it.type(), it.subject(), it.prefix()), it));
+    for (Iterator<ProblemKey> all = ongoing.keySet().iterator(); all.hasNext(); ) {
+      ProblemKey identity = all.next();
+      OngoingProblem state = ongoing.get(identity);
       if (!present.containsKey(identity) && !list.couldNotCheck(state.latest)) {
         Optional.ofNullable(state.reported).ifPresent(this::reportEnd);
         all.remove();
@@ -88,10 +89,11 @@ public final class ProblemEvents {
     Multiset<ProblemType> ofBuckets = HashMultiset.create();
     present.forEach(
         (identity, problem) -> {
-          Ongoing state = ongoing.computeIfAbsent(identity, first -> new Ongoing(now));
+          OngoingProblem state =
+              ongoing.computeIfAbsent(identity, first -> new OngoingProblem(now));
           state.latest = problem;
           // Thousands of buckets with one problem would displace all other events.
-          if (noteWording(state, now)
+          if (recordWordingIfNewAndDue(state, now)
               && (problem.prefix().isEmpty()
                   || ofBuckets.add(problem.type(), 1) < ProblemList.MAX_BUCKETS)) {
             state.reported = problem;
@@ -104,10 +106,10 @@ public final class ProblemEvents {
    * Records the latest text. Returns whether the problem is due for an event, and the text differs
    * from the earlier ones in more than numbers.
    */
-  private static boolean noteWording(Ongoing state, long now) {
+  private static boolean recordWordingIfNewAndDue(OngoingProblem state, long nowNanos) {
     FoundProblem problem = state.latest;
     return (!problem.type().mayBeTransient()
-            || now - state.since >= MIN_DURATION_TO_REPORT.toNanos())
+            || nowNanos - state.firstSeenNanos >= MIN_DURATION_TO_REPORT.toNanos())
         && state.wordings.size() < MAX_WORDINGS
         && state.wordings.add(problem.planned() + NUMBER.matcher(problem.text()).replaceAll(""));
   }

@@ -24,24 +24,24 @@ public final class StatsHistory {
 
   private final InstantSource clock;
   private final Supplier<Traffic> ownTraffic;
-  private final EvictingQueue<Sum> sums = EvictingQueue.create(MAX_STEPS);
+  private final EvictingQueue<StepTotals> stepTotals = EvictingQueue.create(MAX_STEPS);
 
   /** The last report of each worker, by its index. */
-  private final Map<Integer, Report> reports = new HashMap<>();
+  private final Map<Integer, WorkerTrafficReport> reports = new HashMap<>();
 
   /**
    * The last reported traffic of each master, by its URL; the empty string stands for this master.
    */
-  private final Map<String, Traffic> masters = new HashMap<>(Map.of("", Traffic.NONE));
+  private final Map<String, Traffic> lastTrafficByMaster = new HashMap<>(Map.of("", Traffic.NONE));
 
-  private record Report(String process, Traffic traffic) {}
+  private record WorkerTrafficReport(String process, Traffic traffic) {}
 
-  private static final class Sum {
+  private static final class StepTotals {
     private final Instant time;
     private Traffic traffic = Traffic.NONE;
-    private double fullestDisk;
+    private double fullestDiskUsedShare;
 
-    private Sum(Instant time) {
+    private StepTotals(Instant time) {
       this.time = time;
     }
   }
@@ -78,16 +78,18 @@ public final class StatsHistory {
 
   /** Adds what a worker reports. */
   public synchronized void add(Heartbeat heartbeat) {
-    Sum now = currentStep();
+    StepTotals now = currentStep();
     add("", ownTraffic.get());
     if (heartbeat.traffic() != null && heartbeat.index() != null) {
-      Report latest = new Report(heartbeat.process(), heartbeat.traffic());
-      Report before = reports.put(heartbeat.index(), latest);
+      WorkerTrafficReport latest =
+          new WorkerTrafficReport(heartbeat.process(), heartbeat.traffic());
+      WorkerTrafficReport before = reports.put(heartbeat.index(), latest);
       now.traffic = now.traffic.plus(trafficBetween(before, latest));
     }
     DiskReport disk = heartbeat.disk();
     if (disk != null && disk.total() > 0) {
-      now.fullestDisk = Math.max(now.fullestDisk, 1 - (double) disk.free() / disk.total());
+      now.fullestDiskUsedShare =
+          Math.max(now.fullestDiskUsedShare, 1 - (double) disk.free() / disk.total());
     }
   }
 
@@ -95,10 +97,10 @@ public final class StatsHistory {
    * Adds the requests that a master has answered since its previous report. Adds nothing if its
    * counters have decreased, which means that it has restarted.
    */
-  public synchronized void add(String master, Traffic latest) {
-    Traffic before = masters.put(master, latest);
+  public synchronized void add(String masterUrl, Traffic latest) {
+    Traffic before = lastTrafficByMaster.put(masterUrl, latest);
     if (before != null && latest.reads() >= before.reads() && latest.writes() >= before.writes()) {
-      Sum now = currentStep();
+      StepTotals now = currentStep();
       now.traffic = now.traffic.plus(latest.since(before));
     }
   }
@@ -114,14 +116,14 @@ public final class StatsHistory {
    */
   public synchronized void forgetLastReports() {
     reports.clear();
-    masters.clear();
+    lastTrafficByMaster.clear();
   }
 
   /**
    * The requests that a worker answered since its previous report. The first report is only a
    * baseline, because the time of its requests is unknown.
    */
-  private static Traffic trafficBetween(Report before, Report latest) {
+  private static Traffic trafficBetween(WorkerTrafficReport before, WorkerTrafficReport latest) {
     if (before == null) {
       return Traffic.NONE;
     }
@@ -130,23 +132,23 @@ public final class StatsHistory {
         : latest.traffic();
   }
 
-  private Sum currentStep() {
+  private StepTotals currentStep() {
     long millis = clock.millis();
     Instant step = Instant.ofEpochMilli(millis - Math.floorMod(millis, STEP_MILLIS));
-    Sum last = Iterables.getLast(sums, null);
+    StepTotals last = Iterables.getLast(stepTotals, null);
     // If the clock was set back, figures go to the latest step, so that earlier steps stay
     // unchanged.
     if (last != null && !last.time.isBefore(step)) {
       return last;
     }
-    Sum next = new Sum(step);
-    sums.add(next);
+    StepTotals next = new StepTotals(step);
+    stepTotals.add(next);
     return next;
   }
 
   /** The last hour, oldest first; without the steps in which no worker reported. */
   public synchronized List<Step> steps() {
-    return sums.stream()
+    return stepTotals.stream()
         .map(
             sum ->
                 new Step(
@@ -156,11 +158,11 @@ public final class StatsHistory {
                     sum.traffic.failures(),
                     percentileMillis(sum.traffic, 0.5),
                     percentileMillis(sum.traffic, 0.99),
-                    Math.round(sum.fullestDisk * 1000) / 1000.0))
+                    Math.round(sum.fullestDiskUsedShare * 1000) / 1000.0))
         .toList();
   }
 
-  private static double percentileMillis(Traffic traffic, double share) {
-    return Histogram.Scale.DURATIONS.percentile(traffic.times(), share) * 1000;
+  private static double percentileMillis(Traffic traffic, double quantile) {
+    return Histogram.Scale.DURATIONS.percentile(traffic.times(), quantile) * 1000;
   }
 }

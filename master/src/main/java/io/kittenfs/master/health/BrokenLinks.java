@@ -34,7 +34,8 @@ record BrokenLinks(ClusterFacts facts) {
     return facts.groups().stream()
         .filter(
             group ->
-                facts.table().count(group.id()) > 0 && !workersCutOffFromLeader(group).isEmpty())
+                facts.table().slotCountOf(group.id()) > 0
+                    && !workersCutOffFromLeader(group).isEmpty())
         .findFirst()
         .map(
             group ->
@@ -45,7 +46,8 @@ record BrokenLinks(ClusterFacts facts) {
 
   /** The problem that other workers cannot call this one; empty if all can. */
   Optional<FoundProblem> problemReaching(MemberFacts worker) {
-    return problem(worker, failingCallers(worker), "it", worker.member().address().url().port());
+    return linkDownProblem(
+        worker, failingCallers(worker), "it", worker.member().address().url().port());
   }
 
   /** The problem that other workers cannot connect to this worker's Raft port; empty if all can. */
@@ -57,12 +59,13 @@ record BrokenLinks(ClusterFacts facts) {
     return worker
         .member()
         .voting()
-        .flatMap(vote -> problem(worker, callers, "its Raft port, " + vote.port(), vote.port()));
+        .flatMap(
+            vote -> linkDownProblem(worker, callers, "its Raft port, " + vote.port(), vote.port()));
   }
 
-  private static Optional<FoundProblem> problem(
-      MemberFacts worker, List<MemberFacts> callers, String target, int port) {
-    if (callers.isEmpty()) {
+  private static Optional<FoundProblem> linkDownProblem(
+      MemberFacts worker, List<MemberFacts> blockedCallers, String targetDescription, int port) {
+    if (blockedCallers.isEmpty()) {
       return Optional.empty();
     }
     NodeUrl url = worker.member().address().url();
@@ -71,7 +74,7 @@ record BrokenLinks(ClusterFacts facts) {
             ProblemType.LINK_DOWN,
             ClusterProblems.subject(worker.index()) + " port " + port,
             "Worker %d runs at %s, but %s cannot connect to %s."
-                .formatted(worker.index(), url, names(callers), target),
+                .formatted(worker.index(), url, names(blockedCallers), targetDescription),
             "Check the network between these machines, and that their firewalls let them reach port"
                 + " %d of %s.".formatted(port, url.host())));
   }

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  */
 public final class BucketWatch implements Closeable {
   private static final Duration MAX_ANSWER_AGE = Duration.ofSeconds(30);
-  private static final Duration WAIT_WITH_RECENT = Duration.ofMillis(500);
+  private static final Duration MAX_WAIT_IF_CACHED = Duration.ofMillis(500);
   private static final Duration MAX_WAIT = Duration.ofSeconds(3);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -38,7 +38,7 @@ public final class BucketWatch implements Closeable {
   private final ClusterKeys keys;
   private final Scheduler scheduler;
   private final TaskQueue queue;
-  private volatile Optional<Answer> last = Optional.empty();
+  private volatile Optional<TimestampedMetrics> lastMetrics = Optional.empty();
 
   /** Guarded by this. */
   private CompletableFuture<?> runningQuery = CompletableFuture.completedFuture(null);
@@ -51,15 +51,15 @@ public final class BucketWatch implements Closeable {
    * @param bucketsOmitted whether there are more buckets than these
    * @param bucket the first thousand by name, and all with a quota
    */
-  public record Figures(boolean bucketsKnown, boolean bucketsOmitted, List<Bucket> bucket) {
-    static final Figures UNKNOWN = new Figures(false, false, List.of());
+  public record BucketMetrics(boolean bucketsKnown, boolean bucketsOmitted, List<Bucket> bucket) {
+    static final BucketMetrics UNKNOWN = new BucketMetrics(false, false, List.of());
   }
 
   /** The figures of one bucket. */
   public record Bucket(
       String bucket, @JsonUnwrapped Usage usage, @JsonUnwrapped(prefix = "quota_") Quota quota) {}
 
-  private record Answer(Figures figures, long nanoTime) {}
+  private record TimestampedMetrics(BucketMetrics figures, long nanoTime) {}
 
   public BucketWatch(Supplier<ClusterSettings> rules, ClusterKeys keys, Scheduler scheduler) {
     this.rules = rules;
@@ -69,27 +69,31 @@ public final class BucketWatch implements Closeable {
   }
 
   /** The current figures, or recent ones if the groups are slow to answer. */
-  public Figures figures() {
+  public BucketMetrics currentMetrics() {
     boolean unused =
         scheduler.awaitUninterruptibly(
-            startQueryIfIdle(), recent().isPresent() ? WAIT_WITH_RECENT : MAX_WAIT);
-    return recent().orElse(Figures.UNKNOWN);
+            startQueryIfIdle(), recentMetrics().isPresent() ? MAX_WAIT_IF_CACHED : MAX_WAIT);
+    return recentMetrics().orElse(BucketMetrics.UNKNOWN);
   }
 
-  private Optional<Figures> recent() {
-    return last.filter(it -> scheduler.nanoTime() - it.nanoTime() < MAX_ANSWER_AGE.toNanos())
-        .map(Answer::figures);
+  private Optional<BucketMetrics> recentMetrics() {
+    return lastMetrics
+        .filter(it -> scheduler.nanoTime() - it.nanoTime() < MAX_ANSWER_AGE.toNanos())
+        .map(TimestampedMetrics::figures);
   }
 
   private synchronized CompletableFuture<?> startQueryIfIdle() {
     if (runningQuery.isDone()) {
       runningQuery =
-          queue.submit(() -> last = Optional.of(new Answer(read(), scheduler.nanoTime())));
+          queue.submit(
+              () ->
+                  lastMetrics =
+                      Optional.of(new TimestampedMetrics(queryMetrics(), scheduler.nanoTime())));
     }
     return runningQuery;
   }
 
-  private Figures read() {
+  private BucketMetrics queryMetrics() {
     SortedMap<String, Quota> quotas = rules.get().writeRules().quotas();
     SortedMap<String, Bucket> all = new TreeMap<>();
     UsagePage page = keys.usage("", UsagePage.MAX_BUCKETS);
@@ -99,25 +103,27 @@ public final class BucketWatch implements Closeable {
         .forEach(it -> all.put(it.getKey(), new Bucket(it.getKey(), it.getValue(), Quota.NONE)));
     for (Map.Entry<String, Quota> each : quotas.entrySet()) {
       String name = each.getKey();
-      if (isKnown(page) && !page.reaches(name)) {
+      if (isFullyCounted(page) && !page.extendsTo(name)) {
         page = keys.usage(name, UsagePage.MAX_BUCKETS);
       }
       all.put(name, new Bucket(name, page.of(name), each.getValue()));
     }
-    return isKnown(page) ? new Figures(true, omitted, List.copyOf(all.values())) : Figures.UNKNOWN;
+    return isFullyCounted(page)
+        ? new BucketMetrics(true, omitted, List.copyOf(all.values()))
+        : BucketMetrics.UNKNOWN;
   }
 
-  private static boolean isKnown(UsagePage page) {
+  private static boolean isFullyCounted(UsagePage page) {
     return page.counted() && page.missingSlots() == 0;
   }
 
   /**
-   * Refreshes the usage of the buckets by calling {@link #figures}, but only if {@code mayRead}
-   * accepts at least one bucket that has a quota.
+   * Refreshes the usage of the buckets by calling {@link #currentMetrics}, but only if {@code
+   * mayRead} accepts at least one bucket that has a quota.
    */
   public void refreshQuotas(Predicate<String> mayRead) {
     if (bucketsWithQuota().stream().anyMatch(bucket -> mayRead.test(bucket + "/"))) {
-      Figures unused = figures();
+      BucketMetrics unused = currentMetrics();
     }
   }
 
@@ -131,23 +137,25 @@ public final class BucketWatch implements Closeable {
    */
   public void addProblems(ProblemList.Builder list) {
     Set<String> limited = bucketsWithQuota();
-    Figures usage = recent().orElse(Figures.UNKNOWN);
+    BucketMetrics usage = recentMetrics().orElse(BucketMetrics.UNKNOWN);
     if (!usage.bucketsKnown() && !limited.isEmpty()) {
-      list.addUnknown(ProblemType.BUCKET_NEARLY_FULL);
+      list.markUnchecked(ProblemType.BUCKET_NEARLY_FULL);
     }
     for (Bucket each : usage.bucket()) {
       if (limited.contains(each.bucket())) {
-        each.quota().nearlyUsedUp(each.usage()).ifPresent(use -> list.add(nearlyFull(each, use)));
+        each.quota()
+            .usageTextIfNearLimit(each.usage())
+            .ifPresent(use -> list.add(nearlyFullProblem(each, use)));
       }
     }
     rules.get().buckets().forEach((bucket, settings) -> addRisks(list, bucket, settings));
   }
 
-  private static FoundProblem nearlyFull(Bucket full, String use) {
+  private static FoundProblem nearlyFullProblem(Bucket full, String usageText) {
     return problem(
         ProblemType.BUCKET_NEARLY_FULL,
         full.bucket(),
-        "The bucket " + full.bucket() + " has " + use + ".",
+        "The bucket " + full.bucket() + " has " + usageText + ".",
         "`kittenfs bucket info "
             + full.bucket()
             + "` shows what takes the room. "
@@ -174,7 +182,8 @@ public final class BucketWatch implements Closeable {
               "Limit it with `kittenfs bucket set %1$s --quota SIZE`, or close it with `kittenfs public kv:%1$s/ --off`."
                   .formatted(bucket)));
     }
-    if (settings.events().stream().anyMatch(rule -> rule.events().contains(EventRule.READS))) {
+    if (settings.events().stream()
+        .anyMatch(rule -> rule.events().contains(EventRule.READ_EVENTS_NAME))) {
       list.add(
           problem(
               ProblemType.NO_READ_EVENTS,

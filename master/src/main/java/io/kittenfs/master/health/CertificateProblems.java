@@ -22,13 +22,16 @@ public final class CertificateProblems {
   /**
    * Adds the problems to a list.
    *
-   * @param own this master's certificates that end soon
+   * @param ownEndingCertificates this master's certificates that end soon
    */
   public static void addTo(
-      ProblemList.Builder list, List<CertificateEnd> own, MasterPeers peers, ClusterFacts facts) {
+      ProblemList.Builder list,
+      List<CertificateEnd> ownEndingCertificates,
+      MasterPeers peers,
+      ClusterFacts facts) {
     SetMultimap<CertificateEnd, String> nodes = LinkedHashMultimap.create();
-    own.forEach(end -> nodes.put(end, "the master"));
-    for (MasterPeers.Peer peer : peers.live()) {
+    ownEndingCertificates.forEach(end -> nodes.put(end, "the master"));
+    for (MasterPeers.Peer peer : peers.livePeers()) {
       peer.report()
           .details()
           .endingCertificates()
@@ -42,20 +45,21 @@ public final class CertificateProblems {
     nodes.asMap().forEach((end, names) -> list.add(describe(end, Joiner.on(" and ").join(names))));
   }
 
-  private static FoundProblem describe(CertificateEnd end, String nodes) {
+  private static FoundProblem describe(CertificateEnd end, String nodeNames) {
     Instant time = end.endsAt().truncatedTo(ChronoUnit.SECONDS);
     String text =
         switch (end.place()) {
           case OWN ->
               "The certificate of %s ends at %s. Then no node or client connects to it."
-                  .formatted(nodes, time);
+                  .formatted(nodeNames, time);
           case CHAIN ->
               "The certificate %s ends at %s. It is in the chain in --tls-cert of %s, to which no node or client connects then."
-                  .formatted(end.name(), time, nodes);
+                  .formatted(end.name(), time, nodeNames);
           case AUTHORITIES ->
               "The authority %s in --tls-ca ends at %s. Then clients refuse the certificate of %s."
-                  .formatted(end.name(), time, nodes);
-          case UNUSABLE_FILES -> "The next start of %s will fail: %s".formatted(nodes, end.name());
+                  .formatted(end.name(), time, nodeNames);
+          case UNUSABLE_FILES ->
+              "The next start of %s will fail: %s".formatted(nodeNames, end.name());
         };
     String remedy =
         switch (end.place()) {

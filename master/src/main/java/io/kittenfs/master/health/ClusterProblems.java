@@ -41,7 +41,7 @@ public final class ClusterProblems {
   private static final String MASTER_DISK_REMEDY = "Solve the problem of the master's disk first.";
 
   /** The types of problems that a master learns of only from the heartbeats of a worker. */
-  private static final ImmutableSet<ProblemType> FROM_HEARTBEATS =
+  private static final ImmutableSet<ProblemType> TYPES_KNOWN_FROM_HEARTBEATS =
       ImmutableSet.<ProblemType>builder()
           .addAll(Stream.of(DiskFault.Cause.values()).map(DiskProblems::typeOf).toList())
           .add(
@@ -93,16 +93,17 @@ public final class ClusterProblems {
   /**
    * Adds all current problems to a list, the worst first.
    *
-   * @param before the previous list
+   * @param earlierProblems the previous list
    * @param hasBadDisk whether the master's own disk is full or has failed
    */
   public static void addTo(
       ProblemList.Builder list,
-      ProblemList before,
+      ProblemList earlierProblems,
       ClusterFacts facts,
       ConnectionFaults connections,
       boolean hasBadDisk) {
-    ClusterProblems problems = new ClusterProblems(list, before, facts, connections, hasBadDisk);
+    ClusterProblems problems =
+        new ClusterProblems(list, earlierProblems, facts, connections, hasBadDisk);
     connections
         .foreignNodeAddress()
         .ifPresent(
@@ -117,7 +118,7 @@ public final class ClusterProblems {
     Readiness.problem(facts)
         .or(problems.links::whyKeysAreUnreachable)
         .or(() -> Readiness.stalledWrites(facts))
-        .ifPresent(problems::addUnready);
+        .ifPresent(problems::addNotReadyProblem);
     problems.faults.all().forEach(list::add);
     facts.statuses().forEach(problems::checkWorker);
     MissingReplicas.of(facts).ifPresent(problems::addMissingCopies);
@@ -152,14 +153,14 @@ public final class ClusterProblems {
         remedy);
   }
 
-  private void addUnready(String why) {
+  private void addNotReadyProblem(String why) {
     if (workersMayOnlySeemDown) {
       add(
           ProblemType.NOT_READY,
           "The master cannot tell whether all keys can be reached.",
           MASTER_DISK_REMEDY);
     } else {
-      add(ProblemType.NOT_READY, why, remedyOfUnready());
+      add(ProblemType.NOT_READY, why, remedyForNotReady());
     }
   }
 
@@ -191,12 +192,12 @@ public final class ClusterProblems {
             Optional.empty()));
   }
 
-  private String remedyOfUnready() {
+  private String remedyForNotReady() {
     if (facts.members().isEmpty()) {
       return "Start a worker with --master.";
     }
     if (!faults.isEmpty()
-        || facts.members().keySet().stream().anyMatch(worker -> facts.lostSlots(worker) > 0)) {
+        || facts.members().keySet().stream().anyMatch(worker -> facts.lostSlotCount(worker) > 0)) {
       return "Solve the problems of the disks first.";
     }
     if (facts.members().values().stream().anyMatch(this::runsWithoutReporting)) {
@@ -220,7 +221,7 @@ public final class ClusterProblems {
     if (facts.snapshot().view().copies() > 1
         && facts.members().values().stream()
             .anyMatch(
-                worker -> worker.vote().isEmpty() && worker.member().url().startsWith("http:"))) {
+                worker -> worker.peerId().isEmpty() && worker.member().url().startsWith("http:"))) {
       return "Wait a few seconds. If it lasts: without TLS, workers on several machines keep copies"
           + " only with KITTEN_INSECURE=true, and a firewall for their Raft ports. Their logs name"
           + " other causes.";
@@ -242,8 +243,8 @@ public final class ClusterProblems {
    * Returns advice with the recover command for the first of these groups that still has a member
    * that is not down; an empty string if no group has one.
    */
-  private String recoveryAdvice(List<Group> broken) {
-    return broken.stream()
+  private String recoveryAdvice(List<Group> brokenGroups) {
+    return brokenGroups.stream()
         .flatMap(
             group ->
                 group.members().stream()
@@ -290,10 +291,10 @@ public final class ClusterProblems {
     int index = worker.index();
     MemberFacts known = facts.members().get(index);
     if (known.isPending()) {
-      found.addUnknown(ProblemType.WORKER_DOWN, subject(index));
+      found.markUnchecked(ProblemType.WORKER_DOWN, subject(index));
     }
     if (known.isPending() || isDown(known) || (faults.hasFaultFor(index) && !facts.isUp(index))) {
-      FROM_HEARTBEATS.forEach(type -> found.addUnknown(type, subject(index)));
+      TYPES_KNOWN_FROM_HEARTBEATS.forEach(type -> found.markUnchecked(type, subject(index)));
     }
     if (faults.hasFaultFor(index) && known.state() != MemberState.UP) {
       if (isDown(known)) {
@@ -343,7 +344,7 @@ public final class ClusterProblems {
               + " lost, "
               + remedyOfLoss(index));
     } else {
-      checkRunning(worker, known);
+      checkRunningWorker(worker, known);
     }
     boolean isDrained =
         worker.draining()
@@ -359,29 +360,29 @@ public final class ClusterProblems {
     return time.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private void checkRunning(WorkerStatus worker, MemberFacts known) {
+  private void checkRunningWorker(WorkerStatus worker, MemberFacts memberFacts) {
     int index = worker.index();
     connections.whyUnreachable(index).ifPresent(cause -> addUnreachable(worker, cause));
     if (connections.whyUnreachable(index).isEmpty() || links.isAnswering(index)) {
-      links.problemReaching(known).ifPresent(found::add);
+      links.problemReaching(memberFacts).ifPresent(found::add);
     }
-    links.problemReachingRaftPort(known).ifPresent(found::add);
-    if (facts.lostSlots(index) > 0) {
+    links.problemReachingRaftPort(memberFacts).ifPresent(found::add);
+    if (facts.lostSlotCount(index) > 0) {
       addWithDirectory(
           index,
           ProblemType.SLOTS_LOST,
-          "Worker %d lacks %d of its slots.".formatted(index, facts.lostSlots(index)),
+          "Worker %d lacks %d of its slots.".formatted(index, facts.lostSlotCount(index)),
           "Stop it, and put the folder cluster/%d back. To give up their keys instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
               .formatted(index));
     }
-    if (!known.isPending() && !known.takesSlots() && !faults.hasFaultFor(index)) {
+    if (!memberFacts.isPending() && !memberFacts.takesSlots() && !faults.hasFaultFor(index)) {
       add(
           index,
           ProblemType.STORE_CLOSED,
           "Worker " + index + " has closed its store.",
           "Restart the worker to open it.");
     }
-    List<GroupReport> stopped = known.stoppedCopies();
+    List<GroupReport> stopped = memberFacts.stoppedCopies();
     if (!stopped.isEmpty() && !faults.hasFaultFor(index)) {
       addWithDirectory(
           index,
@@ -393,14 +394,14 @@ public final class ClusterProblems {
                   stopped.get(0).problem()),
           "It tries again within five minutes. If that fails, repair or replace its disk.");
     }
-    if (!known.stalledCopies().isEmpty()) {
+    if (!memberFacts.stalledCopies().isEmpty()) {
       add(
           index,
           ProblemType.COPIES_STALLED,
           "Worker %d runs, but its copies of these groups make no progress: %s."
-              .formatted(index, Joiner.on(", ").join(known.stalledCopies())),
+              .formatted(index, Joiner.on(", ").join(memberFacts.stalledCopies())),
           "Check that the other workers reach its Raft port"
-              + known.member().voting().map(vote -> ", " + vote.port()).orElse("")
+              + memberFacts.member().voting().map(vote -> ", " + vote.port()).orElse("")
               + ". If they do, wait: the copies are replaced after --replace-after.");
     }
     checkClock(index);
@@ -409,7 +410,7 @@ public final class ClusterProblems {
   private void checkClock(int worker) {
     Optional<ClockSkew> skew = facts.clocks().skew(worker);
     if (skew.isEmpty()) {
-      found.addUnknown(ProblemType.CLOCK_APART, subject(worker));
+      found.markUnchecked(ProblemType.CLOCK_APART, subject(worker));
     } else if (skew.get()
         .isTooLargeToLead(previousProblems.has(ProblemType.CLOCK_APART, subject(worker)))) {
       add(
@@ -459,7 +460,7 @@ public final class ClusterProblems {
     }
     faults.failedStore(index).ifPresent(found::add);
     if (disk.nearlyFull() && faults.hasFaultFor(index) && disk.free() >= MEBIBYTE) {
-      found.addUnknown(ProblemType.DISK_NEARLY_FULL, subject(index));
+      found.markUnchecked(ProblemType.DISK_NEARLY_FULL, subject(index));
     } else if (disk.nearlyFull()) {
       addWithDirectory(
           index,
@@ -521,7 +522,7 @@ public final class ClusterProblems {
     Optional<FoundProblem> diverged = DivergedCopies.of(facts, group);
     diverged.ifPresent(found::add);
     if (diverged.isPresent() || (slots.isEmpty() && group.isReplicated() && !group.isDissolved())) {
-      found.addUnknown(ProblemType.COPIES_DIFFER, subject);
+      found.markUnchecked(ProblemType.COPIES_DIFFER, subject);
     } else if (slots.orElse(0) > 0) {
       found.add(
           new FoundProblem(

@@ -34,39 +34,39 @@ public final class ConnectionFaults {
    */
   private static final int FAILURES_UNTIL_UNREACHABLE = 2;
 
-  private final Function<NodeAddress, CompletableFuture<?>> health;
+  private final Function<NodeAddress, CompletableFuture<?>> healthCheck;
   private final Supplier<List<CertificateEnd>> endingCertificates;
   private final LongSupplier nanoTime;
-  private final Duration pause;
+  private final Duration pollInterval;
   private final Map<Integer, Failure> failures = new ConcurrentHashMap<>();
 
   /** The workers that answer requests, but have sent this master no heartbeat. */
   private final Set<Integer> runningWithoutHeartbeats = ConcurrentHashMap.newKeySet();
 
-  private volatile Foreigner foreigner;
+  private volatile CallerFromOtherCluster lastForeignCaller;
   private long lastPollNanos;
 
   /** The last node of another cluster that has called. */
-  private record Foreigner(String address, long time) {}
+  private record CallerFromOtherCluster(String address, long time) {}
 
   /** The last failure of a worker, and how many there were in a row. */
   private record Failure(NodeUnreachableException cause, int times) {}
 
   /**
-   * @param health asks a worker for its health
+   * @param healthCheck asks a worker for its health
    * @param endingCertificates returns this master's certificates that end soon
    * @param nanoTime a clock for the pauses, as {@link System#nanoTime}
-   * @param pause between two requests to a worker
+   * @param pollInterval between two requests to a worker
    */
   public ConnectionFaults(
-      Function<NodeAddress, CompletableFuture<?>> health,
+      Function<NodeAddress, CompletableFuture<?>> healthCheck,
       Supplier<List<CertificateEnd>> endingCertificates,
       LongSupplier nanoTime,
-      Duration pause) {
-    this.health = health;
+      Duration pollInterval) {
+    this.healthCheck = healthCheck;
     this.endingCertificates = endingCertificates;
     this.nanoTime = nanoTime;
-    this.pause = pause;
+    this.pollInterval = pollInterval;
     this.lastPollNanos = nanoTime.getAsLong();
   }
 
@@ -78,15 +78,16 @@ public final class ConnectionFaults {
   public void recordMisdirectedRequest(Exchange exchange, AccessControl control) {
     if (List.of("/heartbeat", MasterPeers.REPORTS_PATH).contains(exchange.rawPath())
         && control.isFromNode(exchange)) {
-      foreigner = new Foreigner(exchange.remoteAddress(), nanoTime.getAsLong());
+      lastForeignCaller =
+          new CallerFromOtherCluster(exchange.remoteAddress(), nanoTime.getAsLong());
     }
   }
 
   /** The address of a node of another cluster that mistakes this master for one of its masters. */
   Optional<String> foreignNodeAddress() {
-    return Optional.ofNullable(foreigner)
+    return Optional.ofNullable(lastForeignCaller)
         .filter(last -> nanoTime.getAsLong() - last.time() < Liveness.DOWN_AFTER.toNanos())
-        .map(Foreigner::address);
+        .map(CallerFromOtherCluster::address);
   }
 
   /** Whether a worker runs, but sends its heartbeats elsewhere. */
@@ -112,7 +113,7 @@ public final class ConnectionFaults {
    */
   public void poll(ClusterFacts facts) {
     long now = nanoTime.getAsLong();
-    if (now - lastPollNanos < pause.toNanos()) {
+    if (now - lastPollNanos < pollInterval.toNanos()) {
       return;
     }
     lastPollNanos = now;
@@ -121,7 +122,7 @@ public final class ConnectionFaults {
     for (WorkerStatus worker : facts.statuses()) {
       if (facts.members().get(worker.index()).hasNeverReported()) {
         CompletableFuture<?> unused =
-            health
+            healthCheck
                 .apply(worker.address())
                 .handle(
                     (answer, failure) ->
@@ -131,7 +132,7 @@ public final class ConnectionFaults {
       }
       if (worker.state() == MemberState.UP || worker.state() == MemberState.DRAINING) {
         CompletableFuture<?> unused =
-            health
+            healthCheck
                 .apply(worker.address())
                 .whenComplete((answer, failure) -> recordHealthResult(worker.index(), failure));
       }

@@ -121,7 +121,7 @@ final class DiskProblems {
       return "";
     }
     int worker = fault.worker();
-    boolean hasOnlyCopy = facts.table().count(worker) > 0 || !facts.isReplicated();
+    boolean hasOnlyCopy = facts.table().slotCountOf(worker) > 0 || !facts.isReplicated();
     if (fault.cause() == Cause.REPLACED) {
       return hasOnlyCopy
           ? "To give up its keys, run `kittenfs cluster rm %d --discard`. Then bring them back with `kittenfs restore --missing BACKUP`."

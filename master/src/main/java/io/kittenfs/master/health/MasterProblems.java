@@ -20,10 +20,13 @@ public final class MasterProblems {
   /**
    * Adds the problems to a list, the worst first.
    *
-   * @param own the settings of this master
+   * @param ownSettings the settings of this master
    */
   public static void addTo(
-      ProblemList.Builder found, Election election, ClusterFacts facts, SharedSettings own) {
+      ProblemList.Builder found,
+      Election election,
+      ClusterFacts facts,
+      SharedSettings ownSettings) {
     RegistrySnapshot now = facts.snapshot();
     if (!election.isActing()) {
       found.add(
@@ -35,16 +38,16 @@ public final class MasterProblems {
               now.registryGroup().isPresent()
                   ? "One takes over as soon as most of that group's workers run."
                   : "Start it again. If it is gone for good, run `kittenfs cluster takeover --accept-loss`."));
-      found.addUnknown(ProblemType.STANDBY_DOWN);
-      found.addUnknown(ProblemType.FLAGS_DIFFER);
+      found.markUnchecked(ProblemType.STANDBY_DOWN);
+      found.markUnchecked(ProblemType.FLAGS_DIFFER);
       return;
     }
     MasterPeers peers = election.peers();
     peers
-        .failures()
+        .failuresByUrl()
         .forEach(
             (url, reason) -> {
-              if (peers.isCalling(url)
+              if (peers.isSendingReports(url)
                   || (now.masters().filter(it -> it.urls().contains(url)).isPresent()
                       && !hasSilentWorker(facts, url))) {
                 found.add(
@@ -56,22 +59,25 @@ public final class MasterProblems {
                             + " with the last worker on its host, or else within half an hour."));
               }
             });
-    compareSettings(found, own, peers, now);
+    compareSettings(found, ownSettings, peers, now);
   }
 
   private static void compareSettings(
-      ProblemList.Builder found, SharedSettings own, MasterPeers peers, RegistrySnapshot now) {
+      ProblemList.Builder found,
+      SharedSettings ownSettings,
+      MasterPeers peers,
+      RegistrySnapshot snapshot) {
     // One master may answer under several names.
     Map<String, MasterReport.Details> answering = new TreeMap<>();
-    peers.live().forEach(peer -> answering.put(peer.report().url(), peer.report().details()));
-    now.masters().stream()
+    peers.livePeers().forEach(peer -> answering.put(peer.report().url(), peer.report().details()));
+    snapshot.masters().stream()
         .flatMap(masters -> masters.urls().stream().filter(url -> !url.equals(masters.acting())))
         .filter(url -> !answering.containsKey(url))
-        .forEach(url -> found.addUnknown(ProblemType.FLAGS_DIFFER, url));
+        .forEach(url -> found.markUnchecked(ProblemType.FLAGS_DIFFER, url));
     answering.forEach(
         (url, details) -> {
           List<String> differences =
-              own.differencesOf(new SharedSettings(details.flags(), details.settings()));
+              ownSettings.differencesOf(new SharedSettings(details.flags(), details.settings()));
           if (!differences.isEmpty()) {
             found.add(
                 new FoundProblem(
@@ -88,8 +94,8 @@ public final class MasterProblems {
    * Whether a worker on a master's host is not up. A machine that is down is reported only once, as
    * a problem of its worker.
    */
-  private static boolean hasSilentWorker(ClusterFacts facts, String master) {
-    String host = NodeUrl.parse(master).host();
+  private static boolean hasSilentWorker(ClusterFacts facts, String masterUrl) {
+    String host = NodeUrl.parse(masterUrl).host();
     return facts.snapshot().workers().stream()
         .anyMatch(
             worker -> worker.address().url().host().equals(host) && !facts.isUp(worker.index()));

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /** Makes the answer of a master to {@code GET /}. */
 public final class MasterStatus {
-  public static final ClusterStatus CLOSED =
+  public static final ClusterStatus STATUS_OF_CLOSED_STORE =
       new ClusterStatus(
           "master",
           "closed",
@@ -28,7 +28,7 @@ public final class MasterStatus {
           null,
           null,
           null,
-          ProblemList.CLOSED.faults(),
+          ProblemList.PROBLEMS_OF_CLOSED_STORE.faults(),
           null,
           null,
           null,
@@ -41,14 +41,14 @@ public final class MasterStatus {
   public static ClusterStatus of(
       ClusterFacts facts, ProblemList problems, Election election, Duration keepDeleted) {
     RegistrySnapshot snapshot = facts.snapshot();
-    Optional<UsableSpace.Limit> room = UsableSpace.of(facts);
+    Optional<UsableSpace.SpaceLimit> room = UsableSpace.of(facts);
     return new ClusterStatus(
         "master",
         "open",
         snapshot.view().cluster(),
         snapshot.view().nextIndex(),
         snapshot.view().copies(),
-        count(facts.statuses()),
+        countWorkersByState(facts.statuses()),
         snapshot.reservations().stream().map(MasterStatus::reservation).toList(),
         problems.faults(),
         snapshot.masters().map(masters -> roles(masters, election)).orElse(null),
@@ -56,9 +56,9 @@ public final class MasterStatus {
             .masters()
             .map(masters -> masters.group() != null && masters.urls().size() > 1)
             .orElse(null),
-        room.map(UsableSpace.Limit::bytes).orElse(null),
+        room.map(UsableSpace.SpaceLimit::bytes).orElse(null),
         keepDeleted.toSeconds(),
-        room.map(UsableSpace.Limit::worker).orElse(null));
+        room.map(UsableSpace.SpaceLimit::worker).orElse(null));
   }
 
   private static Map<String, String> roles(Masters masters, Election election) {
@@ -66,13 +66,13 @@ public final class MasterStatus {
     masters.urls().forEach(url -> roles.put(url, "down"));
     election
         .peers()
-        .live()
+        .livePeers()
         .forEach(peer -> roles.put(peer.report().url(), WireName.of(peer.report().role())));
-    roles.put(election.self(), WireName.of(election.role().kind()));
+    roles.put(election.ownUrl(), WireName.of(election.role().kind()));
     return roles;
   }
 
-  private static Map<String, Long> count(List<WorkerStatus> statuses) {
+  private static Map<String, Long> countWorkersByState(List<WorkerStatus> statuses) {
     Map<String, Long> counts = new LinkedHashMap<>();
     for (MemberState state : MemberState.values()) {
       counts.put(state.wireName(), statuses.stream().filter(each -> each.state() == state).count());

@@ -31,7 +31,7 @@ public record ProblemList(
    * The list of a master whose store is closed. It contains only that problem, and marks all checks
    * as not made.
    */
-  public static final ProblemList CLOSED =
+  public static final ProblemList PROBLEMS_OF_CLOSED_STORE =
       new ProblemList(
           ImmutableList.of(
               new FoundProblem(
@@ -45,7 +45,7 @@ public record ProblemList(
   /** Collects the results of checks. Not thread-safe. */
   public static final class Builder {
     private final ImmutableList.Builder<FoundProblem> found = ImmutableList.builder();
-    private final ImmutableSetMultimap.Builder<ProblemType, String> unknown =
+    private final ImmutableSetMultimap.Builder<ProblemType, String> uncheckedSubjects =
         ImmutableSetMultimap.builder();
 
     public void add(FoundProblem problem) {
@@ -53,17 +53,17 @@ public record ProblemList(
     }
 
     /** Notes that this type could not be checked at all. */
-    public void addUnknown(ProblemType type) {
-      addUnknown(type, ALL_SUBJECTS);
+    public void markUnchecked(ProblemType type) {
+      markUnchecked(type, ALL_SUBJECTS);
     }
 
     /** Notes that this type could not be checked for one subject. */
-    public void addUnknown(ProblemType type, String subject) {
-      unknown.put(type, subject);
+    public void markUnchecked(ProblemType type, String subject) {
+      uncheckedSubjects.put(type, subject);
     }
 
     public ProblemList build() {
-      return new ProblemList(found.build(), unknown.build());
+      return new ProblemList(found.build(), uncheckedSubjects.build());
     }
   }
 
@@ -123,7 +123,7 @@ public record ProblemList(
    * prefixes that a reader must be allowed to read to see it. Planned work is left out. So is a
    * type that could not be checked and has no known problem.
    */
-  public Map<String, List<List<String>>> figures() {
+  public Map<String, List<List<String>>> problemPrefixesByType() {
     Map<String, List<List<String>>> byType = new TreeMap<>();
     for (ProblemType type : ProblemType.values()) {
       List<List<String>> problems =

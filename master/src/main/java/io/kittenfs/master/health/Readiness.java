@@ -39,7 +39,7 @@ public final class Readiness {
   }
 
   private Optional<String> problem() {
-    int unowned = table.count(SlotTable.NOBODY);
+    int unowned = table.slotCountOf(SlotTable.NO_OWNER);
     if (unowned > 0) {
       return Optional.of(
           (facts.snapshot().mayBootstrapMap() ? "The cluster is starting: " : "")
@@ -48,7 +48,7 @@ public final class Readiness {
               + SlotTable.SLOTS
               + " slots have no owner yet. The master assigns them once enough workers are ready.");
     }
-    int lost = facts.members().keySet().stream().mapToInt(facts::lostSlots).sum();
+    int lost = facts.members().keySet().stream().mapToInt(facts::lostSlotCount).sum();
     if (lost > 0) {
       return Optional.of(
           lost
@@ -85,11 +85,11 @@ public final class Readiness {
   private Optional<String> describeGroupsWhere(Predicate<Group> condition, String problem) {
     List<Integer> groups =
         facts.groups().stream()
-            .filter(group -> table.count(group.id()) > 0)
+            .filter(group -> table.slotCountOf(group.id()) > 0)
             .filter(condition)
             .map(Group::id)
             .toList();
-    int slots = groups.stream().mapToInt(table::count).sum();
+    int slots = groups.stream().mapToInt(table::slotCountOf).sum();
     return groups.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -23,14 +23,14 @@ import java.util.TreeSet;
  * @param others the other settings, by name; a master of 1.2.0 reports none
  */
 public record SharedSettings(String flags, Map<String, String> others) {
-  private static final String WEBHOOKS = "--webhook";
-  private static final String STRICT_BUCKETS = "--strict-buckets";
-  private static final String MINIO = "--minio";
-  private static final String MAX_RETENTION = "--max-retention";
+  private static final String WEBHOOK_FLAG = "--webhook";
+  private static final String STRICT_BUCKETS_FLAG = "--strict-buckets";
+  private static final String MINIO_FLAG = "--minio";
+  private static final String MAX_RETENTION_FLAG = "--max-retention";
 
   /** Besides the flags, the settings whose values every reader may see. */
   private static final ImmutableSet<String> SETTINGS_WITH_VISIBLE_VALUES =
-      ImmutableSet.of(WEBHOOKS, STRICT_BUCKETS, MINIO, MAX_RETENTION);
+      ImmutableSet.of(WEBHOOK_FLAG, STRICT_BUCKETS_FLAG, MINIO_FLAG, MAX_RETENTION_FLAG);
 
   /**
    * The settings of this master.
@@ -41,13 +41,13 @@ public record SharedSettings(String flags, Map<String, String> others) {
   public static SharedSettings of(String flags, S3Settings s3, Optional<ClusterSecret> secret) {
     Map<String, String> values = new TreeMap<>();
     Map<String, String> secrets = new TreeMap<>();
-    values.put(STRICT_BUCKETS, Boolean.toString(s3.strictBuckets()));
-    values.put(MINIO, Boolean.toString(s3.likeMinio()));
-    values.put(MAX_RETENTION, s3.maxRetention().toSeconds() + "s");
+    values.put(STRICT_BUCKETS_FLAG, Boolean.toString(s3.strictBuckets()));
+    values.put(MINIO_FLAG, Boolean.toString(s3.likeMinio()));
+    values.put(MAX_RETENTION_FLAG, s3.maxRetention().toSeconds() + "s");
     values.put("--buckets", sorted(s3.buckets()));
     values.put("the root user", s3.root().map(ChosenKeys::accessKey).orElse(""));
     s3.root().ifPresent(root -> secrets.put("the root password", root.secretKey()));
-    values.put(WEBHOOKS, sorted(s3.webhooks().keySet()));
+    values.put(WEBHOOK_FLAG, sorted(s3.webhooks().keySet()));
     s3.webhooks()
         .forEach(
             (name, target) -> {
@@ -85,13 +85,13 @@ public record SharedSettings(String flags, Map<String, String> others) {
     Map<String, String> theirs = other.all();
     return all().entrySet().stream()
         .filter(own -> !theirs.getOrDefault(own.getKey(), own.getValue()).equals(own.getValue()))
-        .map(own -> describe(own.getKey(), own.getValue(), theirs.get(own.getKey())))
+        .map(own -> describeDifference(own.getKey(), own.getValue(), theirs.get(own.getKey())))
         .toList();
   }
 
-  private String describe(String name, String own, String theirs) {
+  private String describeDifference(String name, String ownValue, String otherValue) {
     return SETTINGS_WITH_VISIBLE_VALUES.contains(name) || !others.containsKey(name)
-        ? "%s (%s instead of %s)".formatted(name, theirs, own)
+        ? "%s (%s instead of %s)".formatted(name, otherValue, ownValue)
         : name;
   }
 

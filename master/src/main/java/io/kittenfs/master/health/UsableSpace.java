@@ -21,7 +21,7 @@ final class UsableSpace {
   private record Disk(String host, String name) {}
 
   /** The free bytes of a disk, as one of its workers sees them. */
-  private record Share(MemberFacts worker, Disk disk, long free) {
+  private record WorkerFreeSpace(MemberFacts worker, Disk disk, long free) {
     /**
      * The free bytes above the worker's minimum. 0 if the worker reports a full disk, which can
      * happen in spite of free bytes, for example when no inodes are left.
@@ -34,21 +34,21 @@ final class UsableSpace {
   /**
    * @param worker the index of a worker on the disk that fills first
    */
-  record Limit(long bytes, int worker) {}
+  record SpaceLimit(long bytes, int worker) {}
 
   /**
    * Estimates how many more bytes the cluster can store. Values spread evenly over the slots, so
    * the disk that fills first sets the limit. Empty if no worker with slots has reported its disk.
    */
-  static Optional<Limit> of(ClusterFacts facts) {
+  static Optional<SpaceLimit> of(ClusterFacts facts) {
     return facts.members().values().stream()
-        .filter(worker -> worker.disk() != null && facts.slotsOn(worker.index()) > 0)
-        .flatMap(UsableSpace::shares)
-        .collect(Collectors.groupingBy(Share::disk))
+        .filter(worker -> worker.disk() != null && facts.slotCountOn(worker.index()) > 0)
+        .flatMap(UsableSpace::freeSpacesOf)
+        .collect(Collectors.groupingBy(WorkerFreeSpace::disk))
         .values()
         .stream()
         .map(shares -> limit(facts, shares))
-        .min(Comparator.comparingLong(Limit::bytes).thenComparing(Limit::worker));
+        .min(Comparator.comparingLong(SpaceLimit::bytes).thenComparing(SpaceLimit::worker));
   }
 
   /**
@@ -56,26 +56,27 @@ final class UsableSpace {
    * with others. Workers that cannot name their disks are assumed to share one if the sizes are
    * equal.
    */
-  private static Stream<Share> shares(MemberFacts worker) {
+  private static Stream<WorkerFreeSpace> freeSpacesOf(MemberFacts worker) {
     String host = worker.member().address().url().host();
     String name = worker.load().map(DiskLoad::disk).orElse(worker.disk().total() + " bytes");
     return Stream.concat(
-        Stream.of(new Share(worker, new Disk(host, name), worker.disk().free())),
+        Stream.of(new WorkerFreeSpace(worker, new Disk(host, name), worker.disk().free())),
         worker.load().map(DiskLoad::beneath).stream()
-            .map(whole -> new Share(worker, new Disk(host, whole.name()), whole.free())));
+            .map(whole -> new WorkerFreeSpace(worker, new Disk(host, whole.name()), whole.free())));
   }
 
-  private static Limit limit(ClusterFacts facts, List<Share> shares) {
-    int slots = shares.stream().mapToInt(share -> facts.slotsOn(share.worker().index())).sum();
-    return new Limit(
-        (long) ((double) room(shares) * SlotTable.SLOTS / slots), shares.get(0).worker().index());
+  private static SpaceLimit limit(ClusterFacts facts, List<WorkerFreeSpace> shares) {
+    int slots = shares.stream().mapToInt(share -> facts.slotCountOn(share.worker().index())).sum();
+    return new SpaceLimit(
+        (long) ((double) usableBytesOnDisk(shares) * SlotTable.SLOTS / slots),
+        shares.get(0).worker().index());
   }
 
   /**
    * The room on a disk. The space of values that are kept for undo is not counted as room, since
    * some of them may be held.
    */
-  private static long room(List<Share> shares) {
-    return shares.stream().mapToLong(Share::room).min().orElseThrow();
+  private static long usableBytesOnDisk(List<WorkerFreeSpace> shares) {
+    return shares.stream().mapToLong(WorkerFreeSpace::room).min().orElseThrow();
   }
 }

@@ -26,12 +26,12 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
   /**
    * The backlog after a heartbeat; empty if the copy is complete.
    *
-   * @param before the backlog after the previous heartbeat, if there was one
+   * @param previousBacklog the backlog after the previous heartbeat, if there was one
    * @param wasComplete whether the previous heartbeat was recent, and had a complete copy
    * @param leader the last report of the group's leader, if it has one
    */
   static Optional<Backlog> afterHeartbeat(
-      Optional<Backlog> before,
+      Optional<Backlog> previousBacklog,
       boolean wasComplete,
       Optional<GroupReport> copy,
       Optional<GroupReport> leader,
@@ -41,9 +41,11 @@ public record Backlog(long files, Instant countsFrom, long mostFiles, Instant mo
       return Optional.empty();
     }
     Instant countsFrom =
-        before.map(Backlog::countsFrom).orElse(wasComplete ? now.plus(TOLERATED_DELAY) : now);
+        previousBacklog
+            .map(Backlog::countsFrom)
+            .orElse(wasComplete ? now.plus(TOLERATED_DELAY) : now);
     return Optional.of(
-        before
+        previousBacklog
             .filter(earlier -> earlier.mostFiles > files)
             .map(earlier -> new Backlog(files, countsFrom, earlier.mostFiles, earlier.mostFilesAt))
             .orElse(new Backlog(files, countsFrom, files, now)));

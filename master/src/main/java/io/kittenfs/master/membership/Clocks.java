@@ -28,23 +28,23 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
    * jumps, all workers seem to be down, and the first one to report again may have a clock that
    * made the same jump.
    */
-  static Clocks of(Collection<MemberFacts> workers) {
+  static Clocks of(Collection<MemberFacts> workerCount) {
     Map<Integer, Long> offsets = new HashMap<>();
-    for (MemberFacts worker : workers) {
+    for (MemberFacts worker : workerCount) {
       if (worker.state() != MemberState.DOWN) {
         worker.clockOffset().ifPresent(offset -> offsets.put(worker.index(), offset));
       }
     }
-    return of(offsets, workers.size());
+    return of(offsets, workerCount.size());
   }
 
   /**
    * Computes the median of these offsets.
    *
-   * @param workers the number of workers, whether or not their offsets are known
+   * @param workerCount the number of workers, whether or not their offsets are known
    */
-  static Clocks of(Map<Integer, Long> offsets, int workers) {
-    return new Clocks(offsets, offsets.size() * 2 > workers ? median(offsets) : null);
+  static Clocks of(Map<Integer, Long> offsets, int workerCount) {
+    return new Clocks(offsets, offsets.size() * 2 > workerCount ? median(offsets) : null);
   }
 
   private static long median(Map<Integer, Long> offsets) {
@@ -72,7 +72,7 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
    *
    * @param steadyMillis this master's monotonic clock at the same moment
    */
-  public CheckedTime check(long wallMillis, long steadyMillis) {
+  public CheckedTime checkMasterClock(long wallMillis, long steadyMillis) {
     if (median == null) {
       return CheckedTime.unchecked(wallMillis);
     }
@@ -91,9 +91,9 @@ public record Clocks(Map<Integer, Long> offsets, Long median) {
    * Whether a worker's clock is good enough to lead replicated groups; true while its skew is
    * unknown.
    *
-   * @param leads whether it leads one already; a new leader must be closer to the median
+   * @param isAlreadyLeader whether it leads one already; a new leader must be closer to the median
    */
-  public boolean mayLead(int worker, boolean leads) {
-    return skew(worker).filter(skew -> skew.isTooLargeToLead(!leads)).isEmpty();
+  public boolean mayLead(int worker, boolean isAlreadyLeader) {
+    return skew(worker).filter(skew -> skew.isTooLargeToLead(!isAlreadyLeader)).isEmpty();
   }
 }

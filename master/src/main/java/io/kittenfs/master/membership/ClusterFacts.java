@@ -102,11 +102,11 @@ public record ClusterFacts(
    */
   public List<Group> replicatedGroups() {
     int copies = snapshot.view().copies();
-    return notDissolved().filter(group -> copies > 1 && group.copies() == copies).toList();
+    return undissolvedGroups().filter(group -> copies > 1 && group.copies() == copies).toList();
   }
 
   /** All existing replicated groups, by rising id. */
-  private Stream<Group> notDissolved() {
+  private Stream<Group> undissolvedGroups() {
     return snapshot.view().groups().stream().filter(group -> !group.isDissolved());
   }
 
@@ -117,7 +117,7 @@ public record ClusterFacts(
 
   /** The solo groups of the workers, and the replicated groups, by rising id. */
   public List<Group> groups() {
-    return Stream.concat(members.keySet().stream().map(Group::solo), notDissolved()).toList();
+    return Stream.concat(members.keySet().stream().map(Group::solo), undissolvedGroups()).toList();
   }
 
   /** The replicated groups of which this worker is a member, by rising id. */
@@ -128,14 +128,14 @@ public record ClusterFacts(
   }
 
   /** How many slots a worker has a copy of. */
-  public int slotsOn(int worker) {
+  public int slotCountOn(int worker) {
     return Stream.concat(Stream.of(Group.solo(worker)), groupsWith(worker).stream())
-        .mapToInt(group -> table().count(group.id()))
+        .mapToInt(group -> table().slotCountOf(group.id()))
         .sum();
   }
 
   /** How many slots of its solo group a worker does not find on its disk. */
-  public int lostSlots(int worker) {
+  public int lostSlotCount(int worker) {
     return (int)
         member(worker).filter(MemberFacts::takesSlots).stream()
             .flatMap(known -> known.last().slots().lost().stream())
@@ -193,7 +193,7 @@ public record ClusterFacts(
   }
 
   /** The workers that can be members of new replicated groups, by rising index. */
-  public List<Integer> voters() {
+  public List<Integer> workersEligibleForNewGroups() {
     return members.values().stream()
         .filter(worker -> worker.state() != MemberState.DOWN && !worker.isPending())
         .filter(worker -> !worker.member().draining())
@@ -223,8 +223,10 @@ public record ClusterFacts(
    */
   public SortedSet<Integer> activeGroups() {
     return isReplicated()
-        ? replicatedGroupIdsWhere(group -> hasMajority(group) || table().count(group.id()) > 0)
-        : soloGroupIdsWhere(worker -> worker.takesSlots() || table().count(soloGroup(worker)) > 0);
+        ? replicatedGroupIdsWhere(
+            group -> hasMajority(group) || table().slotCountOf(group.id()) > 0)
+        : soloGroupIdsWhere(
+            worker -> worker.takesSlots() || table().slotCountOf(soloGroup(worker)) > 0);
   }
 
   /** Whether a majority of the members of a group is not down. */
@@ -275,7 +277,7 @@ public record ClusterFacts(
    * The progress of the moves on each worker that can take slots, by index; {@link
    * MoveProgress#NONE} for one without orders.
    */
-  public SortedMap<Integer, MoveProgress> progress() {
+  public SortedMap<Integer, MoveProgress> moveProgressByWorker() {
     SortedMap<Integer, MoveProgress> progress = new TreeMap<>();
     for (MemberFacts worker : members.values()) {
       if (worker.takesSlots()) {

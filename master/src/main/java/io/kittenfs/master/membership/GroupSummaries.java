@@ -28,7 +28,7 @@ public record GroupSummaries(ClusterFacts facts) {
         group.leader().orElse(null),
         Optional.ofNullable(group.led()).map(Group.Leader::term).orElse(null),
         group.preferred(),
-        facts.table().count(group.id()),
+        facts.table().slotCountOf(group.id()),
         facts.reportOfLeader(group).map(GroupReport::divergentSlots).orElse(null),
         problem(group).orElse(null));
   }

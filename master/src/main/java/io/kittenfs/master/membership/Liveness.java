@@ -35,8 +35,8 @@ public final class Liveness {
   private static final SavedFigures UNKNOWN = new SavedFigures(UsageStats.NONE, null);
 
   private final InstantSource clock;
-  private final Map<Integer, Heard> lastHeard = new ConcurrentHashMap<>();
-  private final Map<Integer, SavedFigures> saved = new ConcurrentHashMap<>();
+  private final Map<Integer, LastReport> lastReportByWorker = new ConcurrentHashMap<>();
+  private final Map<Integer, SavedFigures> savedFigures = new ConcurrentHashMap<>();
   private volatile Instant listeningSince;
 
   /**
@@ -54,7 +54,7 @@ public final class Liveness {
    *     this master received heartbeats
    * @param fullAt when it last reported a full disk; {@link Instant#MIN} for never
    */
-  record Heard(
+  record LastReport(
       Heartbeat heartbeat,
       SlotReport slots,
       SavedFigures figures,
@@ -72,44 +72,46 @@ public final class Liveness {
   public Liveness(InstantSource clock, Map<Integer, SavedFigures> lastKnown) {
     this.clock = clock;
     this.listeningSince = clock.instant();
-    saved.putAll(lastKnown);
+    savedFigures.putAll(lastKnown);
   }
 
   /**
    * Records a heartbeat.
    *
-   * @param memberOf the ids of the replicated groups in which the sender, identified by its Raft
+   * @param groupIds the ids of the replicated groups in which the sender, identified by its Raft
    *     peer id, is a member or is about to become one
-   * @param leaders the groups in {@code memberOf} that own slots, with the report of each one's
-   *     leader
+   * @param leaderReports the groups in {@code groupIds} that own slots, with the report of each
+   *     one's leader
    */
   void recordHeartbeat(
       int index,
       Heartbeat heartbeat,
-      Set<Integer> memberOf,
-      Map<Integer, Optional<GroupReport>> leaders) {
+      Set<Integer> groupIds,
+      Map<Integer, Optional<GroupReport>> leaderReports) {
     Instant now = clock.instant();
-    Heard before = lastHeard.get(index);
+    LastReport before = lastReportByWorker.get(index);
     MemberState was = state(before, now);
     Map<Integer, ReplicaAbsence> absences = new HashMap<>();
-    for (int group : memberOf) {
+    for (int group : groupIds) {
       // A worker that was down needs time to open its copies.
       ReplicaAbsence earlier =
           was == MemberState.DOWN || before == null ? null : before.absences().get(group);
       ReplicaAbsence.afterHeartbeat(earlier, reportOfGroup(heartbeat, group), now)
           .ifPresent(absence -> absences.put(group, absence));
     }
-    lastHeard.put(
+    lastReportByWorker.put(
         index,
-        new Heard(
+        new LastReport(
             heartbeat.withView(ClusterView.EMPTY),
-            RegistrySnapshot.groupOf(index, heartbeat).isPresent() ? heartbeat.slots() : null,
+            RegistrySnapshot.reportedSoloGroup(index, heartbeat).isPresent()
+                ? heartbeat.slots()
+                : null,
             new SavedFigures(heartbeat.figures(), now),
             absences,
-            backlogs(was == MemberState.DOWN ? null : before, heartbeat, leaders, now),
+            backlogs(was == MemberState.DOWN ? null : before, heartbeat, leaderReports, now),
             was == MemberState.UP ? before.upSince() : now,
             was == MemberState.UP ? before.returnedAt() : returnedAt(heartbeat, before, was, now),
-            fullAt(heartbeat, before, now)));
+            lastFullDiskTime(heartbeat, before, now)));
   }
 
   /**
@@ -118,9 +120,11 @@ public final class Liveness {
    * workers' reports about it apply at once.
    */
   private static Instant returnedAt(
-      Heartbeat heartbeat, Heard before, MemberState was, Instant now) {
+      Heartbeat heartbeat, LastReport previousReport, MemberState previousState, Instant now) {
     boolean hasJustStarted = heartbeat.starts() != null;
-    return before == null && was != MemberState.DOWN && !hasJustStarted ? Instant.MIN : now;
+    return previousReport == null && previousState != MemberState.DOWN && !hasJustStarted
+        ? Instant.MIN
+        : now;
   }
 
   private static Optional<GroupReport> reportOfGroup(Heartbeat heartbeat, int group) {
@@ -128,33 +132,37 @@ public final class Liveness {
   }
 
   /**
-   * @param before the previous report; null if there is none, or if the worker was down
+   * @param previousReport the previous report; null if there is none, or if the worker was down
    */
   private static Map<Integer, Backlog> backlogs(
-      Heard before, Heartbeat heartbeat, Map<Integer, Optional<GroupReport>> leaders, Instant now) {
+      LastReport previousReport,
+      Heartbeat heartbeat,
+      Map<Integer, Optional<GroupReport>> leaders,
+      Instant now) {
     Map<Integer, Backlog> backlogs = new HashMap<>();
     leaders.forEach(
         (group, leader) -> {
           Optional<Backlog> earlier =
-              Optional.ofNullable(before).map(it -> it.backlogs().get(group));
+              Optional.ofNullable(previousReport).map(it -> it.backlogs().get(group));
           boolean wasComplete =
-              before != null
+              previousReport != null
                   && earlier.isEmpty()
-                  && reportOfGroup(before.heartbeat(), group).isPresent();
+                  && reportOfGroup(previousReport.heartbeat(), group).isPresent();
           Backlog.afterHeartbeat(earlier, wasComplete, reportOfGroup(heartbeat, group), leader, now)
               .ifPresent(backlog -> backlogs.put(group, backlog));
         });
     return backlogs;
   }
 
-  private static Instant fullAt(Heartbeat heartbeat, Heard before, Instant now) {
+  private static Instant lastFullDiskTime(
+      Heartbeat heartbeat, LastReport previousReport, Instant now) {
     if (heartbeat.disk() != null && heartbeat.disk().full()) {
       return now;
     }
-    return before == null ? Instant.MIN : before.fullAt();
+    return previousReport == null ? Instant.MIN : previousReport.fullAt();
   }
 
-  private MemberState state(Heard last, Instant now) {
+  private MemberState state(LastReport last, Instant now) {
     // A clock that was set back must not keep a dead worker up.
     Duration silence =
         Duration.between(last == null ? listeningSince : last.figures().lastSeen(), now).abs();
@@ -178,17 +186,17 @@ public final class Liveness {
   }
 
   /** The state of those among these workers that are down; cheap, because few are. */
-  Stream<MemberFacts> down(Collection<Member> workers) {
+  Stream<MemberFacts> factsOfDownWorkers(Collection<Member> workers) {
     Instant now = clock.instant();
     return workers.stream()
-        .filter(worker -> state(lastHeard.get(worker.index()), now) == MemberState.DOWN)
+        .filter(worker -> state(lastReportByWorker.get(worker.index()), now) == MemberState.DOWN)
         .map(worker -> of(worker, now));
   }
 
   private MemberFacts of(Member worker, Instant now) {
-    Heard last = lastHeard.get(worker.index());
+    LastReport last = lastReportByWorker.get(worker.index());
     SavedFigures figures =
-        last == null ? saved.getOrDefault(worker.index(), UNKNOWN) : last.figures();
+        last == null ? savedFigures.getOrDefault(worker.index(), UNKNOWN) : last.figures();
     return new MemberFacts(worker, state(last, now), last, figures, listeningSince);
   }
 
@@ -199,8 +207,8 @@ public final class Liveness {
 
   /** Forgets all heartbeats and figures. */
   void reset() {
-    lastHeard.clear();
-    saved.clear();
+    lastReportByWorker.clear();
+    savedFigures.clear();
     listeningSince = clock.instant();
   }
 }

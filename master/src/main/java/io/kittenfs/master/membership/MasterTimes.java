@@ -42,22 +42,22 @@ public record MasterTimes(
           OptionalInt.empty());
 
   /** A copy with another {@link #grace}. */
-  public MasterTimes withGrace(Duration other) {
-    return new MasterTimes(other, noNewWorker, noNewMember, pause, founders);
+  public MasterTimes withGrace(Duration newGracePeriod) {
+    return new MasterTimes(newGracePeriod, noNewWorker, noNewMember, pause, founders);
   }
 
   /** A copy with another {@link #pause}. */
-  public MasterTimes withPause(Duration other) {
-    return new MasterTimes(grace, noNewWorker, noNewMember, other, founders);
+  public MasterTimes withPause(Duration newJobPause) {
+    return new MasterTimes(grace, noNewWorker, noNewMember, newJobPause, founders);
   }
 
   /** A copy for a new cluster that starts with this many workers. */
-  public MasterTimes withFounders(int workers) {
+  public MasterTimes withInitialWorkerCount(int workers) {
     return new MasterTimes(grace, noNewWorker, noNewMember, pause, OptionalInt.of(workers));
   }
 
   /** Whether this many new workers are all that the cluster starts with. */
-  public boolean areAllFounders(int workers) {
-    return founders.isPresent() && workers >= founders.getAsInt();
+  public boolean reachesInitialWorkerCount(int workerCount) {
+    return founders.isPresent() && workerCount >= founders.getAsInt();
   }
 }

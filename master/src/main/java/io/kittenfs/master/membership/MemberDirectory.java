@@ -29,7 +29,7 @@ public final class MemberDirectory {
   private final StalledReplicas stalled = new StalledReplicas();
   private final Mutex changeLock;
   private final Supplier<UUID> newUuid;
-  private final AtomicInteger repliesSinceClocks = new AtomicInteger(Member.MAX_INDEX);
+  private final AtomicInteger repliesSinceClocksRefresh = new AtomicInteger(Member.MAX_INDEX);
   private volatile Clocks recentClocks;
   private volatile String session;
 
@@ -78,14 +78,14 @@ public final class MemberDirectory {
   /**
    * The current facts, never between two steps of a change that is made with {@link #atomically}.
    */
-  public ClusterFacts consistentFacts() {
+  public ClusterFacts factsUnderChangeLock() {
     return atomically(this::facts);
   }
 
   /**
-   * Runs a change of several steps under a lock, so that {@link #consistentFacts} sees all of the
-   * steps or none. Other callers wait for that lock, so the steps may wait for the registry's log
-   * but for nothing slower.
+   * Runs a change of several steps under a lock, so that {@link #factsUnderChangeLock} sees all of
+   * the steps or none. Other callers wait for that lock, so the steps may wait for the registry's
+   * log but for nothing slower.
    */
   <R> R atomically(Supplier<R> steps) {
     return changeLock.call(steps);
@@ -100,7 +100,7 @@ public final class MemberDirectory {
     Set<Integer> memberOf = now.groupsOf(heartbeat.voter());
     Map<Integer, Optional<GroupReport>> leaders = new HashMap<>();
     for (int group : memberOf) {
-      if (now.view().slots().count(group) > 0) {
+      if (now.view().slots().slotCountOf(group) > 0) {
         leaders.put(group, now.view().group(group).flatMap(this::leaderReportOf));
       }
     }
@@ -152,18 +152,18 @@ public final class MemberDirectory {
    * median reads all clocks, and the median hardly changes between two heartbeats.
    */
   public Clocks recentClocks() {
-    if (repliesSinceClocks.getAndIncrement() * 16 >= registry.snapshot().workers().size()) {
+    if (repliesSinceClocksRefresh.getAndIncrement() * 16 >= registry.snapshot().workers().size()) {
       recentClocks = Clocks.of(members().toList());
-      repliesSinceClocks.set(1);
+      repliesSinceClocksRefresh.set(1);
     }
     return recentClocks;
   }
 
   /** The workers that are down, by index, each with the time of its last heartbeat. */
-  public Map<Integer, Instant> down() {
+  public Map<Integer, Instant> lastHeartbeatOfDownWorkers() {
     Map<Integer, Instant> down = new HashMap<>();
     liveness
-        .down(registry.snapshot().workers())
+        .factsOfDownWorkers(registry.snapshot().workers())
         .forEach(known -> known.downSince().ifPresent(last -> down.put(known.index(), last)));
     return down;
   }

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 public record MemberFacts(
     Member member,
     MemberState state,
-    Liveness.Heard last,
+    Liveness.LastReport last,
     SavedFigures lastKnown,
     Instant started) {
   private static final Duration RECENTLY_FULL_WINDOW = Duration.ofSeconds(30);
@@ -65,7 +65,7 @@ public record MemberFacts(
   }
 
   private <T> Optional<T> fromLastHeartbeat(Function<Heartbeat, T> field) {
-    return Optional.ofNullable(last).map(Liveness.Heard::heartbeat).map(field);
+    return Optional.ofNullable(last).map(Liveness.LastReport::heartbeat).map(field);
   }
 
   /** The worker's last report on its copy of this replicated group; empty before the first. */
@@ -85,7 +85,7 @@ public record MemberFacts(
   }
 
   /** The id under which the worker votes in replicated groups; empty when it cannot vote. */
-  public Optional<PeerId> vote() {
+  public Optional<PeerId> peerId() {
     return member.voting().map(Member.Vote::peer);
   }
 
@@ -181,14 +181,14 @@ public record MemberFacts(
    * Empty when the worker is not down.
    */
   public Optional<Instant> downSince() {
-    return state == MemberState.DOWN ? Optional.of(since()) : Optional.empty();
+    return state == MemberState.DOWN ? Optional.of(upSinceOrLastSeen()) : Optional.empty();
   }
 
   /**
    * Since when the worker is up or, if it is not up, the time of its last heartbeat. For a worker
    * that never reported, the start of this master.
    */
-  private Instant since() {
+  private Instant upSinceOrLastSeen() {
     if (state == MemberState.UP) {
       return last.upSince();
     }
@@ -236,14 +236,14 @@ public record MemberFacts(
 
   /** Whether this worker is up, and has just had an answer from the worker with the given index. */
   public boolean reaches(int worker) {
-    return isUpAndLists(Reach::answering, worker);
+    return isUpAndListsInReachReport(Reach::answering, worker);
   }
 
   /**
    * Whether this worker cannot call another worker, although both have been up for some seconds.
    */
   public boolean cannotCall(MemberFacts other) {
-    return isUpAndLists(Reach::silent, other.index())
+    return isUpAndListsInReachReport(Reach::silent, other.index())
         && other.state == MemberState.UP
         && Stream.of(last.returnedAt(), other.last.returnedAt())
             .allMatch(up -> last.figures().lastSeen().isAfter(up.plus(TIME_TO_NOTICE_RETURN)));
@@ -254,13 +254,14 @@ public record MemberFacts(
    * worker, although that worker answers other requests.
    */
   public boolean cannotReachRaftPortOf(int worker) {
-    return isUpAndLists(Reach::raftClosed, worker);
+    return isUpAndListsInReachReport(Reach::raftClosed, worker);
   }
 
-  private boolean isUpAndLists(Function<Reach, List<Integer>> list, int worker) {
+  private boolean isUpAndListsInReachReport(
+      Function<Reach, List<Integer>> listSelector, int worker) {
     return state == MemberState.UP
         && fromLastHeartbeat(Heartbeat::reach)
-            .map(list)
+            .map(listSelector)
             .filter(it -> it.contains(worker))
             .isPresent();
   }
@@ -305,14 +306,14 @@ public record MemberFacts(
   /**
    * The worker's status, for users.
    *
-   * @param slots how many slots are owned by the groups that the worker leads
+   * @param ledSlotCount how many slots are owned by the groups that the worker leads
    * @param clocks the clocks of all workers
    */
-  WorkerStatus status(int slots, Clocks clocks) {
+  WorkerStatus status(int ledSlotCount, Clocks clocks) {
     DiskReport disk = disk();
     // A worker that is not up and leads no slots shows no cluster keys. Other workers now report
     // those keys, so its last figures would count them twice.
-    boolean hasKeys = state == MemberState.UP || slots > 0;
+    boolean hasKeys = state == MemberState.UP || ledSlotCount > 0;
     return new WorkerStatus(
         member.index(),
         member.uuid(),
@@ -323,12 +324,12 @@ public record MemberFacts(
         lastKnown.figures().workerSize(),
         member.createdAt(),
         lastKnown.lastSeen(),
-        slots,
+        ledSlotCount,
         hasKeys ? lastKnown.figures().clusterKeys() : 0,
         hasKeys ? lastKnown.figures().clusterBytes() : 0,
         member.draining(),
         clocks.skew(member.index()).map(ClockSkew::millis).orElse(null),
-        since(),
+        upSinceOrLastSeen(),
         version().orElse(null),
         disk == null ? null : disk.free(),
         disk == null ? null : disk.total(),

@@ -7,4 +7,4 @@ package io.kittenfs.master.membership;
  * @param process its random id
  * @param sign whether it still runs
  */
-public record ProbeResult(String url, String process, ProcessProbe.Sign sign) {}
+public record ProbeResult(String url, String process, ProcessProbe.ProcessState sign) {}

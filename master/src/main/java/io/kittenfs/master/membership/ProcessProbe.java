@@ -5,7 +5,7 @@ import java.util.UUID;
 /** Checks whether a process of a worker still runs. */
 public interface ProcessProbe {
   /** The result of a probe. */
-  enum Sign {
+  enum ProcessState {
     /** The process answers. */
     LIVES,
     /** Nothing listens at the address, or another process does. */
@@ -15,5 +15,5 @@ public interface ProcessProbe {
   }
 
   /** Asks at this address for this process of this worker. May take a second. */
-  Sign poll(String url, UUID worker, String process);
+  ProcessState poll(String url, UUID worker, String processId);
 }

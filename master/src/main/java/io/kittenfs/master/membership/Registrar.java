@@ -44,7 +44,7 @@ public final class Registrar {
   private volatile Instant graceEnd = Instant.MIN;
 
   /** The workers that wait for their first index during the grace period. */
-  private final Set<UUID> waiting = ConcurrentHashMap.newKeySet();
+  private final Set<UUID> workersAwaitingIndex = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates the registrar of a registry that was just opened.
@@ -108,16 +108,16 @@ public final class Registrar {
    */
   private void endGraceIfFoundersAreComplete(Heartbeat heartbeat) {
     if (heartbeat.index() == null && !isGraceOver() && registry.snapshot().isEmpty()) {
-      waiting.add(heartbeat.uuid());
-      if (times.areAllFounders(waiting.size())) {
+      workersAwaitingIndex.add(heartbeat.uuid());
+      if (times.reachesInitialWorkerCount(workersAwaitingIndex.size())) {
         graceEnd = Instant.MIN;
       }
     }
   }
 
-  private RegisterOutcome submit(Heartbeat heartbeat, String silent) {
+  private RegisterOutcome submit(Heartbeat heartbeat, String goneProcessId) {
     RegistrySnapshot before = registry.snapshot();
-    RegisterOutcome outcome = registry.change(registration(heartbeat, silent));
+    RegisterOutcome outcome = registry.change(registration(heartbeat, goneProcessId));
     if (outcome instanceof RegisterOutcome.Registered registered
         && before.worker(registered.index()).isEmpty()) {
       // Set before the heartbeat is recorded. Otherwise the new worker could get all slots, as if
@@ -128,10 +128,10 @@ public final class Registrar {
     return outcome;
   }
 
-  private Register registration(Heartbeat heartbeat, String silent) {
+  private Register registration(Heartbeat heartbeat, String goneProcessId) {
     return new Register(
         heartbeat,
-        silent,
+        goneProcessId,
         isGraceOver() && !hasLostCluster.test(registry.snapshot()),
         newUuid.get());
   }
@@ -145,13 +145,13 @@ public final class Registrar {
   /** Whether an earlier process of a worker no longer runs; false while that is unknown. */
   private boolean isEarlierProcessGone(ProbeResult probed, UUID worker) {
     return switch (probed.sign()) {
-      case LIVES -> throw duplicate(probed.url());
+      case LIVES -> throw duplicateWorkerError(probed.url());
       case GONE -> true;
       case NONE -> !directory.isUp(worker);
     };
   }
 
-  private static RegistrationRefusedException duplicate(String url) {
+  private static RegistrationRefusedException duplicateWorkerError(String url) {
     return new RegistrationRefusedException(
         RejectionReason.DUPLICATE_PROCESS,
         "A worker with this identity already runs at "
@@ -166,7 +166,7 @@ public final class Registrar {
    * @return the index; empty during the grace period, after which the caller should ask again
    * @throws KittenException CONFLICT when no index is left
    */
-  public Optional<Integer> reserve(String url) {
+  public Optional<Integer> reserveIndex(String url) {
     if (hasLostCluster.test(registry.snapshot())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
@@ -207,7 +207,7 @@ public final class Registrar {
 
   /** Assigns no new index until existing workers have had time to report. */
   public void beginGrace() {
-    waiting.clear();
+    workersAwaitingIndex.clear();
     graceEnd = clock.instant().plus(times.grace());
   }
 

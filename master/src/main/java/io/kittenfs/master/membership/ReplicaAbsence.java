@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record ReplicaAbsence(Instant since, Instant back, Instant renewing) {
   /** How long a copy must take part until its absence is over. */
-  private static final Duration MIN_TIME_BACK = Duration.ofMinutes(1);
+  private static final Duration MIN_PRESENCE_TO_END_ABSENCE = Duration.ofMinutes(1);
 
   /**
    * The absence after a heartbeat.
@@ -29,17 +29,17 @@ record ReplicaAbsence(Instant since, Instant back, Instant renewing) {
    */
   static Optional<ReplicaAbsence> afterHeartbeat(
       ReplicaAbsence before, Optional<GroupReport> copy, Instant now) {
-    Instant since = before == null ? now : before.sinceAsOf(now);
+    Instant since = before == null ? now : before.startExcludingRenewalTime(now);
     if (copy.filter(GroupReport::takesPart).isEmpty()) {
       boolean isRenewing = copy.filter(GroupReport::renewing).isPresent();
       return Optional.of(new ReplicaAbsence(since, null, isRenewing ? now : null));
     }
     return Optional.ofNullable(before)
         .map(known -> new ReplicaAbsence(since, known.back == null ? now : known.back, null))
-        .filter(known -> known.back.plus(MIN_TIME_BACK).isAfter(now));
+        .filter(known -> known.back.plus(MIN_PRESENCE_TO_END_ABSENCE).isAfter(now));
   }
 
-  private Instant sinceAsOf(Instant now) {
+  private Instant startExcludingRenewalTime(Instant now) {
     return renewing == null ? since : since.plus(Duration.between(renewing, now));
   }
 

@@ -15,16 +15,17 @@ import java.util.Map;
  */
 public final class StatsPersister {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
-  private static final Kept NEVER_SAVED = new Kept(new SavedFigures(null, null), Instant.MIN);
+  private static final LastSave NEVER_SAVED =
+      new LastSave(new SavedFigures(null, null), Instant.MIN);
 
   private final InstantSource clock;
   private final Registry registry;
   private final MemberDirectory directory;
 
   /** The figures on the disk, by index. Guarded by {@link MemberDirectory#atomically}. */
-  private final Map<Integer, Kept> savedByWorker = new HashMap<>();
+  private final Map<Integer, LastSave> savedByWorker = new HashMap<>();
 
-  private record Kept(SavedFigures figures, Instant at) {}
+  private record LastSave(SavedFigures figures, Instant at) {}
 
   /**
    * Creates a persister for the figures of the workers that {@code directory} lists.
@@ -39,44 +40,44 @@ public final class StatsPersister {
     this.clock = clock;
     this.registry = registry;
     this.directory = directory;
-    saved.forEach((index, figures) -> savedByWorker.put(index, new Kept(figures, Instant.MIN)));
+    saved.forEach((index, figures) -> savedByWorker.put(index, new LastSave(figures, Instant.MIN)));
   }
 
   /**
    * Saves the figures that are due.
    *
-   * @param closing whether the store is being closed, so that every change is due
+   * @param isStoreClosing whether the store is being closed, so that every change is due
    * @throws io.kittenfs.error.KittenException when the log fails
    */
-  public void save(boolean closing) {
+  public void save(boolean isStoreClosing) {
     directory.atomically(
         () -> {
-          Map<Integer, SavedFigures> due = takeDue(closing);
+          Map<Integer, SavedFigures> due = takeFiguresDueForSaving(isStoreClosing);
           if (!due.isEmpty()) {
-            registry.save(due);
+            registry.saveFigures(due);
           }
           return null;
         });
   }
 
-  private Map<Integer, SavedFigures> takeDue(boolean closing) {
+  private Map<Integer, SavedFigures> takeFiguresDueForSaving(boolean isStoreClosing) {
     Instant now = clock.instant();
     Map<Integer, SavedFigures> due = new HashMap<>();
     directory
         .members()
-        .filter(worker -> isDue(worker, now, closing))
+        .filter(worker -> isDue(worker, now, isStoreClosing))
         .forEach(worker -> due.put(worker.index(), worker.lastKnown()));
-    due.forEach((index, figures) -> savedByWorker.put(index, new Kept(figures, now)));
+    due.forEach((index, figures) -> savedByWorker.put(index, new LastSave(figures, now)));
     return due;
   }
 
-  private boolean isDue(MemberFacts worker, Instant now, boolean closing) {
+  private boolean isDue(MemberFacts worker, Instant now, boolean isStoreClosing) {
     SavedFigures known = worker.lastKnown();
-    Kept before = savedByWorker.getOrDefault(worker.index(), NEVER_SAVED);
+    LastSave before = savedByWorker.getOrDefault(worker.index(), NEVER_SAVED);
     if (known.lastSeen() == null) {
       return false;
     }
-    if (closing || worker.state() == MemberState.DOWN) {
+    if (isStoreClosing || worker.state() == MemberState.DOWN) {
       return !known.equals(before.figures());
     }
     return !known.figures().equals(before.figures().figures())

@@ -21,15 +21,15 @@ public final class WorkerProbe implements ProcessProbe {
   }
 
   @Override
-  public Sign poll(String url, UUID worker, String process) {
+  public ProcessState poll(String url, UUID worker, String processId) {
     try {
       NodeHealth health = client.health(NodeAddress.of(NodeUrl.parse(url), worker), DEADLINE);
-      boolean same = worker.equals(health.uuid()) && process.equals(health.process());
-      return same ? Sign.LIVES : Sign.GONE;
+      boolean same = worker.equals(health.uuid()) && processId.equals(health.process());
+      return same ? ProcessState.LIVES : ProcessState.GONE;
     } catch (NodeUnreachableException e) {
-      return e.neverSent() || e.isWrongNode() ? Sign.GONE : Sign.NONE;
+      return e.neverSent() || e.isWrongNode() ? ProcessState.GONE : ProcessState.NONE;
     } catch (KittenException e) {
-      return Sign.NONE;
+      return ProcessState.NONE;
     }
   }
 }

@@ -23,7 +23,7 @@ final class AccountLog {
 
   private AccountLog() {}
 
-  static void changed(List<Credential> before, List<Credential> after) {
+  static void logTokenChanges(List<Credential> before, List<Credential> after) {
     Map<String, Credential> known = Maps.uniqueIndex(before, Credential::id);
     for (Credential token : after) {
       Credential old = known.get(token.id());

@@ -21,7 +21,7 @@ final class AdaptiveInterval {
   private static final int POLLS_BEFORE_IDLE = 50;
 
   private final Duration shortPause;
-  private Object lastSeen;
+  private Object lastSeenState;
   private boolean busy;
   private int pollsSinceChange;
 
@@ -44,9 +44,9 @@ final class AdaptiveInterval {
    * @param isBusy whether something is in progress in a state; called once for each state
    */
   @SuppressWarnings("ReferenceEquality")
-  <S> Duration pause(S state, Predicate<S> isBusy) {
-    if (state != lastSeen) {
-      lastSeen = state;
+  <S> Duration nextPause(S state, Predicate<S> isBusy) {
+    if (state != lastSeenState) {
+      lastSeenState = state;
       busy = isBusy.test(state);
       pollsSinceChange = 0;
     } else if (!busy) {

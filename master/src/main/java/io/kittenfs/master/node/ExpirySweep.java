@@ -72,7 +72,7 @@ public final class ExpirySweep implements Closeable {
     this.node = node;
     this.keys = keys;
     this.history = history;
-    this.job = new TaskQueue(scheduler, "expiry-rules").job(POLL_INTERVAL, this::run);
+    this.job = new TaskQueue(scheduler, "expiry-rules").newJob(POLL_INTERVAL, this::run);
     job.start(POLL_INTERVAL);
   }
 
@@ -82,13 +82,15 @@ public final class ExpirySweep implements Closeable {
   }
 
   private List<LifecycleRule> rules() {
-    return node.isActing() && !job.isClosed() ? node.view().settings().allRules() : List.of();
+    return node.isActing() && !job.isClosed()
+        ? node.view().settings().allLifecycleRules()
+        : List.of();
   }
 
   private boolean isInForce(LifecycleRule rule) {
     return node.isActing()
         && !job.isClosed()
-        && node.view().settings().of(rule.prefix()).expiries().contains(rule);
+        && node.view().settings().of(rule.prefix()).lifecycleRules().contains(rule);
   }
 
   private Duration run() throws IOException {
@@ -133,13 +135,13 @@ public final class ExpirySweep implements Closeable {
   private boolean sweep(LifecycleRule rule, Instant now) throws IOException {
     DueRemovals due = new DueRemovals(keys, rule, now, keepDeleted);
     boolean hasVersions = node.view().settings().of(rule.prefix()).versioning() != Versioning.OFF;
-    return (!rule.deletesKeys() || apply(rule, due.ofKeys(), "key"))
-        && (!hasVersions || apply(rule, due.ofVersions(), "old version"));
+    return (!rule.deletesKeys() || apply(rule, due.scanCurrentValues(), "key"))
+        && (!hasVersions || apply(rule, due.scanOldVersions(), "old version"));
   }
 
-  private boolean apply(LifecycleRule rule, DueRemovals.Steps steps, String what)
+  private boolean apply(LifecycleRule rule, DueRemovals.RemovalScan steps, String itemNoun)
       throws IOException {
-    List<DueRemovals.Due> due = new ArrayList<>();
+    List<DueRemovals.DueRemoval> due = new ArrayList<>();
     LongAdder deleted = new LongAdder();
     try {
       while (steps.addNext(due) && isInForce(rule)) {
@@ -154,7 +156,7 @@ public final class ExpirySweep implements Closeable {
       return true;
     } finally {
       if (deleted.sum() > 0) {
-        report(rule, deleted.sum(), what);
+        report(rule, deleted.sum(), itemNoun);
       }
     }
   }
@@ -163,18 +165,21 @@ public final class ExpirySweep implements Closeable {
    * Deletes the due keys or versions. All successful deletions are counted before the first failure
    * is thrown.
    */
-  private void delete(List<DueRemovals.Due> due, LongAdder deleted) {
-    List<KeyOutcome> outcomes = keys.runAll(due.stream().map(DueRemovals.Due::call).toList());
+  private void delete(List<DueRemovals.DueRemoval> due, LongAdder deletedCount) {
+    List<KeyOutcome> outcomes =
+        keys.runAll(due.stream().map(DueRemovals.DueRemoval::call).toList());
     due.clear();
-    deleted.add(outcomes.stream().filter(KeyOutcome.Removed.class::isInstance).count());
+    deletedCount.add(outcomes.stream().filter(KeyOutcome.Removed.class::isInstance).count());
     outcomes.forEach(outcome -> outcome.ignoringFailedPrecondition().orThrow());
   }
 
-  private void report(LifecycleRule rule, long deleted, String what) {
+  private void report(LifecycleRule rule, long deletedCount, String itemNoun) {
     String text =
         "The lifecycle rule for %s deleted %d %s"
             .formatted(
-                LogText.onlyVisibleAscii(rule.prefix()), deleted, deleted == 1 ? what : what + "s");
+                LogText.onlyVisibleAscii(rule.prefix()),
+                deletedCount,
+                deletedCount == 1 ? itemNoun : itemNoun + "s");
     LOGGER.info("{}", text);
     history.add("lifecycle-deleted", EventHistory.Level.INFO, text, Optional.of(rule.prefix()));
   }

@@ -109,7 +109,7 @@ final class HeartbeatHandler {
 
   private static void requireSupportedRelease(Heartbeat heartbeat) {
     if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.PREVIOUS_FORMAT) {
-      throw Releases.tooOld("The worker at " + heartbeat.url());
+      throw Releases.tooOldError("The worker at " + heartbeat.url());
     }
   }
 
@@ -118,7 +118,7 @@ final class HeartbeatHandler {
         heartbeat.starts() != null
             && heartbeat.vote() == null
             && !registry.snapshot().groups().isEmpty();
-    if (waitsToVote && !election.canCheckStartOf(heartbeat.url())) {
+    if (waitsToVote && !election.canDetectRestoreOf(heartbeat.url())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "No other machine of the cluster answers. " + StartHistory.COPIES_CLOSED_MESSAGE);
@@ -158,38 +158,41 @@ final class HeartbeatHandler {
         TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()), clocks.median(), clocks.isAgreed());
   }
 
-  private HeartbeatReply reply(int index, Heartbeat whole, String session, boolean sameSession) {
+  private HeartbeatReply reply(
+      int workerIndex, Heartbeat fullHeartbeat, String session, boolean sameSession) {
     boolean isActing = election.isActing();
-    Orders.Given given =
+    Orders.GivenOrders given =
         isActing
-            ? orders.give(index, whole)
-            : new Orders.Given(registry.snapshot(), Optional.empty(), List.of());
+            ? orders.giveOrders(workerIndex, fullHeartbeat)
+            : new Orders.GivenOrders(registry.snapshot(), Optional.empty(), List.of());
     RegistrySnapshot now = given.snapshot();
-    List<SlotRange> claims = whole.slots() == null ? List.of() : whole.slots().owned();
+    List<SlotRange> claims =
+        fullHeartbeat.slots() == null ? List.of() : fullHeartbeat.slots().owned();
     Clocks clocks = directory.recentClocks();
-    ViewChanges.News news =
-        views.changesFor(sameSession ? Optional.of(whole.heard()) : Optional.empty(), now.view());
+    ViewChanges.ViewUpdate news =
+        views.changesFor(
+            sameSession ? Optional.of(fullHeartbeat.heard()) : Optional.empty(), now.view());
     return new HeartbeatReply(
-        index,
+        workerIndex,
         news.view(),
         news.since(),
         session,
         given.group().map(led -> assignments(now, led.id(), claims)).orElse(List.of()),
         given.group().map(led -> now.slots().revokedClaims(led.id(), claims)).orElse(List.of()),
         given.orders(),
-        directory.down(),
-        isActing ? groupOrders(now, index, whole, clocks) : List.of(),
+        directory.lastHeartbeatOfDownWorkers(),
+        isActing ? groupOrders(now, workerIndex, fullHeartbeat, clocks) : List.of(),
         clock(clocks),
         keepDeleted.toMillis(),
         now.view().format(),
-        fullGroups(now, whole),
+        groupsWithoutDiskSpace(now, fullHeartbeat),
         !isActing,
         Releases.FORMAT);
   }
 
-  private List<Integer> fullGroups(RegistrySnapshot now, Heartbeat heartbeat) {
+  private List<Integer> groupsWithoutDiskSpace(RegistrySnapshot snapshot, Heartbeat heartbeat) {
     return heartbeat.groups().stream()
-        .flatMap(report -> now.view().group(report.group()).stream())
+        .flatMap(report -> snapshot.view().group(report.group()).stream())
         .filter(group -> MemberFacts.noMajorityHasRoom(group, directory::member))
         .map(Group::id)
         .toList();
@@ -200,10 +203,10 @@ final class HeartbeatHandler {
    * because the leader steps down when it carries them out.
    */
   private List<GroupOrder> groupOrders(
-      RegistrySnapshot now, int index, Heartbeat heartbeat, Clocks clocks) {
+      RegistrySnapshot snapshot, int index, Heartbeat heartbeat, Clocks clocks) {
     List<GroupOrder> usual =
         new GroupOrders(
-                now,
+                snapshot,
                 index,
                 heartbeat,
                 this::reportOfCopy,
@@ -215,7 +218,7 @@ final class HeartbeatHandler {
     Stream<GroupOrder> elections =
         heartbeat.groups().stream()
             .filter(GroupReport::leads)
-            .flatMap(report -> now.view().group(report.group()).stream())
+            .flatMap(report -> snapshot.view().group(report.group()).stream())
             .filter(group -> group.isReplicated() && group.isLedBy(index))
             .flatMap(
                 group ->
@@ -233,9 +236,10 @@ final class HeartbeatHandler {
    * The slots that a solo group should take. They include those of which it has older data, which
    * happens when its worker was restored from a backup.
    */
-  private List<SlotRange> assignments(RegistrySnapshot now, int group, List<SlotRange> claims) {
+  private List<SlotRange> assignments(
+      RegistrySnapshot snapshot, int group, List<SlotRange> claims) {
     return Stream.concat(
-            now.slots().assignmentsOf(group).stream(),
+            snapshot.slots().assignmentsOf(group).stream(),
             renewedOutdatedClaims(group, claims).stream())
         .toList();
   }
@@ -248,7 +252,7 @@ final class HeartbeatHandler {
   private List<SlotRange> renewedOutdatedClaims(int group, List<SlotRange> claims) {
     return registry.snapshot().slots().renewedOutdatedClaims(group, claims).isEmpty()
         ? List.of()
-        : directory.consistentFacts().renewedOutdatedClaims(group, claims);
+        : directory.factsUnderChangeLock().renewedOutdatedClaims(group, claims);
   }
 
   /** The heartbeat, with an empty view of this cluster if it has none. */

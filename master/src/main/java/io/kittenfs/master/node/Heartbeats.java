@@ -39,7 +39,8 @@ public final class Heartbeats {
         return given.reply();
       }
       RegisterOutcome.Probe earlier = ((HeartbeatOutcome.Probe) answer).process();
-      ProcessProbe.Sign sign = probe.poll(earlier.url(), heartbeat.uuid(), earlier.process());
+      ProcessProbe.ProcessState sign =
+          probe.poll(earlier.url(), heartbeat.uuid(), earlier.process());
       probed = Optional.of(new ProbeResult(earlier.url(), earlier.process(), sign));
     }
   }

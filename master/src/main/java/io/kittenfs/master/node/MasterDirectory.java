@@ -40,16 +40,16 @@ final class MasterDirectory {
    * Whether the registry has lost its cluster, so that only a worker of that cluster may fill it
    * again.
    */
-  boolean hasLostCluster(RegistrySnapshot now) {
-    return hadCluster && now.view().cluster() == null;
+  boolean hasLostCluster(RegistrySnapshot snapshot) {
+    return hadCluster && snapshot.view().cluster() == null;
   }
 
   /**
    * Writes the mark file once the registry has a cluster. A failed write is not repeated until the
    * store is opened again.
    */
-  void markIfClusterExists(RegistrySnapshot now) {
-    if (!isMarked && now.view().cluster() != null) {
+  void markIfClusterExists(RegistrySnapshot snapshot) {
+    if (!isMarked && snapshot.view().cluster() != null) {
       isMarked = true;
       try {
         SyncedFile.write(

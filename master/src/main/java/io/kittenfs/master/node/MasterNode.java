@@ -68,8 +68,8 @@ public final class MasterNode implements Closeable {
    * Calls a function with the store, and sends its result as a JSON response. Like {@link
    * #withStore}, throws UNAVAILABLE when the store is closed.
    */
-  public void answer(Exchange exchange, Function<MasterStore, ?> document) throws IOException {
-    Json.write(exchange, 200, withStore(document));
+  public void answer(Exchange exchange, Function<MasterStore, ?> buildResponse) throws IOException {
+    Json.write(exchange, 200, withStore(buildResponse));
   }
 
   /**
@@ -168,7 +168,7 @@ public final class MasterNode implements Closeable {
    * Whether this master answers requests itself instead of forwarding them to the acting master.
    * Only then does it know the latest events and moves, so its live feeds end otherwise.
    */
-  public boolean answersItself() {
+  public boolean answersWithoutForwarding() {
     return lastElection.role().answersItself();
   }
 

@@ -99,7 +99,7 @@ public final class MasterStore implements Closeable {
    */
   private final Mutex eventsLock;
 
-  private final OptionalInt askedCopies;
+  private final OptionalInt requestedCopyCount;
   private boolean hasWarnedOfReplicasFlag;
 
   private MasterStore(Dependencies parts, Database database, LocalLog log) {
@@ -113,7 +113,7 @@ public final class MasterStore implements Closeable {
     this.connections = parts.connections();
     this.interval = new AdaptiveInterval(times.pause());
     this.queue = new TaskQueue(parts.scheduler(), "master-steps");
-    this.stepJob = queue.job(interval.shortPause(), this::step);
+    this.stepJob = queue.newJob(interval.shortPause(), this::step);
     this.eventsLock = new Mutex(parts.scheduler());
     this.sharedSettings = settings.shared();
     this.keepDeleted = settings.keepDeleted();
@@ -127,7 +127,8 @@ public final class MasterStore implements Closeable {
             group,
             parts.scheduler());
     election =
-        new Election(parts.seeds(), registry, group, parts.client().http(), new Elected(parts));
+        new Election(
+            parts.seeds(), registry, group, parts.client().http(), new ElectionAdapter(parts));
     Map<Integer, SavedFigures> saved = registry.savedFigures();
     Liveness liveness = new Liveness(parts.clock(), saved);
     directory = new MemberDirectory(registry, liveness, parts.newUuid(), parts.scheduler());
@@ -168,21 +169,21 @@ public final class MasterStore implements Closeable {
                 parts::requestHeartbeat,
                 parts.newUuid(),
                 parts.scheduler()));
-    askedCopies = settings.replicas();
+    requestedCopyCount = settings.replicas();
     setCopiesOfNewCluster(
         settings.join().seeds().stream().distinct().count() >= 3
-            ? OptionalInt.of(askedCopies.orElse(3))
-            : askedCopies);
+            ? OptionalInt.of(requestedCopyCount.orElse(3))
+            : requestedCopyCount);
     events = new ClusterEvents(overview(), parts.history());
     stepJob.start(interval.shortPause());
     election.start();
   }
 
-  /** Adapts this store to {@link Election.Master}. */
-  private final class Elected implements Election.Master {
+  /** Adapts this store to {@link Election.MasterCallbacks}. */
+  private final class ElectionAdapter implements Election.MasterCallbacks {
     private final Dependencies parts;
 
-    Elected(Dependencies parts) {
+    ElectionAdapter(Dependencies parts) {
       this.parts = parts;
     }
 
@@ -196,7 +197,7 @@ public final class MasterStore implements Closeable {
       return new MasterReport.Details(
           sharedSettings.flags(),
           sharedSettings.others(),
-          election.role().answersItself() ? directory.down() : Map.of(),
+          election.role().answersItself() ? directory.lastHeartbeatOfDownWorkers() : Map.of(),
           parts.figures().ownTraffic(),
           connections.endingCertificates());
     }
@@ -219,7 +220,7 @@ public final class MasterStore implements Closeable {
 
     @Override
     public void roleChanged(Role before, Role now) {
-      events.reportNewRole(election.self(), now);
+      events.reportNewRole(election.ownUrl(), now);
       if (!Objects.equals(before.target(), now.target())) {
         parts.targetChanged().run();
       }
@@ -313,7 +314,7 @@ public final class MasterStore implements Closeable {
   CheckedTime time() {
     return facts()
         .clocks()
-        .check(clock.millis(), TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime()));
+        .checkMasterClock(clock.millis(), TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime()));
   }
 
   public MemberDirectory directory() {
@@ -371,19 +372,20 @@ public final class MasterStore implements Closeable {
    */
   private void warnIfReplicasFlagIgnored() {
     ClusterView view = registry.snapshot().view();
-    boolean differs = askedCopies.isPresent() && askedCopies.getAsInt() != view.copies();
+    boolean differs =
+        requestedCopyCount.isPresent() && requestedCopyCount.getAsInt() != view.copies();
     if (differs && view.cluster() != null && !hasWarnedOfReplicasFlag) {
       hasWarnedOfReplicasFlag = true;
       LOGGER.warn(
           "--replicas {} is ignored: it is for new clusters, and this one keeps {} of each value."
               + " Change that with PUT /replicas?n={}",
-          askedCopies.getAsInt(),
+          requestedCopyCount.getAsInt(),
           view.copies() == 1 ? "one copy" : view.copies() + " copies",
-          askedCopies.getAsInt());
+          requestedCopyCount.getAsInt());
     }
   }
 
-  private void saveFigures() {
+  private void saveWorkerFigures() {
     try {
       persister.save(false);
     } catch (RuntimeException | Error e) {
@@ -395,44 +397,44 @@ public final class MasterStore implements Closeable {
   /**
    * Adds the problems of the nodes to a list, the worst first.
    *
-   * @param before the previous list
+   * @param previousProblems the previous list
    */
-  void addProblems(ProblemList.Builder list, ProblemList before) {
-    ClusterFacts now = directory.consistentFacts();
+  void addProblems(ProblemList.Builder list, ProblemList previousProblems) {
+    ClusterFacts now = directory.factsUnderChangeLock();
     boolean hasBadDisk = registry.hasBadDisk();
     dataDirectory.problem(registry.snapshot(), hasBadDisk).ifPresent(list::add);
-    ClusterProblems.addTo(list, before, now, connections, hasBadDisk);
+    ClusterProblems.addTo(list, previousProblems, now, connections, hasBadDisk);
     CertificateProblems.addTo(list, connections.endingCertificates(), election.peers(), now);
     MasterProblems.addTo(list, election, now, sharedSettings);
   }
 
   /** A short status of the open store, with these problems. */
   public ClusterStatus status(ProblemList problems) {
-    return MasterStatus.of(directory.consistentFacts(), problems, election, keepDeleted);
+    return MasterStatus.of(directory.factsUnderChangeLock(), problems, election, keepDeleted);
   }
 
   private ClusterOverview overview() {
     // Uses consistentFacts(), because in the middle of a clear facts() would show all workers as
     // removed.
-    return ClusterOverview.of(directory.consistentFacts(), rebalancer.moved().bytes());
+    return ClusterOverview.of(directory.factsUnderChangeLock(), rebalancer.meterReading().bytes());
   }
 
-  private static boolean isBusy(RegistrySnapshot now) {
-    return now.rebalance().isRunning()
-        || !now.slots().isComplete()
-        || now.view().groups().stream().anyMatch(group -> group.change() != null);
+  private static boolean isBusy(RegistrySnapshot snapshot) {
+    return snapshot.rebalance().isRunning()
+        || !snapshot.slots().isComplete()
+        || snapshot.view().groups().stream().anyMatch(group -> group.change() != null);
   }
 
   private Duration step() {
     dataDirectory.markIfClusterExists(registry.snapshot());
     warnIfReplicasFlagIgnored();
     if (election.role().answersItself()) {
-      saveFigures();
+      saveWorkerFigures();
       rebalance();
       reportClusterEvents();
       connections.poll(facts());
     }
-    return interval.pause(registry.snapshot(), MasterStore::isBusy);
+    return interval.nextPause(registry.snapshot(), MasterStore::isBusy);
   }
 
   private void rebalance() {
@@ -453,7 +455,7 @@ public final class MasterStore implements Closeable {
   }
 
   private void reportClusterEvents() {
-    eventsLock.run(() -> events.observe(overview()));
+    eventsLock.run(() -> events.reportChanges(overview()));
   }
 
   /**
@@ -467,12 +469,12 @@ public final class MasterStore implements Closeable {
       election.close();
       queue.close(CLOSE_TIMEOUT);
       if (election.role().answersItself()) {
-        saveLastFigures();
+        saveWorkerFiguresOnClose();
       }
     }
   }
 
-  private void saveLastFigures() {
+  private void saveWorkerFiguresOnClose() {
     try {
       reportClusterEvents();
       persister.save(true);

@@ -43,7 +43,7 @@ public final class PeopleSweep implements Closeable {
     this.propagation = propagation;
     this.isAdmitted = isAdmitted;
     this.random = random;
-    this.job = new TaskQueue(scheduler, "people").job(INTERVAL, this::run);
+    this.job = new TaskQueue(scheduler, "people").newJob(INTERVAL, this::run);
     job.start(FIRST_DELAY);
   }
 
@@ -55,7 +55,9 @@ public final class PeopleSweep implements Closeable {
                     node.isActing()
                         && !token.account().policies().isEmpty()
                         && !isAdmitted.test(token))
-            .map(token -> token.renewed(random).with(token.account().withPolicies(List.of())))
+            .map(
+                token ->
+                    token.withNewTokenText(random).with(token.account().withPolicies(List.of())))
             .toArray(Credential[]::new);
     if (ended.length > 0) {
       propagation.change(node, new ChangeAccounts(AccountChange.of(ended), node.now()));

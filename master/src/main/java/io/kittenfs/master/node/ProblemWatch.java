@@ -46,7 +46,7 @@ public final class ProblemWatch implements Closeable {
 
   // Guarded by assembling.
   private final ProblemEvents events;
-  private ProblemList last = ProblemList.CLOSED;
+  private ProblemList lastProblems = ProblemList.PROBLEMS_OF_CLOSED_STORE;
 
   /**
    * @param webhookProblems the problems of webhooks, while this master acts; must not wait
@@ -69,14 +69,14 @@ public final class ProblemWatch implements Closeable {
 
   /** Starts the periodic background checks for problems. */
   public void start() {
-    queue.every(
+    queue.runEvery(
         INTERVAL,
         () -> {
           if (answersRequests()) {
             ProblemList unused = currentProblems();
           }
         });
-    queue.every(
+    queue.runEvery(
         USAGE_INTERVAL,
         () -> {
           if (answersRequests()) {
@@ -97,9 +97,10 @@ public final class ProblemWatch implements Closeable {
   public ProblemList currentProblems() {
     return assemblyLock.call(
         () -> {
-          last = node.withStoreIfOpen(this::assemble).orElse(ProblemList.CLOSED);
-          events.observe(last);
-          return last;
+          lastProblems =
+              node.withStoreIfOpen(this::assemble).orElse(ProblemList.PROBLEMS_OF_CLOSED_STORE);
+          events.observe(lastProblems);
+          return lastProblems;
         });
   }
 
@@ -115,13 +116,13 @@ public final class ProblemWatch implements Closeable {
 
   private ProblemList assemble(MasterStore store) {
     ProblemList.Builder list = new ProblemList.Builder();
-    store.addProblems(list, last);
+    store.addProblems(list, lastProblems);
     buckets.addProblems(list);
     if (store.election().isActing()) {
       webhookProblems.get().forEach(list::add);
     } else {
-      list.addUnknown(ProblemType.EVENTS_STUCK);
-      list.addUnknown(ProblemType.EVENTS_LOST);
+      list.markUnchecked(ProblemType.EVENTS_STUCK);
+      list.markUnchecked(ProblemType.EVENTS_LOST);
     }
     Stream.concat(importing.problem().stream(), importing.advice().stream())
         .forEach(problem -> list.add(problem.forReadersOf("")));

@@ -21,11 +21,11 @@ record RegistryFreshness(
    * may be about to copy that of another master. A master without a registry group may have been
    * restored from a backup, which it finds out only when its workers have reported.
    */
-  boolean mayLearnMore() {
+  boolean mayReceiveNewerState() {
     RegistrySnapshot now = registry.snapshot();
     return now.isEmpty()
         ? registrar.timeSinceLastJoin().isEmpty()
-        : decidesAlone(now)
+        : isActingWithoutRegistryGroup(now)
             && directory.facts().members().values().stream().anyMatch(MemberFacts::isPending);
   }
 
@@ -36,7 +36,9 @@ record RegistryFreshness(
       return Optional.of("This master has lost its registry. Start a worker of its cluster first.");
     }
     List<Integer> silent = now.unreportedWorkers();
-    return decidesAlone(now) && !silent.isEmpty() && 2 * silent.size() >= now.workers().size()
+    return isActingWithoutRegistryGroup(now)
+            && !silent.isEmpty()
+            && 2 * silent.size() >= now.workers().size()
         ? Optional.of(
             ("This master has learned its cluster from too few workers, so it may lack the latest"
                     + " tokens and settings. Start the workers %s, or remove those that are gone for"
@@ -45,7 +47,7 @@ record RegistryFreshness(
         : Optional.empty();
   }
 
-  private boolean decidesAlone(RegistrySnapshot now) {
-    return now.registryGroup().isEmpty() && election.isActing();
+  private boolean isActingWithoutRegistryGroup(RegistrySnapshot snapshot) {
+    return snapshot.registryGroup().isEmpty() && election.isActing();
   }
 }

@@ -23,20 +23,20 @@ public final class StoreReopener implements Closeable {
   private static final Duration INTERVAL = Duration.ofSeconds(3);
 
   private final MasterNode node;
-  private final Path data;
+  private final Path dataDirectory;
   private final FileSystems fileSystems;
   private final Job job;
 
   // Only the job uses these two fields.
-  private PinnedDirectory opened;
+  private PinnedDirectory openedDirectory;
   private boolean needsReopening;
 
-  public StoreReopener(MasterNode node, Path data, Machine machine) throws IOException {
+  public StoreReopener(MasterNode node, Path dataDirectory, Machine machine) throws IOException {
     this.node = node;
-    this.data = data;
+    this.dataDirectory = dataDirectory;
     this.fileSystems = machine.fileSystems();
-    this.opened = new PinnedDirectory(data);
-    this.job = new TaskQueue(machine.scheduler(), "master-disk").job(INTERVAL, this::step);
+    this.openedDirectory = new PinnedDirectory(dataDirectory);
+    this.job = new TaskQueue(machine.scheduler(), "master-disk").newJob(INTERVAL, this::step);
   }
 
   public void start() {
@@ -45,18 +45,18 @@ public final class StoreReopener implements Closeable {
 
   private Duration step() {
     needsReopening |=
-        node.withStoreIfOpen(store -> store.registry().hasFailed() || !opened.isInPlace())
+        node.withStoreIfOpen(store -> store.registry().hasFailed() || !openedDirectory.isInPlace())
             .orElse(false);
-    if (needsReopening && Files.isDirectory(data.resolve("registry"))) {
+    if (needsReopening && Files.isDirectory(dataDirectory.resolve("registry"))) {
       try {
-        fileSystems.tryWrite(data, (int) Registry.MIN_FREE);
+        fileSystems.tryWrite(dataDirectory, (int) Registry.MIN_FREE_BYTES);
         node.close();
         node.open();
-        opened = new PinnedDirectory(data);
+        openedDirectory = new PinnedDirectory(dataDirectory);
         needsReopening = false;
-        LOGGER.info("The store in {} is open again", data);
+        LOGGER.info("The store in {} is open again", dataDirectory);
       } catch (IOException e) {
-        LOGGER.debug("The store in {} cannot be opened yet", data, e);
+        LOGGER.debug("The store in {} cannot be opened yet", dataDirectory, e);
       }
     }
     return INTERVAL;

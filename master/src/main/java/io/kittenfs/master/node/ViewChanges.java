@@ -23,12 +23,12 @@ public final class ViewChanges {
    * The version that last changed each member, by index. The next fields hold such versions for
    * groups (by id), slots, and tokens with rules.
    */
-  private final Map<Integer, Long> members = new HashMap<>();
+  private final Map<Integer, Long> changeVersionByMember = new HashMap<>();
 
-  private final Map<Integer, Long> groups = new HashMap<>();
-  private final long[] slots = new long[SlotTable.SLOTS];
+  private final Map<Integer, Long> changeVersionByGroup = new HashMap<>();
+  private final long[] changeVersionBySlot = new long[SlotTable.SLOTS];
   private long tokensChangedInVersion;
-  private ClusterView last = ClusterView.EMPTY;
+  private ClusterView lastView = ClusterView.EMPTY;
 
   /**
    * The lowest version from which changes are known. Workers with an earlier one get the whole
@@ -42,80 +42,83 @@ public final class ViewChanges {
    * @param view the view; null when the worker is up to date
    * @param since the worker's version, when {@code view} has only the changes since then; else null
    */
-  public record News(ClusterView view, Long since) {}
+  public record ViewUpdate(ClusterView view, Long since) {}
 
   /**
    * Returns the parts of the view that a worker does not have yet. Each view is recorded here
    * before it is sent, so the changes since any version that a worker may have are known.
    *
-   * @param heard the version of the view that the worker has received from this master; empty when
-   *     it has none
-   * @param now the current view
+   * @param acknowledgedView the version of the view that the worker has received from this master;
+   *     empty when it has none
+   * @param currentView the current view
    */
-  public synchronized News changesFor(Optional<Heartbeat.AcknowledgedView> heard, ClusterView now) {
-    if (now.version() > last.version()) {
-      recordChanges(now);
+  public synchronized ViewUpdate changesFor(
+      Optional<Heartbeat.AcknowledgedView> acknowledgedView, ClusterView currentView) {
+    if (currentView.version() > lastView.version()) {
+      recordChanges(currentView);
     }
-    long version = heard.map(Heartbeat.AcknowledgedView::version).orElse(-1L);
-    if (version == last.version()) {
-      return new News(null, null);
+    long version = acknowledgedView.map(Heartbeat.AcknowledgedView::version).orElse(-1L);
+    if (version == lastView.version()) {
+      return new ViewUpdate(null, null);
     }
-    boolean takesChanges = heard.filter(Heartbeat.AcknowledgedView::takesChanges).isPresent();
-    if (!takesChanges || version < oldestKnownVersion || version > last.version()) {
-      return new News(last, null);
+    boolean takesChanges =
+        acknowledgedView.filter(Heartbeat.AcknowledgedView::takesChanges).isPresent();
+    if (!takesChanges || version < oldestKnownVersion || version > lastView.version()) {
+      return new ViewUpdate(lastView, null);
     }
     ClusterView changes =
         filteredView(
-            last,
-            index -> members.get(index) > version,
-            id -> groups.get(id) > version,
-            slot -> slots[slot] > version,
+            lastView,
+            index -> changeVersionByMember.get(index) > version,
+            id -> changeVersionByGroup.get(id) > version,
+            slot -> changeVersionBySlot[slot] > version,
             tokensChangedInVersion > version);
-    return new News(changes, version);
+    return new ViewUpdate(changes, version);
   }
 
-  private void recordChanges(ClusterView now) {
-    Set<Member> membersBefore = new HashSet<>(last.members());
-    Set<Group> groupsBefore = new HashSet<>(last.groups());
-    long version = now.version();
-    now.members().stream()
+  private void recordChanges(ClusterView currentView) {
+    Set<Member> membersBefore = new HashSet<>(lastView.members());
+    Set<Group> groupsBefore = new HashSet<>(lastView.groups());
+    long version = currentView.version();
+    currentView.members().stream()
         .filter(member -> !membersBefore.contains(member))
-        .forEach(member -> members.put(member.index(), version));
-    now.groups().stream()
+        .forEach(member -> changeVersionByMember.put(member.index(), version));
+    currentView.groups().stream()
         .filter(group -> !groupsBefore.contains(group))
-        .forEach(group -> groups.put(group.id(), version));
+        .forEach(group -> changeVersionByGroup.put(group.id(), version));
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
-      if (now.slots().epoch(slot) != last.slots().epoch(slot)
-          || now.slots().group(slot) != last.slots().group(slot)) {
-        slots[slot] = version;
+      if (currentView.slots().epoch(slot) != lastView.slots().epoch(slot)
+          || currentView.slots().group(slot) != lastView.slots().group(slot)) {
+        changeVersionBySlot[slot] = version;
       }
     }
-    if (!now.tokens().equals(last.tokens()) || !now.settings().equals(last.settings())) {
+    if (!currentView.tokens().equals(lastView.tokens())
+        || !currentView.settings().equals(lastView.settings())) {
       tokensChangedInVersion = version;
     }
     ClusterView changes =
         filteredView(
-            now,
-            index -> members.get(index) == version,
-            id -> groups.get(id) == version,
-            slot -> slots[slot] == version,
+            currentView,
+            index -> changeVersionByMember.get(index) == version,
+            id -> changeVersionByGroup.get(id) == version,
+            slot -> changeVersionBySlot[slot] == version,
             tokensChangedInVersion == version);
-    if (!last.with(changes).equals(now)) {
+    if (!lastView.with(changes).equals(currentView)) {
       // Something was removed, for example by a clear, which a list of changes cannot express.
       oldestKnownVersion = version;
     }
-    last = now;
+    lastView = currentView;
   }
 
   private static ClusterView filteredView(
       ClusterView view,
-      IntPredicate members,
-      IntPredicate groups,
-      IntPredicate slots,
+      IntPredicate includesMember,
+      IntPredicate includesGroup,
+      IntPredicate includesSlot,
       boolean withTokens) {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
-      if (slots.test(slot)) {
+      if (includesSlot.test(slot)) {
         table.set(slot, view.slots().group(slot), view.slots().epoch(slot));
       }
     }
@@ -123,9 +126,9 @@ public final class ViewChanges {
         view.cluster(),
         view.version(),
         view.nextIndex(),
-        view.members().stream().filter(member -> members.test(member.index())).toList(),
+        view.members().stream().filter(member -> includesMember.test(member.index())).toList(),
         table.build(),
-        view.groups().stream().filter(group -> groups.test(group.id())).toList(),
+        view.groups().stream().filter(group -> includesGroup.test(group.id())).toList(),
         view.replicas(),
         withTokens ? view.tokens() : List.of(),
         view.masters(),

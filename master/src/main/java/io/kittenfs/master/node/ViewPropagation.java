@@ -51,7 +51,7 @@ public final class ViewPropagation {
    */
   @CanIgnoreReturnValue
   public <R> R change(MasterNode node, RegistryCommand<R> command) {
-    record Changed<T>(T answer, ClusterFacts facts) {}
+    record ChangeResult<T>(T answer, ClusterFacts facts) {}
     awaitNewestState(node);
     if (node.commonFormat() < Releases.FORMAT) {
       RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
@@ -61,9 +61,10 @@ public final class ViewPropagation {
     }
     MasterPeers standbys = node.withStore(MasterStore::election).peers();
     List<Credential> before = node.tokens();
-    Changed<R> changed =
-        node.withStore(store -> new Changed<>(store.registry().change(command), store.facts()));
-    AccountLog.changed(before, changed.facts().snapshot().view().tokens());
+    ChangeResult<R> changed =
+        node.withStore(
+            store -> new ChangeResult<>(store.registry().change(command), store.facts()));
+    AccountLog.logTokenChanges(before, changed.facts().snapshot().view().tokens());
     await(changed.facts(), standbys);
     return changed.answer();
   }
@@ -85,7 +86,7 @@ public final class ViewPropagation {
       }
     }
     while (scheduler.nanoTime() - end < 0
-        && standbys.live().stream()
+        && standbys.livePeers().stream()
             .anyMatch(peer -> peer.report().decided() < now.lastDecisionVersion())) {
       standbys.askNow();
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
@@ -100,7 +101,7 @@ public final class ViewPropagation {
   private void awaitNewestState(MasterNode node) {
     long end = scheduler.nanoTime() + MasterTimes.DEFAULT.grace().toNanos();
     while (scheduler.nanoTime() - end < 0
-        && node.withStore(store -> store.freshness().mayLearnMore())) {
+        && node.withStore(store -> store.freshness().mayReceiveNewerState())) {
       scheduler.sleepUninterruptibly(POLL_INTERVAL);
     }
     node.withStore(store -> store.freshness().whyOutdated())
@@ -114,8 +115,8 @@ public final class ViewPropagation {
    * Whether a worker answers before the deadline and still has an older view, so that waiting for
    * it is useful.
    */
-  private boolean mayCatchUp(Member worker, ClusterFacts facts, long end) {
-    Duration left = Duration.ofNanos(end - scheduler.nanoTime());
+  private boolean mayCatchUp(Member worker, ClusterFacts facts, long deadlineNanos) {
+    Duration left = Duration.ofNanos(deadlineNanos - scheduler.nanoTime());
     try {
       return left.toMillis() > 0
           && client

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  */
 record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
   /** The oldest event of a queue in a group. */
-  record Head(int group, EventQueue queue, long sequence) {}
+  record OldestEvent(int group, EventQueue queue, long sequence) {}
 
   /**
    * The result of asking all groups for their waiting events: the oldest event of each queue in
@@ -32,8 +32,8 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
    * @param isComplete whether the survey covers all slots, and every group has received the current
    *     event rules
    */
-  record Survey(List<Head> heads, long waiting, boolean isComplete) {
-    static final Survey NONE = new Survey(List.of(), 0, false);
+  record WaitingEventsSurvey(List<OldestEvent> heads, long waiting, boolean isComplete) {
+    static final WaitingEventsSurvey NONE = new WaitingEventsSurvey(List.of(), 0, false);
 
     /** Whether the survey is complete and found no waiting event. */
     boolean isEmpty() {
@@ -44,22 +44,22 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
      * Returns a copy that is marked as incomplete, for use after a change that this survey does not
      * reflect.
      */
-    Survey outdated() {
-      return new Survey(heads, waiting, false);
+    WaitingEventsSurvey outdated() {
+      return new WaitingEventsSurvey(heads, waiting, false);
     }
 
-    Survey without(Predicate<EventQueue> queues) {
-      return new Survey(
+    WaitingEventsSurvey without(Predicate<EventQueue> queues) {
+      return new WaitingEventsSurvey(
           heads.stream().filter(head -> !queues.test(head.queue())).toList(), waiting, isComplete);
     }
   }
 
   /**
    * Asks each group for its waiting events. The survey is incomplete if a group does not answer, or
-   * if its rules are older than {@code writeVersion}.
+   * if its rules are older than {@code minRulesVersion}.
    */
-  Survey survey(long writeVersion) {
-    List<Head> heads = new ArrayList<>();
+  WaitingEventsSurvey surveyWaitingEvents(long minRulesVersion) {
+    List<OldestEvent> heads = new ArrayList<>();
     long waiting = 0;
     int slots = 0;
     for (int group : feeds.groups()) {
@@ -71,23 +71,24 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
       }
       for (EventPage.Entry event : page.events()) {
         heads.add(
-            new Head(group, EventQueue.of(event.name()), EventQueue.sequenceOf(event.name())));
+            new OldestEvent(
+                group, EventQueue.of(event.name()), EventQueue.sequenceOf(event.name())));
       }
       waiting += page.waiting();
-      slots += page.writeVersion() >= writeVersion ? page.slots() : 0;
+      slots += page.writeVersion() >= minRulesVersion ? page.slots() : 0;
     }
     if (slots != SlotTable.SLOTS) {
       feeds.refresh();
     }
-    return new Survey(heads, waiting, slots == SlotTable.SLOTS);
+    return new WaitingEventsSurvey(heads, waiting, slots == SlotTable.SLOTS);
   }
 
   /** The queue with the oldest event, if too many wait. */
-  Optional<EventQueue> queueToTrim(Survey survey) {
+  Optional<EventQueue> queueToTrim(WaitingEventsSurvey survey) {
     return survey.heads().stream()
         .filter(any -> survey.waiting() > limit)
-        .min(Comparator.comparingLong(Head::sequence))
-        .map(Head::queue);
+        .min(Comparator.comparingLong(OldestEvent::sequence))
+        .map(OldestEvent::queue);
   }
 
   /**
@@ -96,15 +97,16 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
    * instead of many small ones.
    */
   void trim(EventQueue queue) {
-    Survey survey = survey(0);
+    WaitingEventsSurvey survey = surveyWaitingEvents(0);
     if (queueToTrim(survey).equals(Optional.of(queue))) {
-      List<Head> parts = survey.heads().stream().filter(it -> it.queue().equals(queue)).toList();
+      List<OldestEvent> parts =
+          survey.heads().stream().filter(it -> it.queue().equals(queue)).toList();
       long excess = survey.waiting() - limit / 10 * 9;
       parts.forEach(part -> trim(part, LongMath.divide(excess, parts.size(), RoundingMode.UP)));
     }
   }
 
-  private void trim(Head head, long count) {
+  private void trim(OldestEvent head, long count) {
     List<String> done = List.of();
     for (long left = count; ; left -= done.size()) {
       int wanted = (int) Math.min(EventRequest.MAX_EVENTS, Math.max(1, left));
@@ -123,9 +125,9 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
   /**
    * Drops the events of a queue in a group while a condition holds. Returns their number.
    *
-   * @param goesOn asked before each page
+   * @param shouldContinue asked before each page
    */
-  long drop(Head head, BooleanSupplier goesOn) {
+  long drop(OldestEvent head, BooleanSupplier shouldContinue) {
     long dropped = 0;
     List<String> done = List.of();
     do {
@@ -134,7 +136,7 @@ record Backlog(GroupFeeds feeds, EventNotes notes, long limit) {
       dropped += done.size();
       done =
           feeds.events(head.group(), request).events().stream().map(EventPage.Entry::name).toList();
-    } while (!done.isEmpty() && goesOn.getAsBoolean());
+    } while (!done.isEmpty() && shouldContinue.getAsBoolean());
     return dropped;
   }
 }

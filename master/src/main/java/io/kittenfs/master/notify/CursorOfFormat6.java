@@ -46,7 +46,7 @@ final class CursorOfFormat6 implements EventSource {
   private String cursor;
 
   private boolean isUnsaved;
-  private long saveAt;
+  private long nextSaveNanos;
   private volatile boolean hasEnded;
 
   /** Whether all changes after {@link #cursor} are in the queues of the stores. */
@@ -69,7 +69,7 @@ final class CursorOfFormat6 implements EventSource {
     this.rules = rules;
     this.storesQueueEvents = storesQueueEvents;
     this.scheduler = scheduler;
-    this.saveAt = scheduler.nanoTime();
+    this.nextSaveNanos = scheduler.nanoTime();
   }
 
   boolean hasEnded() {
@@ -105,10 +105,11 @@ final class CursorOfFormat6 implements EventSource {
   private boolean readPage() {
     if (cursor == null) {
       cursor = notes.cursor(queue).orElse("");
-    } else if (pendingEvents.isEmpty() && (isUnsaved || scheduler.nanoTime() - saveAt >= 0)) {
+    } else if (pendingEvents.isEmpty()
+        && (isUnsaved || scheduler.nanoTime() - nextSaveNanos >= 0)) {
       notes.saveCursor(queue, cursor);
       isUnsaved = false;
-      saveAt = scheduler.nanoTime() + IDLE_SAVE_INTERVAL.toNanos();
+      nextSaveNanos = scheduler.nanoTime() + IDLE_SAVE_INTERVAL.toNanos();
     }
     boolean isLast = storesQueueEvents.getAsBoolean();
     FeedReader.Page page;
@@ -142,7 +143,7 @@ final class CursorOfFormat6 implements EventSource {
   }
 
   /** Drops all its events, and returns their number. */
-  long drop() {
+  long dropAllEvents() {
     long count = 0;
     for (List<S3Event> page = read(); !page.isEmpty(); page = read()) {
       count += page.size();

@@ -44,9 +44,9 @@ final class EventNotes {
    */
   private static final String LOST_SUFFIX = ".lost";
 
-  private static final Pattern NAME =
+  private static final Pattern NOTE_KEY_PATTERN =
       Pattern.compile(
-          Pattern.quote(InternalKeys.EVENT_NOTES)
+          Pattern.quote(InternalKeys.WEBHOOK_NOTES_PREFIX)
               + "([^/]+)/("
               + EventRule.TARGET_NAME_PATTERN
               + ")(\\.lost)?");
@@ -61,7 +61,8 @@ final class EventNotes {
   }
 
   private static Key keyOf(EventQueue queue, String suffix) {
-    return Key.of(InternalKeys.EVENT_NOTES + queue.bucket() + "/" + queue.target() + suffix);
+    return Key.of(
+        InternalKeys.WEBHOOK_NOTES_PREFIX + queue.bucket() + "/" + queue.target() + suffix);
   }
 
   /** Reads all losses anew, and returns the queues that have a cursor. */
@@ -72,9 +73,11 @@ final class EventNotes {
           Map<EventQueue, LostEvents> found = new HashMap<>();
           KeyListing all =
               keys.list(
-                  ListScope.of(InternalKeys.EVENT_NOTES), Optional.empty(), Integer.MAX_VALUE);
+                  ListScope.of(InternalKeys.WEBHOOK_NOTES_PREFIX),
+                  Optional.empty(),
+                  Integer.MAX_VALUE);
           for (Optional<ListedKey> next = all.next(); next.isPresent(); next = all.next()) {
-            Matcher name = NAME.matcher(next.get().key().text());
+            Matcher name = NOTE_KEY_PATTERN.matcher(next.get().key().text());
             if (name.matches()) {
               EventQueue queue = new EventQueue(name.group(2), name.group(1));
               if (name.group(3) == null) {
@@ -98,10 +101,10 @@ final class EventNotes {
     return Collections.unmodifiableMap(losses);
   }
 
-  void addLoss(EventQueue queue, LostEvents more) {
+  void addLoss(EventQueue queue, LostEvents newLoss) {
     changeLock.run(
         () -> {
-          LostEvents all = storedLoss(queue).map(more::and).orElse(more);
+          LostEvents all = storedLoss(queue).map(newLoss::plus).orElse(newLoss);
           put(keyOf(queue, LOST_SUFFIX), WireJson.write(all));
           losses.put(queue, all);
         });

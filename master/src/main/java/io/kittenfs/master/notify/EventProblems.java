@@ -24,7 +24,7 @@ final class EventProblems {
     return new FoundProblem(type, queue.target(), text, remedy).ofBucket(queue.bucket());
   }
 
-  private static String waiting(EventQueue queue) {
+  private static String waitingEventsSentence(EventQueue queue) {
     return "The events of the bucket %s wait for the webhook %s"
         .formatted(queue.bucket(), queue.target());
   }
@@ -40,7 +40,7 @@ final class EventProblems {
         queue,
         "%s, which did not take kv:%s from %s: %s"
             .formatted(
-                waiting(queue),
+                waitingEventsSentence(queue),
                 LogText.onlyVisibleAscii(change.key()),
                 change.happenedAt().truncatedTo(ChronoUnit.SECONDS),
                 CharMatcher.javaIsoControl().replaceFrom(why, '?')),
@@ -100,9 +100,9 @@ final class EventProblems {
    * The error message for an attempt to remove an event rule while events from version 1.2.0 still
    * wait. Those events are selected from the feed by that rule.
    */
-  static String ruleIsNeeded(EventQueue queue) {
+  static String ruleStillNeededMessage(EventQueue queue) {
     return "%s. Some are from before the upgrade, and need their rule. Let the receiver take them, or run %s. The rule was not changed."
-        .formatted(waiting(queue), dropCommand(queue, ""));
+        .formatted(waitingEventsSentence(queue), dropCommand(queue, ""));
   }
 
   static FoundProblem certificateEnds(String webhook, CertificateEnd end) {

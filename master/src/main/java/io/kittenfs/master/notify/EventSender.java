@@ -38,8 +38,8 @@ final class EventSender implements Closeable {
    */
   private static final int FAILURES_UNTIL_STUCK = 3;
 
-  private final String target;
-  private final Supplier<Webhook> connect;
+  private final String webhookName;
+  private final Supplier<Webhook> webhookFactory;
   private final Consumer<String> skipped;
   private final Scheduler scheduler;
   private final TaskQueue queue;
@@ -75,13 +75,16 @@ final class EventSender implements Closeable {
    *     rejected it permanently
    */
   EventSender(
-      String target, Supplier<Webhook> connect, Consumer<String> skipped, Scheduler scheduler) {
-    this.target = target;
-    this.connect = connect;
+      String webhookName,
+      Supplier<Webhook> webhookFactory,
+      Consumer<String> skipped,
+      Scheduler scheduler) {
+    this.webhookName = webhookName;
+    this.webhookFactory = webhookFactory;
     this.skipped = skipped;
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "events");
-    this.job = queue.job(BACKOFF.longest(), this::run);
+    this.job = queue.newJob(BACKOFF.longest(), this::run);
     job.start(Job.UNTIL_WOKEN);
   }
 
@@ -89,12 +92,13 @@ final class EventSender implements Closeable {
    * Schedules the sending of a source's events. If the source is backing off after a failure, they
    * are sent when the pause is over.
    *
-   * @param id tells the sources of a bucket apart
+   * @param sourceId tells the sources of a bucket apart
    */
-  void wake(String bucket, int id, EventSource source) {
+  void wake(String bucket, int sourceId, EventSource source) {
     synchronized (lanes) {
       lanes.computeIfAbsent(
-                  new LaneId(bucket, id), any -> new Lane(bucket, source, scheduler.nanoTime()))
+                  new LaneId(bucket, sourceId),
+                  any -> new Lane(bucket, source, scheduler.nanoTime()))
               .isWoken =
           true;
     }
@@ -105,9 +109,9 @@ final class EventSender implements Closeable {
    * Stops sending the events that were already read for the matching buckets, and forgets the
    * failures of those buckets.
    */
-  void cancel(Predicate<String> buckets) {
+  void cancel(Predicate<String> matchesBucket) {
     synchronized (lanes) {
-      lanes.values().forEach(lane -> lane.isCancelled = buckets.test(lane.bucket));
+      lanes.values().forEach(lane -> lane.isCancelled = matchesBucket.test(lane.bucket));
       lanes.values().removeIf(lane -> lane.isCancelled);
     }
   }
@@ -131,8 +135,11 @@ final class EventSender implements Closeable {
   List<FoundProblem> endingCertificates(Instant now) {
     return receiver.stream()
         .flatMap(it -> it.certificates().stream())
-        .flatMap(it -> CertificateEnd.ifSoon(CertificateEnd.Place.CHAIN, it, now).stream())
-        .map(end -> EventProblems.certificateEnds(target, end))
+        .flatMap(
+            it ->
+                CertificateEnd.ifExpiringSoon(CertificateEnd.CertificateLocation.CHAIN, it, now)
+                    .stream())
+        .map(end -> EventProblems.certificateEnds(webhookName, end))
         .toList();
   }
 
@@ -186,7 +193,7 @@ final class EventSender implements Closeable {
    * false if it must be sent again.
    */
   private boolean send(Lane lane, S3Event event) {
-    receiver = receiver.or(() -> Optional.of(connect.get()));
+    receiver = receiver.or(() -> Optional.of(webhookFactory.get()));
     long start = scheduler.nanoTime();
     Optional<Webhook.Rejection> rejection = receiver.orElseThrow().post(event.forWebhook());
     if (rejection.filter(it -> !it.isFinal()).isPresent()) {
@@ -203,13 +210,14 @@ final class EventSender implements Closeable {
         it ->
             skipped.accept(
                 "The webhook %s did not take kv:%s: %s"
-                    .formatted(target, LogText.onlyVisibleAscii(event.change().key()), it.why())));
+                    .formatted(
+                        webhookName, LogText.onlyVisibleAscii(event.change().key()), it.why())));
     succeeded(lane);
     return true;
   }
 
   private EventQueue queueOf(Lane lane) {
-    return new EventQueue(target, lane.bucket);
+    return new EventQueue(webhookName, lane.bucket);
   }
 
   private static void succeeded(Lane lane) {
@@ -220,7 +228,7 @@ final class EventSender implements Closeable {
 
   private void failed(Lane lane, FoundProblem problem, Duration retryAfter) {
     long now = scheduler.nanoTime();
-    lane.pause = BACKOFF.after(lane.pause);
+    lane.pause = BACKOFF.pauseAfter(lane.pause);
     if (++lane.failures >= FAILURES_UNTIL_STUCK || retryAfter.compareTo(BACKOFF.longest()) > 0) {
       lane.problem = Optional.of(problem);
     }

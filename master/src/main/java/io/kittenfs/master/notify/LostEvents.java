@@ -23,7 +23,7 @@ record LostEvents(long count, Instant first, Instant last, boolean hasUnknown) {
     return new LostEvents(times.size(), Collections.min(times), Collections.max(times), false);
   }
 
-  LostEvents and(LostEvents other) {
+  LostEvents plus(LostEvents other) {
     return new LostEvents(
         count + other.count,
         Ordering.<Instant>natural().nullsLast().min(first, other.first),

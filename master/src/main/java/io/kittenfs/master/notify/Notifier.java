@@ -55,7 +55,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The longest time that one request spends on dropping events. */
-  private static final Duration DROP_TIME = Duration.ofSeconds(3);
+  private static final Duration MAX_DROP_TIME_PER_REQUEST = Duration.ofSeconds(3);
 
   /**
    * The source id of a bucket's feed cursor from version 1.2.0. The other sources of a bucket are
@@ -80,7 +80,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private final AtomicBoolean isTrimming = new AtomicBoolean();
   private volatile boolean hasLoaded;
   private volatile boolean isSurveyDue = true;
-  private volatile Backlog.Survey lastSurvey = Backlog.Survey.NONE;
+  private volatile Backlog.WaitingEventsSurvey lastSurvey = Backlog.WaitingEventsSurvey.NONE;
 
   /**
    * @param webhooks for each webhook, by name, a supplier that opens the connection to it
@@ -114,7 +114,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
             senders.put(target, new EventSender(target, connect, skipped, scheduler)));
     this.queue = new TaskQueue(scheduler, "events");
     polls.add(this);
-    queue.job(INTERVAL, this::supervise).start();
+    queue.newJob(INTERVAL, this::supervise).start();
   }
 
   private ClusterSettings rules() {
@@ -138,7 +138,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private Duration supervise() {
     if (!node.isActing()) {
       hasLoaded = false;
-      lastSurvey = Backlog.Survey.NONE;
+      lastSurvey = Backlog.WaitingEventsSurvey.NONE;
       cursors.clear();
       senders.values().forEach(sender -> sender.cancel(any -> true));
     } else if (isWaiting()) {
@@ -163,7 +163,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   @Override
   public boolean isWaiting() {
     return node.isActing()
-        && rules().storeVersion(true) > 0
+        && rules().writeRulesVersionForStores(true) > 0
         && (rules().haveEvents()
             || !hasLoaded
             || !cursors.isEmpty()
@@ -194,19 +194,24 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     }
   }
 
-  private CursorOfFormat6 newCursor(EventQueue pair) {
+  private CursorOfFormat6 newCursor(EventQueue eventQueue) {
     return new CursorOfFormat6(
-        pair, notes, feeds, () -> rulesOf(rules(), pair), () -> lastSurvey.isComplete(), scheduler);
+        eventQueue,
+        notes,
+        feeds,
+        () -> rulesOf(rules(), eventQueue),
+        () -> lastSurvey.isComplete(),
+        scheduler);
   }
 
-  private static List<EventRule> rulesOf(ClusterSettings settings, EventQueue pair) {
-    return settings.ofBucket(pair.bucket()).events().stream()
-        .filter(rule -> rule.target().equals(pair.target()))
+  private static List<EventRule> rulesOf(ClusterSettings settings, EventQueue eventQueue) {
+    return settings.ofBucket(eventQueue.bucket()).events().stream()
+        .filter(rule -> rule.target().equals(eventQueue.target()))
         .toList();
   }
 
   private void survey() {
-    lastSurvey = backlog.survey(rules().storeVersion(true));
+    lastSurvey = backlog.surveyWaitingEvents(rules().writeRulesVersionForStores(true));
     if (lastSurvey.isComplete()) {
       load();
     }
@@ -214,18 +219,18 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     backlog
         .queueToTrim(lastSurvey)
         .filter(any -> !isTrimming.getAndSet(true))
-        .ifPresent(this::trim);
+        .ifPresent(this::dropOldestEvents);
   }
 
   /**
    * Drops the oldest events of a queue. This runs between the sender's pages, because otherwise an
    * event that the receiver has just accepted could be reported as lost.
    */
-  private void trim(EventQueue pair) {
+  private void dropOldestEvents(EventQueue eventQueue) {
     Runnable task =
         () -> {
           try {
-            backlog.trim(pair);
+            backlog.trim(eventQueue);
           } catch (KittenException e) {
             LOGGER.debug("The oldest events could not be dropped", e);
           } finally {
@@ -233,7 +238,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
             isSurveyDue = true;
           }
         };
-    Optional.ofNullable(senders.get(pair.target()))
+    Optional.ofNullable(senders.get(eventQueue.target()))
         .ifPresentOrElse(sender -> sender.runBetweenPages(task), task);
   }
 
@@ -241,17 +246,17 @@ public final class Notifier implements Closeable, HintPolls.Listener {
    * Starts the delivery of a queue's events in one group. While the queue still has a feed cursor
    * from version 1.2.0, only schedules a survey, so that the older events are delivered first.
    */
-  private void wake(EventQueue pair, int group) {
-    if (cursors.containsKey(pair)) {
+  private void wake(EventQueue eventQueue, int group) {
+    if (cursors.containsKey(eventQueue)) {
       isSurveyDue = true;
     } else {
-      wake(pair, group, new QueueInGroup(feeds, group, pair));
+      wake(eventQueue, group, new QueueInGroup(feeds, group, eventQueue));
     }
   }
 
-  private void wake(EventQueue pair, int id, EventSource source) {
-    Optional.ofNullable(senders.get(pair.target()))
-        .ifPresent(sender -> sender.wake(pair.bucket(), id, source));
+  private void wake(EventQueue eventQueue, int sourceId, EventSource source) {
+    Optional.ofNullable(senders.get(eventQueue.target()))
+        .ifPresent(sender -> sender.wake(eventQueue.bucket(), sourceId, source));
   }
 
   /** Wakes the senders at once for changes of keys. The next survey finds all other events. */
@@ -284,10 +289,10 @@ public final class Notifier implements Closeable, HintPolls.Listener {
    * Changes settings that may include rules for events. Refuses a new rule whose events this master
    * could not send, and the removal of a rule that events of version 1.2.0 still need.
    *
-   * @param change submits {@code command} to the registry, and returns its result
+   * @param submitCommand submits {@code command} to the registry, and returns its result
    */
   @CanIgnoreReturnValue
-  public <T> T change(RegistryCommand<T> command, Supplier<T> change) {
+  public <T> T checkAndApplySettingsChange(RegistryCommand<T> command, Supplier<T> submitCommand) {
     RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
     ClusterSettings before = now.view().settings();
     ClusterSettings after = command.applyTo(now).state().view().settings();
@@ -306,56 +311,60 @@ public final class Notifier implements Closeable, HintPolls.Listener {
       node.requireFormat7();
     }
     try {
-      return change.get();
+      return submitCommand.get();
     } finally {
       // A rule may be removed again before the next step sees it.
       surveyLock.run(() -> lastSurvey = lastSurvey.outdated());
     }
   }
 
-  private void requireNoOldEvents(EventQueue pair) {
+  private void requireNoOldEvents(EventQueue eventQueue) {
     surveyLock.run(this::load);
-    if (cursors.containsKey(pair)
-        && notes.cursor(pair).isPresent()
-        && !newCursor(pair).read().isEmpty()) {
-      throw new KittenException(ErrorCode.CONFLICT, EventProblems.ruleIsNeeded(pair));
+    if (cursors.containsKey(eventQueue)
+        && notes.cursor(eventQueue).isPresent()
+        && !newCursor(eventQueue).read().isEmpty()) {
+      throw new KittenException(
+          ErrorCode.CONFLICT, EventProblems.ruleStillNeededMessage(eventQueue));
     }
   }
 
   /**
    * Ends the notices of lost events for a bucket, and drops the events that wait.
    *
-   * @param target the name of a webhook; empty for all
-   * @param isOnlyNotice whether the events stay
+   * @param webhookName the name of a webhook; empty for all
+   * @param keepsEvents whether the events stay
    */
-  public DroppedEvents drop(String bucket, Optional<String> target, boolean isOnlyNotice) {
+  public DroppedEvents dropEventsAndLossNotices(
+      String bucket, Optional<String> webhookName, boolean keepsEvents) {
     if (!node.isActing()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "No master acts now. Nothing was changed; try again.");
     }
     node.requireFormat7();
     Predicate<EventQueue> isMeant =
-        pair -> pair.bucket().equals(bucket) && target.map(pair.target()::equals).orElse(true);
+        pair -> pair.bucket().equals(bucket) && webhookName.map(pair.target()::equals).orElse(true);
     return surveyLock.call(
         () -> {
           load();
-          long end = scheduler.nanoTime() + DROP_TIME.toNanos();
+          long end = scheduler.nanoTime() + MAX_DROP_TIME_PER_REQUEST.toNanos();
           BooleanSupplier hasTime = () -> scheduler.nanoTime() - end < 0;
-          long events = isOnlyNotice ? 0 : dropWaiting(isMeant, hasTime);
+          long events = keepsEvents ? 0 : dropWaitingEvents(isMeant, hasTime);
           List<EventQueue> noticed = notes.losses().keySet().stream().filter(isMeant).toList();
           noticed.forEach(notes::removeLoss);
-          if (events == 0 && noticed.isEmpty() && !target.map(senders::containsKey).orElse(true)) {
+          if (events == 0
+              && noticed.isEmpty()
+              && !webhookName.map(senders::containsKey).orElse(true)) {
             throw new KittenException(
                 ErrorCode.NOT_FOUND,
                 "There is no webhook %s, and no events wait for it."
-                    .formatted(target.orElseThrow()));
+                    .formatted(webhookName.orElseThrow()));
           }
           return new DroppedEvents(events, noticed.size(), !hasTime.getAsBoolean() && events > 0);
         });
   }
 
-  private long dropWaiting(Predicate<EventQueue> isMeant, BooleanSupplier hasTime) {
-    Backlog.Survey survey = backlog.survey(0);
+  private long dropWaitingEvents(Predicate<EventQueue> queueFilter, BooleanSupplier hasTime) {
+    Backlog.WaitingEventsSurvey survey = backlog.surveyWaitingEvents(0);
     if (!survey.isComplete()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
@@ -363,21 +372,21 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     }
     try {
       long old = 0;
-      for (EventQueue pair : Maps.filterKeys(cursors, isMeant::test).keySet()) {
+      for (EventQueue pair : Maps.filterKeys(cursors, queueFilter::test).keySet()) {
         // A new cursor object is used, because the sender's thread may be using the one in the
         // map.
-        old += notes.cursor(pair).isPresent() ? newCursor(pair).drop() : 0;
+        old += notes.cursor(pair).isPresent() ? newCursor(pair).dropAllEvents() : 0;
         cursors.remove(pair).end();
       }
       return old
           + survey.heads().stream()
-              .filter(head -> isMeant.test(head.queue()))
+              .filter(head -> queueFilter.test(head.queue()))
               .mapToLong(head -> backlog.drop(head, hasTime))
               .sum();
     } finally {
       senders.forEach(
-          (name, sender) -> sender.cancel(other -> isMeant.test(new EventQueue(name, other))));
-      lastSurvey = lastSurvey.without(isMeant).outdated();
+          (name, sender) -> sender.cancel(other -> queueFilter.test(new EventQueue(name, other))));
+      lastSurvey = lastSurvey.without(queueFilter).outdated();
     }
   }
 

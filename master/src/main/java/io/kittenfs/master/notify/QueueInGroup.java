@@ -19,7 +19,7 @@ final class QueueInGroup implements EventSource {
   private final int group;
   private final EventQueue queue;
   private List<EventPage.Entry> page = List.of();
-  private List<String> done = List.of();
+  private List<String> finishedEventNames = List.of();
 
   QueueInGroup(GroupFeeds feeds, int group, EventQueue queue) {
     this.feeds = feeds;
@@ -34,13 +34,16 @@ final class QueueInGroup implements EventSource {
       // slots.
       return List.of();
     }
-    page = feeds.events(group, new EventRequest(done, queue.prefix(), PAGE_EVENTS, true)).events();
-    done = List.of();
+    page =
+        feeds
+            .events(group, new EventRequest(finishedEventNames, queue.prefix(), PAGE_EVENTS, true))
+            .events();
+    finishedEventNames = List.of();
     return page.stream().map(entry -> new S3Event(entry.type(), entry.change())).toList();
   }
 
   @Override
   public void markDone(int count) {
-    done = page.stream().limit(count).map(EventPage.Entry::name).toList();
+    finishedEventNames = page.stream().limit(count).map(EventPage.Entry::name).toList();
   }
 }

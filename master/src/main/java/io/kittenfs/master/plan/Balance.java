@@ -25,29 +25,29 @@ final class Balance {
    * The factor by which the gain of a move must exceed its cost. It keeps rounding errors from
    * moving slots back and forth.
    */
-  private static final double MIN_GAIN = 1 + 1e-9;
+  private static final double MIN_GAIN_FACTOR = 1 + 1e-9;
 
   /** Stands for the id of a group that does not exist yet. */
   private static final int NEW_GROUP_ID = Integer.MAX_VALUE;
 
   private final Layout layout;
-  private final List<Integer> candidates;
+  private final List<Integer> candidateWorkers;
   private final Map<Integer, Disk> disks = new TreeMap<>();
-  private final List<Share> shares = new ArrayList<>();
+  private final List<GroupSlots> groupSlots = new ArrayList<>();
   private final int[] originalOwners = new int[SlotTable.SLOTS];
-  private final Share[] owners = new Share[SlotTable.SLOTS];
-  private final double[] bytes = new double[SlotTable.SLOTS];
+  private final GroupSlots[] owners = new GroupSlots[SlotTable.SLOTS];
+  private final double[] bytesBySlot = new double[SlotTable.SLOTS];
   private final double growthPerSlot;
 
   private static final class Disk {
-    final Layout.Disk given;
+    final Layout.Disk layoutDisk;
     final double capacity;
     double load;
     double incoming;
 
-    Disk(Layout.Disk given, double leastCapacity) {
-      this.given = given;
-      this.capacity = Math.max(given.capacity(), leastCapacity);
+    Disk(Layout.Disk layoutDisk, double leastCapacity) {
+      this.layoutDisk = layoutDisk;
+      this.capacity = Math.max(layoutDisk.capacity(), leastCapacity);
     }
 
     double fill() {
@@ -63,7 +63,7 @@ final class Balance {
     }
 
     boolean takes(double more) {
-      return incoming + more < given.room();
+      return incoming + more < layoutDisk.room();
     }
   }
 
@@ -71,20 +71,20 @@ final class Balance {
    * A group with its slots, sorted by size. Among slots of equal size, those that move anyway come
    * last, and so are tried first.
    */
-  private final class Share {
+  private final class GroupSlots {
     final int group;
     final List<Integer> workers;
     final List<Disk> members;
     final NavigableSet<Integer> slots;
     double price;
 
-    Share(int group, List<Integer> workers) {
+    GroupSlots(int group, List<Integer> workers) {
       this.group = group;
       this.workers = workers;
       this.members = workers.stream().map(disks::get).toList();
       this.slots =
           new TreeSet<>(
-              Comparator.comparingDouble((Integer slot) -> bytes[slot])
+              Comparator.comparingDouble((Integer slot) -> bytesBySlot[slot])
                   .thenComparing(slot -> originalOwners[slot] != group)
                   .thenComparing(Comparator.naturalOrder()));
     }
@@ -94,19 +94,19 @@ final class Balance {
    * Starts from the owners in the slot table. Slots whose group is not in the layout are reassigned
    * to groups that are.
    *
-   * @param candidates the disks from which further groups are formed as needed; empty to add no
-   *     groups
+   * @param candidateWorkers the disks from which further groups are formed as needed; empty to add
+   *     no groups
    */
-  Balance(SlotTable table, Layout layout, List<Integer> candidates) {
+  Balance(SlotTable table, Layout layout, List<Integer> candidateWorkers) {
     this.layout = layout;
-    this.candidates = candidates;
+    this.candidateWorkers = candidateWorkers;
     double stored = 0;
     int count = 0;
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
       originalOwners[slot] = table.group(slot);
-      if (originalOwners[slot] != SlotTable.NOBODY) {
-        bytes[slot] = layout.slotBytes().applyAsDouble(slot);
-        stored += bytes[slot];
+      if (originalOwners[slot] != SlotTable.NO_OWNER) {
+        bytesBySlot[slot] = layout.slotBytes().applyAsDouble(slot);
+        stored += bytesBySlot[slot];
         count++;
       }
     }
@@ -117,34 +117,35 @@ final class Balance {
     this.growthPerSlot = expected / Math.max(1, count);
     double leastCapacity = (stored + expected) / MAX_FILL;
     layout.disks().forEach((index, disk) -> disks.put(index, new Disk(disk, leastCapacity)));
-    Map<Integer, Share> byGroup = new TreeMap<>();
-    layout.groups().forEach((group, workers) -> byGroup.put(group, new Share(group, workers)));
-    shares.addAll(byGroup.values());
+    Map<Integer, GroupSlots> byGroup = new TreeMap<>();
+    layout.groups().forEach((group, workers) -> byGroup.put(group, new GroupSlots(group, workers)));
+    groupSlots.addAll(byGroup.values());
     List<Integer> homeless = new ArrayList<>();
     for (int slot = SlotTable.SLOTS - 1; slot >= 0; slot--) {
       if (byGroup.containsKey(originalOwners[slot])) {
-        give(slot, byGroup.get(originalOwners[slot]));
-      } else if (originalOwners[slot] != SlotTable.NOBODY) {
+        assignSlot(slot, byGroup.get(originalOwners[slot]));
+      } else if (originalOwners[slot] != SlotTable.NO_OWNER) {
         homeless.add(slot);
       }
     }
-    homeless.sort(Comparator.comparingDouble(slot -> -bytes[slot]));
+    homeless.sort(Comparator.comparingDouble(slot -> -bytesBySlot[slot]));
     homeless.forEach(this::place);
   }
 
   private void place(int slot) {
     addEmptiestGroup();
-    Comparator<Share> byCost =
-        Comparator.comparing((Share to) -> !fits(slot, List.of(), to))
-            .thenComparingDouble(to -> costChange(to.members, List.of(), weight(slot)));
-    give(slot, shares.stream().min(byCost).orElseThrow());
+    Comparator<GroupSlots> byCost =
+        Comparator.comparing((GroupSlots to) -> !fits(slot, List.of(), to))
+            .thenComparingDouble(
+                to -> costChange(to.members, List.of(), sizeWithExpectedGrowth(slot)));
+    assignSlot(slot, groupSlots.stream().min(byCost).orElseThrow());
   }
 
-  private double weight(int slot) {
-    return bytes[slot] + growthPerSlot;
+  private double sizeWithExpectedGrowth(int slot) {
+    return bytesBySlot[slot] + growthPerSlot;
   }
 
-  private void give(int slot, Share to) {
+  private void assignSlot(int slot, GroupSlots to) {
     if (owners[slot] != null) {
       owners[slot].slots.remove(slot);
       updateDiskLoads(slot, owners[slot], -1);
@@ -154,33 +155,33 @@ final class Balance {
     updateDiskLoads(slot, to, 1);
   }
 
-  private void updateDiskLoads(int slot, Share share, int sign) {
+  private void updateDiskLoads(int slot, GroupSlots share, int plusOrMinusOne) {
     List<Integer> before = layout.groups().getOrDefault(originalOwners[slot], List.of());
     for (int worker : share.workers) {
       Disk disk = disks.get(worker);
-      disk.load += sign * weight(slot);
-      disk.incoming += before.contains(worker) ? 0 : sign * bytes[slot];
+      disk.load += plusOrMinusOne * sizeWithExpectedGrowth(slot);
+      disk.incoming += before.contains(worker) ? 0 : plusOrMinusOne * bytesBySlot[slot];
     }
   }
 
   /** Moves one slot so that the cost falls; false if none can. */
-  boolean improve() {
+  boolean moveOneSlotIfBetter() {
     addEmptiestGroup();
-    for (Share share : shares) {
+    for (GroupSlots share : groupSlots) {
       share.price = share.members.stream().mapToDouble(disk -> disk.cost(0) / disk.capacity).sum();
     }
-    List<Share> sources = new ArrayList<>(shares);
-    sources.removeIf(share -> share.members.stream().noneMatch(disk -> disk.given.sheds()));
+    List<GroupSlots> sources = new ArrayList<>(groupSlots);
+    sources.removeIf(share -> share.members.stream().noneMatch(disk -> disk.layoutDisk.sheds()));
     sources.sort(Comparator.comparingDouble(share -> -share.price));
-    for (Share from : sources) {
+    for (GroupSlots from : sources) {
       double tried = Double.MAX_VALUE;
       for (int slot : from.slots.descendingSet()) {
         // A slot of about the same weight would fail, too.
-        if (weight(slot) < tried * 0.8) {
-          tried = weight(slot);
-          Optional<Share> to = destination(slot, from);
+        if (sizeWithExpectedGrowth(slot) < tried * 0.8) {
+          tried = sizeWithExpectedGrowth(slot);
+          Optional<GroupSlots> to = destination(slot, from);
           if (to.isPresent()) {
-            give(slot, to.get());
+            assignSlot(slot, to.get());
             return true;
           }
         }
@@ -189,17 +190,17 @@ final class Balance {
     return false;
   }
 
-  private Optional<Share> destination(int slot, Share from) {
-    Share best = null;
+  private Optional<GroupSlots> destination(int slot, GroupSlots from) {
+    GroupSlots best = null;
     double bestGain = 0;
     double bestCost = 0;
-    for (Share to : shares) {
-      double gain = -costChange(from.members, to.members, -weight(slot));
-      double cost = costChange(to.members, from.members, weight(slot));
+    for (GroupSlots to : groupSlots) {
+      double gain = -costChange(from.members, to.members, -sizeWithExpectedGrowth(slot));
+      double cost = costChange(to.members, from.members, sizeWithExpectedGrowth(slot));
       // Subtracts gain from gain and cost from cost, so that a large gain does not round away the
       // difference of small costs.
       boolean isBetter = best == null || (gain - bestGain) + (bestCost - cost) > 0;
-      if (gain > cost * MIN_GAIN && isBetter && fits(slot, from.members, to)) {
+      if (gain > cost * MIN_GAIN_FACTOR && isBetter && fits(slot, from.members, to)) {
         best = to;
         bestGain = gain;
         bestCost = cost;
@@ -208,23 +209,24 @@ final class Balance {
     return Optional.ofNullable(best);
   }
 
-  private static double costChange(List<Disk> disks, List<Disk> except, double more) {
+  private static double costChange(List<Disk> disks, List<Disk> excludedDisks, double addedBytes) {
     double sum = 0;
     for (Disk disk : disks) {
-      sum += except.contains(disk) ? 0 : disk.cost(more) - disk.cost(0);
+      sum += excludedDisks.contains(disk) ? 0 : disk.cost(addedBytes) - disk.cost(0);
     }
     return sum;
   }
 
-  private boolean fits(int slot, List<Disk> from, Share to) {
+  private boolean fits(int slot, List<Disk> sourceDisks, GroupSlots to) {
     return to.group == originalOwners[slot]
-        || GroupRules.hasRoom(from, to.members, disk -> !disk.takes(bytes[slot]));
+        || GroupRules.hasRoomForSlot(
+            sourceDisks, to.members, disk -> !disk.takes(bytesBySlot[slot]));
   }
 
   /** The highest fill ratio among the disks from which slots may be moved away. */
   double highestFill() {
     return disks.values().stream()
-        .filter(disk -> disk.given.sheds())
+        .filter(disk -> disk.layoutDisk.sheds())
         .mapToDouble(Disk::fill)
         .max()
         .orElse(0);
@@ -232,26 +234,26 @@ final class Balance {
 
   /** Adds the group of the emptiest candidates in as many zones as possible, unless it exists. */
   private void addEmptiestGroup() {
-    if (candidates.isEmpty()) {
+    if (candidateWorkers.isEmpty()) {
       return;
     }
-    shares.removeIf(share -> share.group == NEW_GROUP_ID && share.slots.isEmpty());
+    groupSlots.removeIf(share -> share.group == NEW_GROUP_ID && share.slots.isEmpty());
     List<Integer> chosen =
-        GroupRules.complete(
+        GroupRules.fillUpMembers(
             List.of(),
             layout.copies(),
-            candidates,
-            worker -> disks.get(worker).given.zone(),
+            candidateWorkers,
+            worker -> disks.get(worker).layoutDisk.zone(),
             Comparator.comparingDouble(
                 worker -> disks.get(worker).fill() + growthPerSlot / disks.get(worker).capacity));
-    if (shares.stream().noneMatch(share -> share.workers.containsAll(chosen))) {
-      shares.add(new Share(NEW_GROUP_ID, chosen));
+    if (groupSlots.stream().noneMatch(share -> share.workers.containsAll(chosen))) {
+      groupSlots.add(new GroupSlots(NEW_GROUP_ID, chosen));
     }
   }
 
   /** The disks of the added groups that have slots, those with the most first. */
   List<List<Integer>> addedGroups() {
-    return shares.stream()
+    return groupSlots.stream()
         .filter(share -> share.group == NEW_GROUP_ID && !share.slots.isEmpty())
         .sorted(Comparator.comparingInt(share -> -share.slots.size()))
         .map(share -> share.workers)

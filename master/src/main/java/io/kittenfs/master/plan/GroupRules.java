@@ -15,7 +15,7 @@ public final class GroupRules {
    * Adds candidates until a group has its size, or none is left: in a further zone if there is one,
    * and then the preferred one. Of equal candidates, the first is taken.
    */
-  public static List<Integer> complete(
+  public static List<Integer> fillUpMembers(
       List<Integer> members,
       int size,
       List<Integer> candidates,
@@ -39,8 +39,10 @@ public final class GroupRules {
    * Whether a group has room for a slot. A member of both groups needs room only during the move,
    * and may fetch its copy afterwards if a majority has room.
    */
-  public static <T> boolean hasRoom(Collection<T> from, List<T> to, Predicate<T> isFull) {
-    List<T> full = to.stream().filter(isFull).toList();
-    return full.isEmpty() || (from.containsAll(full) && 2 * full.size() < to.size());
+  public static <T> boolean hasRoomForSlot(
+      Collection<T> sourceMembers, List<T> targetMembers, Predicate<T> isFull) {
+    List<T> full = targetMembers.stream().filter(isFull).toList();
+    return full.isEmpty()
+        || (sourceMembers.containsAll(full) && 2 * full.size() < targetMembers.size());
   }
 }

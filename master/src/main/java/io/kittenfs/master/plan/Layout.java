@@ -51,7 +51,7 @@ public record Layout(
   }
 
   /** The layout in which all these groups get equal shares. */
-  public static Layout even(SortedSet<Integer> groups) {
+  public static Layout withEqualShares(SortedSet<Integer> groups) {
     return new Layout(
         Maps.asMap(groups, group -> Disk.ofSize(group.toString(), 1)),
         Maps.asMap(groups, List::of),
@@ -60,9 +60,9 @@ public record Layout(
   }
 
   /** This layout with further groups, under ids that no group has. */
-  Layout withGroups(List<List<Integer>> further) {
+  Layout withAdditionalGroups(List<List<Integer>> membersOfNewGroups) {
     SortedMap<Integer, List<Integer>> all = new TreeMap<>(groups);
-    further.forEach(members -> all.put(Group.MAX_ID + all.size(), members));
+    membersOfNewGroups.forEach(members -> all.put(Group.MAX_ID + all.size(), members));
     return new Layout(disks, all, slotBytes, tolerance);
   }
 

@@ -45,14 +45,15 @@ public final class Planner {
    * <p>Each source moves its slots in rising order. LevelDB finds the end of a slot by skipping to
    * the next row that is not deleted, so in falling order it would pass all slots that have left.
    *
-   * @param limit after about this many moves the planning stops, unless more slots must leave their
-   *     groups
+   * @param maxMoves after about this many moves the planning stops, unless more slots must leave
+   *     their groups
    */
-  public static List<Move> plan(SlotTable table, Layout layout, int limit) {
+  public static List<Move> plan(SlotTable table, Layout layout, int maxMoves) {
     if (layout.groups().isEmpty()) {
       return List.of();
     }
-    List<Move> moves = improved(() -> new Balance(table, layout, List.of()), layout, limit).moves();
+    List<Move> moves =
+        improveBalance(() -> new Balance(table, layout, List.of()), layout, maxMoves).moves();
     BitSet moved = new BitSet();
     for (Move move : moves) {
       verify(!moved.get(move.slot()), "%s: a plan must move a slot only once", move);
@@ -60,7 +61,7 @@ public final class Planner {
       verify(layout.groups().containsKey(move.to()), "%s must go to a group of the layout", move);
       moved.set(move.slot());
     }
-    return alternating(moves);
+    return interleaveBySourceGroup(moves);
   }
 
   /** Plans the moves without a limit on their number. */
@@ -72,25 +73,26 @@ public final class Planner {
    * Finds the lowest possible fill in a trial, and then moves slots only until the fill is within
    * the tolerance of it.
    */
-  private static Balance improved(Supplier<Balance> start, Layout layout, int limit) {
+  private static Balance improveBalance(
+      Supplier<Balance> initialBalance, Layout layout, int maxMoves) {
     double lowest = 0;
     if (layout.tolerance() > 0) {
-      Balance trial = start.get();
+      Balance trial = initialBalance.get();
       lowest = trial.highestFill();
-      while (trial.improve()) {
+      while (trial.moveOneSlotIfBetter()) {
         lowest = Math.min(lowest, trial.highestFill());
       }
     }
-    Balance balance = start.get();
+    Balance balance = initialBalance.get();
     double goal = lowest * (1 + layout.tolerance());
     int steps = 0;
-    while (steps < limit && balance.highestFill() > goal && balance.improve()) {
+    while (steps < maxMoves && balance.highestFill() > goal && balance.moveOneSlotIfBetter()) {
       steps++;
     }
     return balance;
   }
 
-  private static List<Move> alternating(List<Move> moves) {
+  private static List<Move> interleaveBySourceGroup(List<Move> moves) {
     Multiset<Integer> seen = HashMultiset.create();
     Map<Move, Integer> turns = Maps.toMap(moves, move -> seen.add(move.from(), 1));
     return moves.stream().sorted(Comparator.comparing(turns::get)).toList();
@@ -102,21 +104,22 @@ public final class Planner {
    * first.
    *
    * @param candidates the disks that may be in the new groups
-   * @param limit the most groups to return
+   * @param maxGroups the most groups to return
    */
   public static List<List<Integer>> additionalGroups(
-      SlotTable table, Layout layout, List<Integer> candidates, int limit) {
-    if (layout.groups().isEmpty() || candidates.size() < layout.copies() || limit <= 0) {
+      SlotTable table, Layout layout, List<Integer> candidates, int maxGroups) {
+    if (layout.groups().isEmpty() || candidates.size() < layout.copies() || maxGroups <= 0) {
       return List.of();
     }
     Balance ideal =
-        improved(() -> new Balance(table, layout, candidates), layout, Integer.MAX_VALUE);
+        improveBalance(() -> new Balance(table, layout, candidates), layout, Integer.MAX_VALUE);
     double fill = ideal.highestFill() * (1 + GROUP_TOLERANCE);
     double moves = ideal.moves().size() * (1 + MOVE_TOLERANCE);
-    List<List<Integer>> useful = ideal.addedGroups().stream().limit(limit).toList();
+    List<List<Integer>> useful = ideal.addedGroups().stream().limit(maxGroups).toList();
     for (int count = 0; count < useful.size(); count += 1 + count / 4) {
-      Layout more = layout.withGroups(useful.subList(0, count));
-      Balance result = improved(() -> new Balance(table, more, List.of()), more, Integer.MAX_VALUE);
+      Layout more = layout.withAdditionalGroups(useful.subList(0, count));
+      Balance result =
+          improveBalance(() -> new Balance(table, more, List.of()), more, Integer.MAX_VALUE);
       if (result.highestFill() <= fill && result.moves().size() <= moves) {
         return useful.subList(0, count);
       }
@@ -130,7 +133,7 @@ public final class Planner {
    * @param groups at least one
    * @return group by slot
    */
-  public static SortedMap<Integer, Integer> spreadAll(SortedSet<Integer> groups) {
+  public static SortedMap<Integer, Integer> assignAllSlotsEvenly(SortedSet<Integer> groups) {
     List<Integer> order = List.copyOf(groups);
     SortedMap<Integer, Integer> spread = new TreeMap<>();
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
@@ -146,7 +149,7 @@ public final class Planner {
    * @param groups at least one
    * @return group by slot
    */
-  public static SortedMap<Integer, Integer> spread(
+  public static SortedMap<Integer, Integer> assignSlotsEvenly(
       SlotTable table, Collection<Integer> slots, SortedSet<Integer> groups) {
     SortedSet<Integer> given = new TreeSet<>(slots);
     Map<Integer, Integer> counts = new HashMap<>();

@@ -43,7 +43,7 @@ final class Disks {
   /** The sizes by worker, for the workers that have reported a disk and are not being drained. */
   private final SortedMap<Integer, Double> sizes = new TreeMap<>();
 
-  private final Supplier<double[]> slotBytes = Suppliers.memoize(this::estimateSlots);
+  private final Supplier<double[]> slotBytes = Suppliers.memoize(this::estimateSlotBytes);
 
   Disks(ClusterFacts facts) {
     this.facts = facts;
@@ -86,11 +86,11 @@ final class Disks {
   }
 
   /** How many more bytes a worker can take; unlimited if that is unknown. */
-  double room(int worker) {
+  double remainingBytes(int worker) {
     return load(worker).map(load -> (double) load.room()).orElse(Double.MAX_VALUE);
   }
 
-  private double used(int worker) {
+  private double usedBytes(int worker) {
     return load(worker).map(DiskLoad::slotBytes).orElse(0L);
   }
 
@@ -104,8 +104,8 @@ final class Disks {
     }
     Map<List<String>, Double> rooms = new HashMap<>();
     for (int other : sizes.keySet()) {
-      if (other != worker && facts.slotsOn(other) < SlotTable.SLOTS) {
-        rooms.merge(fileSystem(other), Math.max(0, room(other)), Math::max);
+      if (other != worker && facts.slotCountOn(other) < SlotTable.SLOTS) {
+        rooms.merge(fileSystem(other), Math.max(0, remainingBytes(other)), Math::max);
       }
     }
     // Data that stays on its file system needs no room.
@@ -114,12 +114,12 @@ final class Disks {
             .filter(
                 it ->
                     (it == worker || !hasKnownSize(it))
-                        && facts.slotsOn(it) > 0
+                        && facts.slotCountOn(it) > 0
                         && !rooms.containsKey(fileSystem(it)))
-            .mapToDouble(this::used)
+            .mapToDouble(this::usedBytes)
             .sum();
     double room = rooms.values().stream().mapToDouble(Double::doubleValue).sum();
-    return rooms.isEmpty() ? 0 : (long) (leaving - room + roomCountedTwice(worker));
+    return rooms.isEmpty() ? 0 : (long) (leaving - room + freeBytesCountedTwice(worker));
   }
 
   /**
@@ -127,7 +127,7 @@ final class Disks {
    * limit share a file system: the amount by which the room that the staying workers report exceeds
    * the room on their file systems.
    */
-  private double roomCountedTwice(int leaver) {
+  private double freeBytesCountedTwice(int leavingWorker) {
     Map<List<String>, Double> excess = new HashMap<>();
     for (MemberFacts worker : facts.members().values()) {
       DiskLoad.FileSystem beneath = worker.load().orElseThrow().beneath();
@@ -135,10 +135,12 @@ final class Disks {
         int index = worker.index();
         List<String> name = List.of(worker.member().address().url().host(), beneath.name());
         excess.putIfAbsent(name, (double) -Math.max(0, beneath.free() - worker.disk().minFree()));
-        boolean leaves = index == leaver || !hasKnownSize(index);
-        boolean takesMore = facts.slotsOn(index) < SlotTable.SLOTS;
+        boolean leaves = index == leavingWorker || !hasKnownSize(index);
+        boolean takesMore = facts.slotCountOn(index) < SlotTable.SLOTS;
         excess.merge(
-            name, leaves ? -used(index) : takesMore ? Math.max(0, room(index)) : 0, Double::sum);
+            name,
+            leaves ? -usedBytes(index) : takesMore ? Math.max(0, remainingBytes(index)) : 0,
+            Double::sum);
       }
     }
     return excess.values().stream().mapToDouble(bytes -> Math.max(0, bytes)).sum();
@@ -154,18 +156,18 @@ final class Disks {
    * Whether any worker that is up and has slots is so close to full that slots should move away
    * from it.
    */
-  boolean isAnyTight() {
+  boolean doesAnyLackGrowthHeadroom() {
     return sizes.keySet().stream().anyMatch(this::needsRelief);
   }
 
   private boolean needsRelief(int worker) {
-    return facts.isUp(worker) && isTight(worker, 0) && facts.slotsOn(worker) > 0;
+    return facts.isUp(worker) && lacksGrowthHeadroom(worker, 0) && facts.slotCountOn(worker) > 0;
   }
 
-  private boolean isTight(int worker, double more) {
+  private boolean lacksGrowthHeadroom(int worker, double addedBytes) {
     return load(worker).isPresent()
-        && room(worker) - more
-            < (used(worker) + more) * MIN_GROWTH_HEADROOM
+        && remainingBytes(worker) - addedBytes
+            < (usedBytes(worker) + addedBytes) * MIN_GROWTH_HEADROOM
                 + facts.members().get(worker).disk().minFree();
   }
 
@@ -173,7 +175,7 @@ final class Disks {
    * Whether a destination lacks the room for one of these moves, or the moves would add slots to a
    * disk that is close to full afterwards.
    */
-  boolean wouldBeTight(Collection<Move> moves) {
+  boolean wouldLackGrowthHeadroom(Collection<Move> moves) {
     Map<Integer, Double> bytes = new HashMap<>();
     Map<Integer, Integer> slots = new HashMap<>();
     for (Move move : moves) {
@@ -186,7 +188,8 @@ final class Disks {
     }
     return lackRoomFor(moves)
         || slots.keySet().stream()
-            .anyMatch(worker -> slots.get(worker) > 0 && isTight(worker, bytes.get(worker)));
+            .anyMatch(
+                worker -> slots.get(worker) > 0 && lacksGrowthHeadroom(worker, bytes.get(worker)));
   }
 
   /** Whether a new member, or the majority of a group, lacks the room for one of these moves. */
@@ -194,15 +197,15 @@ final class Disks {
     return moves.stream()
         .anyMatch(
             move ->
-                !GroupRules.hasRoom(
+                !GroupRules.hasRoomForSlot(
                     members(move.from()),
                     members(move.to()),
-                    worker -> room(worker) <= slotBytes.get()[move.slot()]));
+                    worker -> remainingBytes(worker) <= slotBytes.get()[move.slot()]));
   }
 
   /** Whether a worker has no room for a further copy of some slot of this group. */
   boolean isFull(int worker, Group group) {
-    double room = room(worker);
+    double room = remainingBytes(worker);
     return facts.table().slotsOf(group.id()).anyMatch(slot -> room <= slotBytes.get()[slot]);
   }
 
@@ -214,7 +217,7 @@ final class Disks {
   boolean isOnlyWorkerWithRoomFor(int worker, Group group) {
     boolean hasZones = facts.snapshot().zones(group.members()).size() == group.copies();
     return hasKnownSize(worker)
-        && room(worker) > bytesOf(group)
+        && remainingBytes(worker) > bytesOf(group)
         && !(hasZones && facts.snapshot().zones(group.members()).contains(zone(worker)))
         && sizes.keySet().stream()
             .filter(other -> other != worker && !(hasZones && zone(other).equals(zone(worker))))
@@ -228,7 +231,7 @@ final class Disks {
    */
   boolean mayTakeCopyForBalance(int worker, Group group) {
     return !facts.snapshot().rebalance().byRoom()
-        || (facts.groupsWith(worker).isEmpty() && !isTight(worker, bytesOf(group)));
+        || (facts.groupsWith(worker).isEmpty() && !lacksGrowthHeadroom(worker, bytesOf(group)));
   }
 
   /** The size of a worker's disk; 0 if it is unknown. */
@@ -249,7 +252,7 @@ final class Disks {
    * Whether a worker may take the place of a member: its disk is large enough for the further copy,
    * and it shares no zone with those that stay, if the cluster has enough zones.
    */
-  boolean mayReplaceMember(int worker, Group group, List<Integer> staying) {
+  boolean mayReplaceMember(int worker, Group group, List<Integer> stayingMembers) {
     double joining =
         facts.replicatedGroups().stream()
             .filter(other -> other.id() != group.id() && other.involves(worker))
@@ -263,22 +266,22 @@ final class Disks {
             .toList();
     return (!hasKnownSize(worker)
             || group.members().contains(worker)
-            || used(worker) + joining + mostBytesOf(group) <= sizes.get(worker))
+            || usedBytes(worker) + joining + maxEstimatedBytesOf(group) <= sizes.get(worker))
         && (facts.snapshot().zones(remaining).size() < group.copies()
-            || !facts.snapshot().zones(staying).contains(facts.snapshot().zone(worker)));
+            || !facts.snapshot().zones(stayingMembers).contains(facts.snapshot().zone(worker)));
   }
 
   /**
    * An upper estimate of the size of a group's copy. While slots leave a group, the usual estimate
    * is too low, because empty slots go first. The copy is then at most all that a member has.
    */
-  private double mostBytesOf(Group group) {
+  private double maxEstimatedBytesOf(Group group) {
     boolean isShrinking =
         facts.snapshot().rebalance().remainingMoves(facts.table()).stream()
             .anyMatch(move -> move.from() == group.id());
     return group.members().stream()
         .filter(worker -> isShrinking && load(worker).isPresent())
-        .mapToDouble(worker -> Math.max(used(worker), bytesOf(group)))
+        .mapToDouble(worker -> Math.max(usedBytes(worker), bytesOf(group)))
         .min()
         .orElse(bytesOf(group));
   }
@@ -290,7 +293,7 @@ final class Disks {
         && group.members().stream()
             .flatMap(worker -> facts.member(worker).stream())
             .anyMatch(worker -> worker.member().draining())
-        && facts.voters().stream()
+        && facts.workersEligibleForNewGroups().stream()
             .filter(worker -> !group.members().contains(worker))
             .noneMatch(worker -> mayReplaceMember(worker, group, staying));
   }
@@ -299,7 +302,7 @@ final class Disks {
    * Estimates the size of each slot. Workers report their large slots; the other slots are assumed
    * to share the remaining bytes equally.
    */
-  private double[] estimateSlots() {
+  private double[] estimateSlotBytes() {
     double[] bytes = new double[SlotTable.SLOTS];
     Map<Integer, Double> averages = new HashMap<>();
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
@@ -310,17 +313,19 @@ final class Disks {
           bytes[slot] =
               Math.max(
                   bytes[slot],
-                  large != null ? large : averages.computeIfAbsent(worker, this::averageSlot));
+                  large != null
+                      ? large
+                      : averages.computeIfAbsent(worker, this::averageSmallSlotBytes));
         }
       }
     }
     return bytes;
   }
 
-  private double averageSlot(int worker) {
+  private double averageSmallSlotBytes(int worker) {
     Collection<Long> large = load(worker).orElseThrow().largeSlots().values();
-    return (used(worker) - large.stream().mapToLong(Long::longValue).sum())
-        / Math.max(1, facts.slotsOn(worker) - large.size());
+    return (usedBytes(worker) - large.stream().mapToLong(Long::longValue).sum())
+        / Math.max(1, facts.slotCountOn(worker) - large.size());
   }
 
   /**
@@ -329,7 +334,7 @@ final class Disks {
    */
   Layout layoutBySize(SortedSet<Integer> groups) {
     return areEqual()
-        ? Layout.even(groups)
+        ? Layout.withEqualShares(groups)
         : new Layout(
             disks(worker -> true, worker -> Layout.Disk.ofSize(zone(worker), sizes.get(worker))),
             membersOf(groups),
@@ -352,8 +357,9 @@ final class Disks {
                     zone(worker),
                     // Capped at the size, because a full member also counts files that it could not
                     // fetch.
-                    Math.max(0, Math.min(used(worker) + room(worker), sizes.get(worker))),
-                    room(worker),
+                    Math.max(
+                        0, Math.min(usedBytes(worker) + remainingBytes(worker), sizes.get(worker))),
+                    remainingBytes(worker),
                     !isRelief || needsRelief(worker))),
         membersOf(groups),
         slot -> slotBytes.get()[slot],
@@ -365,9 +371,11 @@ final class Disks {
   }
 
   private SortedMap<Integer, Layout.Disk> disks(
-      IntPredicate wanted, Function<Integer, Layout.Disk> disk) {
+      IntPredicate includesWorker, Function<Integer, Layout.Disk> diskOfWorker) {
     SortedMap<Integer, Layout.Disk> disks = new TreeMap<>();
-    sizes.keySet().stream().filter(wanted::test).forEach(it -> disks.put(it, disk.apply(it)));
+    sizes.keySet().stream()
+        .filter(includesWorker::test)
+        .forEach(it -> disks.put(it, diskOfWorker.apply(it)));
     return disks;
   }
 

@@ -76,7 +76,7 @@ public record GroupOrders(
     Integer lead =
         report == null
             ? null
-            : LeaderPlacement.successor(
+            : LeaderPlacement.nextLeader(
                     group, worker, member -> copies.apply(member, group.id()), clocks, isFull)
                 .orElse(null);
     boolean create = row.shouldCreateCopy(worker, heartbeat.voter());
@@ -100,7 +100,7 @@ public record GroupOrders(
     return !group.isDissolved()
         && group.copies() != now.view().copies()
         && now.slots().isComplete()
-        && table.count(group.id()) == 0
+        && table.slotCountOf(group.id()) == 0
         && !(now.rebalance().isRunning()
             && now.rebalance().remainingMoves(table).stream()
                 .anyMatch(move -> move.to() == group.id()));

@@ -27,7 +27,7 @@ final class LeaderPlacement {
    *     versions of values
    * @param isFull whether a worker refuses writes for lack of space, or did a moment ago
    */
-  static Optional<Integer> successor(
+  static Optional<Integer> nextLeader(
       Group group,
       int leader,
       IntFunction<Optional<GroupReport>> reports,

@@ -33,27 +33,28 @@ import java.util.stream.Stream;
 public final class MemberPlan {
   private final InstantSource clock;
   private final Duration replaceAfter;
-  private final boolean automatic;
+  private final boolean replacesMembersAutomatically;
 
   /**
    * @param clock measures how long members are silent
    * @param replaceAfter how long a member may be silent before it is replaced
-   * @param automatic whether silent members are replaced automatically
+   * @param replacesMembersAutomatically whether silent members are replaced automatically
    */
-  public MemberPlan(InstantSource clock, Duration replaceAfter, boolean automatic) {
+  public MemberPlan(
+      InstantSource clock, Duration replaceAfter, boolean replacesMembersAutomatically) {
     this.clock = clock;
     this.replaceAfter = replaceAfter;
-    this.automatic = automatic;
+    this.replacesMembersAutomatically = replacesMembersAutomatically;
   }
 
   /**
    * A new planned change of a group's members, and the planned change that it replaces; null for
    * none.
    */
-  record Step(int group, Group.Change before, Group.Change after) {}
+  record GroupChangeUpdate(int group, Group.Change before, Group.Change after) {}
 
   /** Why a member should leave, the most urgent reason first. */
-  private enum Reason {
+  private enum ReasonToLeave {
     /** The member's worker is alive but lost its voting id, and votes under another one. */
     VOTE_LOST,
     /** The member's worker was removed for good, or a new worker has its address. */
@@ -81,8 +82,8 @@ public final class MemberPlan {
    * The changes that are due, by rising id of the groups. Only one group gets a new member at a
    * time, so that the next choice takes the new copy into account.
    */
-  List<Step> steps(ClusterFacts facts) {
-    return new Decision(facts).steps();
+  List<GroupChangeUpdate> steps(ClusterFacts facts) {
+    return new ChangePlanner(facts).steps();
   }
 
   /**
@@ -91,11 +92,11 @@ public final class MemberPlan {
    * of the members, large values included.
    */
   public boolean remainingMembersAreCaughtUp(ClusterFacts facts, Group group) {
-    return new Decision(facts).remainingMembersAreCaughtUp(group);
+    return new ChangePlanner(facts).remainingMembersAreCaughtUp(group);
   }
 
   /** The decision for the facts of one time. */
-  private final class Decision {
+  private final class ChangePlanner {
     private final ClusterFacts facts;
     private final Disks disks;
 
@@ -107,13 +108,13 @@ public final class MemberPlan {
     /** The zones of the workers that were compared so far. */
     private final Map<Integer, String> zones = new HashMap<>();
 
-    Decision(ClusterFacts facts) {
+    ChangePlanner(ClusterFacts facts) {
       this.facts = facts;
       this.disks = new Disks(facts);
-      this.copies = Suppliers.memoize(this::count);
+      this.copies = Suppliers.memoize(this::countCopiesPerPeer);
     }
 
-    private Multiset<PeerId> count() {
+    private Multiset<PeerId> countCopiesPerPeer() {
       Multiset<PeerId> count = HashMultiset.create();
       for (Group group : facts.snapshot().view().groups()) {
         count.addAll(group.peers());
@@ -122,8 +123,8 @@ public final class MemberPlan {
       return count;
     }
 
-    List<Step> steps() {
-      List<Step> steps = new ArrayList<>();
+    List<GroupChangeUpdate> steps() {
+      List<GroupChangeUpdate> steps = new ArrayList<>();
       boolean hasJoin = false;
       for (Group group : facts.snapshot().view().groups()) {
         Group.Change after = plannedChangeOf(group);
@@ -136,7 +137,7 @@ public final class MemberPlan {
               after);
           verify(
               !isJoin || !group.peers().contains(after.add()), "%s must add a new member", after);
-          steps.add(new Step(group.id(), group.change(), after));
+          steps.add(new GroupChangeUpdate(group.id(), group.change(), after));
           hasJoin |= isJoin;
         }
       }
@@ -145,7 +146,9 @@ public final class MemberPlan {
 
     private Group.Change plannedChangeOf(Group group) {
       Group.Change before = group.change();
-      return facts.hasReportingLeader(group) && !isJoinUnderWay(group) ? next(group) : before;
+      return facts.hasReportingLeader(group) && !isJoinUnderWay(group)
+          ? nextMemberChange(group)
+          : before;
     }
 
     /**
@@ -168,7 +171,7 @@ public final class MemberPlan {
       return mayHaveBegun && (isChanging || canStillJoin(group, joiner));
     }
 
-    private Group.Change next(Group group) {
+    private Group.Change nextMemberChange(Group group) {
       int size = group.peers().size();
       if (size > group.copies()) {
         return Group.Change.removing(memberToRemove(group));
@@ -179,7 +182,7 @@ public final class MemberPlan {
       return group.peers().stream()
           .flatMap(peer -> reasonToLeave(group, peer).map(why -> Map.entry(why, peer)).stream())
           .sorted(Map.Entry.comparingByKey())
-          .flatMap(due -> change(group, due.getKey(), due.getValue()).stream())
+          .flatMap(due -> changeToReplaceMember(group, due.getKey(), due.getValue()).stream())
           .findFirst()
           .or(() -> joinOfWorkerWithRoom(group))
           .or(() -> relief(group))
@@ -191,7 +194,7 @@ public final class MemberPlan {
      * worker. In a later step, the full member with the smallest disk leaves.
      */
     private Optional<Group.Change> joinOfWorkerWithRoom(Group group) {
-      return automatic && disks.isAnyTight()
+      return replacesMembersAutomatically && disks.doesAnyLackGrowthHeadroom()
           ? successor(group, null)
               .filter(other -> disks.isOnlyWorkerWithRoomFor(other.worker(), group))
               .map(Group.Change::adding)
@@ -206,7 +209,7 @@ public final class MemberPlan {
      */
     private Optional<Group.Change> relief(Group group) {
       boolean isQuiet =
-          automatic
+          replacesMembersAutomatically
               && !facts.snapshot().rebalance().isRunning()
               && remainingMembersAreCaughtUp(group)
               && facts.snapshot().view().groups().stream()
@@ -215,7 +218,9 @@ public final class MemberPlan {
         return Optional.empty();
       }
       return successor(group, null)
-          .filter(other -> group.peers().stream().anyMatch(peer -> isBetter(group, other, peer)))
+          .filter(
+              other ->
+                  group.peers().stream().anyMatch(peer -> isBetterThanMember(group, other, peer)))
           .map(Group.Change::adding);
     }
 
@@ -223,14 +228,14 @@ public final class MemberPlan {
      * Whether replacing a member with another worker adds a zone, or balances the copies without
      * losing a zone.
      */
-    private boolean isBetter(Group group, PeerId other, PeerId member) {
-      int gained = zonesAfter(group, other, member) - zonesAfter(group, null, null);
+    private boolean isBetterThanMember(Group group, PeerId candidate, PeerId member) {
+      int gained = zonesAfter(group, candidate, member) - zonesAfter(group, null, null);
       return gained > 0
           || (gained == 0
               && disks.areEqual()
-              && disks.mayTakeCopyForBalance(other.worker(), group)
+              && disks.mayTakeCopyForBalance(candidate.worker(), group)
               && member.worker() != group.preferred()
-              && copiesInOtherGroups(group, other) < copiesInOtherGroups(group, member));
+              && copiesInOtherGroups(group, candidate) < copiesInOtherGroups(group, member));
     }
 
     /** In how many zones a group has copies after a change; either member may be null. */
@@ -244,7 +249,8 @@ public final class MemberPlan {
               .count();
     }
 
-    private Optional<Group.Change> change(Group group, Reason why, PeerId leaver) {
+    private Optional<Group.Change> changeToReplaceMember(
+        Group group, ReasonToLeave why, PeerId leaver) {
       return successor(group, leaver)
           .map(other -> new Group.Change(other, why.isForGood() ? leaver : null))
           .or(() -> removalForRejoin(group, why, leaver));
@@ -254,10 +260,10 @@ public final class MemberPlan {
      * If no other worker can replace a member whose copy has failed, the member leaves, and joins
      * again later with an empty copy.
      */
-    private Optional<Group.Change> removalForRejoin(Group group, Reason why, PeerId leaver) {
+    private Optional<Group.Change> removalForRejoin(Group group, ReasonToLeave why, PeerId leaver) {
       return facts
           .member(leaver.worker())
-          .filter(worker -> why == Reason.AWAY && worker.lacksCopyOf(group.id()))
+          .filter(worker -> why == ReasonToLeave.AWAY && worker.lacksCopyOf(group.id()))
           .filter(worker -> !worker.member().draining())
           .map(worker -> Group.Change.removing(leaver));
     }
@@ -272,7 +278,9 @@ public final class MemberPlan {
           .min(
               Comparator.<PeerId, Integer>comparing(
                       peer ->
-                          reasonToLeave(group, peer).map(Reason::ordinal).orElse(Integer.MAX_VALUE))
+                          reasonToLeave(group, peer)
+                              .map(ReasonToLeave::ordinal)
+                              .orElse(Integer.MAX_VALUE))
                   .thenComparing(peer -> -zonesAfter(group, null, peer))
                   .thenComparing(
                       peer ->
@@ -285,32 +293,35 @@ public final class MemberPlan {
           .orElseThrow();
     }
 
-    private Optional<Reason> reasonToLeave(Group group, PeerId peer) {
+    private Optional<ReasonToLeave> reasonToLeave(Group group, PeerId peer) {
       Optional<MemberFacts> worker = facts.member(peer.worker());
       if (worker.isEmpty()) {
-        return Optional.of(Reason.REMOVED);
+        return Optional.of(ReasonToLeave.REMOVED);
       }
       MemberFacts known = worker.get();
-      if (known.state() != MemberState.DOWN && known.vote().filter(peer::equals).isEmpty()) {
-        return known.vote().map(other -> Reason.VOTE_LOST);
+      if (known.state() != MemberState.DOWN && known.peerId().filter(peer::equals).isEmpty()) {
+        return known.peerId().map(other -> ReasonToLeave.VOTE_LOST);
       }
-      if ((automatic || known.member().draining()) && facts.snapshot().isReplaced(peer.worker())) {
-        return Optional.of(Reason.REMOVED);
+      if ((replacesMembersAutomatically || known.member().draining())
+          && facts.snapshot().isReplaced(peer.worker())) {
+        return Optional.of(ReasonToLeave.REMOVED);
       }
       if (known.member().draining()) {
         return Optional.of(whyDrained(known, group));
       }
-      if (automatic && isSilentForLong(known)) {
-        return Optional.of(Reason.SILENT);
+      if (replacesMembersAutomatically && isSilentForLong(known)) {
+        return Optional.of(ReasonToLeave.SILENT);
       }
-      return automatic && isAwayForLong(known, group) ? Optional.of(Reason.AWAY) : Optional.empty();
+      return replacesMembersAutomatically && isAwayForLong(known, group)
+          ? Optional.of(ReasonToLeave.AWAY)
+          : Optional.empty();
     }
 
-    private Reason whyDrained(MemberFacts worker, Group group) {
+    private ReasonToLeave whyDrained(MemberFacts worker, Group group) {
       if (worker.state() == MemberState.DOWN) {
-        return Reason.SILENT;
+        return ReasonToLeave.SILENT;
       }
-      return isAwayForLong(worker, group) ? Reason.AWAY : Reason.DRAINING;
+      return isAwayForLong(worker, group) ? ReasonToLeave.AWAY : ReasonToLeave.DRAINING;
     }
 
     private boolean isSilentForLong(MemberFacts worker) {
@@ -347,7 +358,7 @@ public final class MemberPlan {
       List<Integer> staying =
           group.peers().stream().filter(peer -> !peer.equals(leaver)).map(PeerId::worker).toList();
       List<Integer> apart = staying.size() < group.copies() ? staying : List.of();
-      return facts.voters().stream()
+      return facts.workersEligibleForNewGroups().stream()
           .filter(
               worker ->
                   !group.members().contains(worker)
@@ -356,13 +367,14 @@ public final class MemberPlan {
           .filter(worker -> worker.state() == MemberState.UP)
           .filter(worker -> !hasCopy(worker, group) && !isAwayForLong(worker, group))
           .filter(worker -> disks.mayReplaceMember(worker.index(), group, apart))
-          .flatMap(worker -> worker.vote().stream())
+          .flatMap(worker -> worker.peerId().stream())
           .filter(vote -> !vote.equals(leaver))
           .min(
               Comparator.<PeerId, Integer>comparing(
                       vote -> -Math.min(group.copies(), zonesAfter(group, vote, leaver)))
-                  .thenComparing(vote -> disks.room(vote.worker()) < disks.bytesOf(group))
-                  .thenComparing(vote -> disks.areEqual() ? 0 : -disks.room(vote.worker()))
+                  .thenComparing(vote -> disks.remainingBytes(vote.worker()) < disks.bytesOf(group))
+                  .thenComparing(
+                      vote -> disks.areEqual() ? 0 : -disks.remainingBytes(vote.worker()))
                   .thenComparing(vote -> copiesInOtherGroups(group, vote))
                   .thenComparing(PeerId::worker));
     }
@@ -375,35 +387,36 @@ public final class MemberPlan {
       return worker.reportOf(group.id()).isPresent();
     }
 
-    private int copiesInOtherGroups(Group chooser, PeerId vote) {
-      return copies.get().count(vote) - (hasOrAddsMember(chooser, vote) ? 1 : 0);
+    private int copiesInOtherGroups(Group excludedGroup, PeerId peerId) {
+      return copies.get().count(peerId) - (hasOrAddsMember(excludedGroup, peerId) ? 1 : 0);
     }
 
-    private static boolean hasOrAddsMember(Group group, PeerId vote) {
-      return group.peers().contains(vote) || group.joining().equals(Optional.of(vote));
+    private static boolean hasOrAddsMember(Group group, PeerId peerId) {
+      return group.peers().contains(peerId) || group.joining().equals(Optional.of(peerId));
     }
 
     private boolean canStillJoin(Group group, PeerId joiner) {
       return facts
           .member(joiner.worker())
-          .filter(worker -> worker.vote().filter(joiner::equals).isPresent())
+          .filter(worker -> worker.peerId().filter(joiner::equals).isPresent())
           .filter(worker -> !isSilentForLong(worker) && !isAwayForLong(worker, group))
           .isPresent();
     }
 
     boolean remainingMembersAreCaughtUp(Group group) {
-      List<PeerId> staying = group.staying();
+      List<PeerId> staying = group.stayingPeers();
       List<PeerId> whole = staying.stream().filter(peer -> isCaughtUp(group, peer)).toList();
       return whole.size() > staying.size() / 2
           && staying.stream()
               .filter(peer -> !whole.contains(peer))
-              .allMatch(peer -> reasonToLeave(group, peer).filter(Reason::isLoss).isPresent());
+              .allMatch(
+                  peer -> reasonToLeave(group, peer).filter(ReasonToLeave::isLoss).isPresent());
     }
 
     private boolean isCaughtUp(Group group, PeerId peer) {
       return facts
           .member(peer.worker())
-          .filter(worker -> worker.vote().equals(Optional.of(peer)))
+          .filter(worker -> worker.peerId().equals(Optional.of(peer)))
           .filter(worker -> worker.takesPartIn(group.id()))
           .flatMap(worker -> worker.reportOf(group.id()))
           .filter(report -> report.missingBlobs() == 0)

@@ -29,7 +29,7 @@ public final class MissingReplicas {
     return joined(
             Stream.concat(
                 ofMembers(facts).stream(),
-                incomplete(facts).map(worker -> describeBacklog(facts, worker))))
+                workersWithIncompleteCopies(facts).map(worker -> describeBacklog(facts, worker))))
         .or(() -> ofUnheardMembers(facts));
   }
 
@@ -39,10 +39,10 @@ public final class MissingReplicas {
 
   /** Whether a member that runs lacks files or entries that the others have. */
   public static boolean isAnyIncomplete(ClusterFacts facts) {
-    return incomplete(facts).findAny().isPresent();
+    return workersWithIncompleteCopies(facts).findAny().isPresent();
   }
 
-  private static Stream<MemberFacts> incomplete(ClusterFacts facts) {
+  private static Stream<MemberFacts> workersWithIncompleteCopies(ClusterFacts facts) {
     return facts.members().values().stream()
         .filter(worker -> worker.state() != MemberState.DOWN && !worker.isPending())
         .filter(worker -> !backlogs(facts, worker).isEmpty() || hasUnopenedCopy(facts, worker));
@@ -51,7 +51,8 @@ public final class MissingReplicas {
   private static boolean hasUnopenedCopy(ClusterFacts facts, MemberFacts worker) {
     return facts.groupsWith(worker.index()).stream()
         .anyMatch(
-            group -> worker.reportOf(group.id()).isEmpty() && facts.table().count(group.id()) > 0);
+            group ->
+                worker.reportOf(group.id()).isEmpty() && facts.table().slotCountOf(group.id()) > 0);
   }
 
   private static List<Backlog> backlogs(ClusterFacts facts, MemberFacts worker) {
@@ -67,7 +68,7 @@ public final class MissingReplicas {
     // Until a copy has finished searching its store for missing files, it reports exactly one, so
     // a count of one says nothing about the real number.
     if (backlogs.stream().allMatch(backlog -> backlog.files() <= 1)) {
-      return catchingUp(worker);
+      return notCaughtUpSentence(worker);
     }
     return String.format(
         Locale.ROOT,
@@ -77,15 +78,15 @@ public final class MissingReplicas {
         backlogs.stream()
             .flatMap(backlog -> worker.timeToCatchUp(backlog).stream())
             .max(Duration::compareTo)
-            .map(time -> "should have them in about " + roughly(time))
+            .map(time -> "should have them in about " + formatRoughly(time))
             .orElse("has not fetched enough for an estimate of the time"));
   }
 
-  private static String catchingUp(MemberFacts worker) {
+  private static String notCaughtUpSentence(MemberFacts worker) {
     return "Worker " + worker.index() + " has not caught up with the other copies.";
   }
 
-  private static String roughly(Duration time) {
+  private static String formatRoughly(Duration time) {
     if (time.toMinutes() < 2) {
       return Math.max(2, time.toSeconds()) + " seconds";
     }
@@ -114,7 +115,7 @@ public final class MissingReplicas {
   private static boolean isUnheard(MemberFacts worker, Group group) {
     return !group.isDissolved()
         && (worker.isPending()
-            || worker.vote().filter(vote -> !group.peers().contains(vote)).isPresent());
+            || worker.peerId().filter(vote -> !group.peers().contains(vote)).isPresent());
   }
 
   private static Optional<String> ofMembers(ClusterFacts facts) {
@@ -141,7 +142,7 @@ public final class MissingReplicas {
   private static Optional<String> ofSlotsWithOneCopy(ClusterFacts facts) {
     boolean isDone =
         facts.members().keySet().stream()
-            .allMatch(worker -> facts.table().count(Group.solo(worker).id()) == 0);
+            .allMatch(worker -> facts.table().slotCountOf(Group.solo(worker).id()) == 0);
     return isDone
         ? Optional.empty()
         : Optional.of(

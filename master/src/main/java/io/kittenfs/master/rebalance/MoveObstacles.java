@@ -35,19 +35,20 @@ public final class MoveObstacles {
               ? "The cluster has no slots yet. They are assigned when workers are up; start one."
               : "The cluster has no slots yet: waiting for workers " + pending + " to report.");
     }
-    if (!now.slots().isComplete() && now.slots().unclaimed().allMatch(now.slots()::isAssigned)) {
+    if (!now.slots().isComplete()
+        && now.slots().unclaimedSlots().allMatch(now.slots()::isAssigned)) {
       return Optional.of(
-          now.slots().unclaimed().count()
+          now.slots().unclaimedSlots().count()
               + " slots were assigned"
-              + holdersOfUnclaimed(now, " to workers ")
+              + describeLeadersOfUnclaimedSlots(now, " to workers ")
               + ", which have not confirmed them yet. That takes a second when they are up.");
     }
     if (!now.slots().isComplete()) {
       return Optional.of(
           "No worker reports "
-              + now.slots().unclaimed().count()
+              + now.slots().unclaimedSlots().count()
               + " slots"
-              + holdersOfUnclaimed(now, ", last owned by workers ")
+              + describeLeadersOfUnclaimedSlots(now, ", last owned by workers ")
               + ". Start the workers that have them. If those are lost for good, POST"
               + " /rebalance?accept_loss=true assigns the slots, empty, to others.");
     }
@@ -74,13 +75,13 @@ public final class MoveObstacles {
         + " copies of each value need "
         + copies
         + " workers, and "
-        + facts.voters().size()
+        + facts.workersEligibleForNewGroups().size()
         + " can take part so far. "
         + (facts.presentWorkerCount() < copies
             ? "If no other worker joins within "
                 + NextStep.WAIT_FOR_MORE_WORKERS.toSeconds()
                 + " seconds, it starts with one copy."
-            : facts.voters().size() < copies
+            : facts.workersEligibleForNewGroups().size() < copies
                 ? "The logs of the others show why they cannot."
                 : "They are assigned in a moment.");
   }
@@ -111,7 +112,7 @@ public final class MoveObstacles {
     return NextStep.isWaitingForVoters(facts)
         ? Optional.of(
             "Only "
-                + facts.voters().size()
+                + facts.workersEligibleForNewGroups().size()
                 + " workers can have copies so far, and "
                 + facts.snapshot().view().copies()
                 + " are needed. The logs of the others show why they cannot; `kittenfs cluster copies 1`"
@@ -178,16 +179,18 @@ public final class MoveObstacles {
   }
 
   /** The leaders of the groups that should claim slots and do not. */
-  private static String holdersOfUnclaimed(RegistrySnapshot now, String introduction) {
+  private static String describeLeadersOfUnclaimedSlots(
+      RegistrySnapshot snapshot, String textPrefix) {
     SortedSet<Integer> holders =
-        now.slots()
-            .unclaimed()
-            .map(now.view().slots()::group)
+        snapshot
+            .slots()
+            .unclaimedSlots()
+            .map(snapshot.view().slots()::group)
             .distinct()
             .boxed()
-            .flatMap(group -> now.view().leaderOf(group).stream())
+            .flatMap(group -> snapshot.view().leaderOf(group).stream())
             .collect(Collectors.toCollection(TreeSet::new));
-    return holders.isEmpty() ? "" : introduction + holders;
+    return holders.isEmpty() ? "" : textPrefix + holders;
   }
 
   /** Why some of these moves are blocked; empty when none is. */
@@ -213,12 +216,13 @@ public final class MoveObstacles {
    *
    * @throws io.kittenfs.error.KittenException NOT_FOUND when there is no such worker
    */
-  static Optional<String> whyCannotDrain(ClusterFacts facts, int index) {
-    int slots = facts.status(index).slots();
-    if (!facts.groupsWith(index).isEmpty()) {
-      return whyCopiesCannotMove(facts, index).or(() -> whyDataDoesNotFit(facts, index));
+  static Optional<String> whyCannotDrain(ClusterFacts facts, int workerIndex) {
+    int slots = facts.status(workerIndex).slots();
+    if (!facts.groupsWith(workerIndex).isEmpty()) {
+      return whyCopiesCannotMove(facts, workerIndex)
+          .or(() -> whyDataDoesNotFit(facts, workerIndex));
     }
-    MemberFacts worker = facts.members().get(index);
+    MemberFacts worker = facts.members().get(workerIndex);
     if (slots == 0 || worker.isPending()) {
       return Optional.empty();
     }
@@ -227,43 +231,43 @@ public final class MoveObstacles {
       return absence;
     }
     RegistrySnapshot now = facts.snapshot();
-    boolean lost = !now.slots().unclaimed().allMatch(now.slots()::isAssigned);
+    boolean lost = !now.slots().unclaimedSlots().allMatch(now.slots()::isAssigned);
     return lost && facts.pendingWorkers().isEmpty()
         ? whyNoSlotCanMove(facts)
-        : whyDataDoesNotFit(facts, index);
+        : whyDataDoesNotFit(facts, workerIndex);
   }
 
   /** Why the data of a worker cannot fit on the other disks; empty if it may. */
-  private static Optional<String> whyDataDoesNotFit(ClusterFacts facts, int index) {
+  private static Optional<String> whyDataDoesNotFit(ClusterFacts facts, int workerIndex) {
     long missing =
-        facts.members().get(index).member().draining()
+        facts.members().get(workerIndex).member().draining()
             ? 0
-            : new Disks(facts).bytesLackingToDrain(index);
+            : new Disks(facts).bytesLackingToDrain(workerIndex);
     return missing <= 0
         ? Optional.empty()
         : Optional.of(
             "The other disks lack at least %d MiB for the data of worker %d. Add a disk, or delete objects. Nothing was moved."
-                .formatted(1 + (missing >> 20), index));
+                .formatted(1 + (missing >> 20), workerIndex));
   }
 
   /**
    * Why other workers cannot take over a worker's copies of replicated groups; empty when they can.
    */
-  private static Optional<String> whyCopiesCannotMove(ClusterFacts facts, int index) {
+  private static Optional<String> whyCopiesCannotMove(ClusterFacts facts, int workerIndex) {
     int copies = facts.snapshot().view().copies();
-    List<Integer> voters = facts.voters();
+    List<Integer> voters = facts.workersEligibleForNewGroups();
     long others =
         facts.members().values().stream()
-            .filter(worker -> worker.index() != index && !worker.member().draining())
+            .filter(worker -> worker.index() != workerIndex && !worker.member().draining())
             .filter(worker -> worker.isPending() || voters.contains(worker.index()))
             .count();
     return others >= copies
         ? Optional.empty()
         : Optional.of(
             "Worker "
-                + index
+                + workerIndex
                 + " has copies of the replicated groups "
-                + facts.groupsWith(index).stream().map(Group::id).toList()
+                + facts.groupsWith(workerIndex).stream().map(Group::id).toList()
                 + ", which need "
                 + copies
                 + " other workers that are up and not being drained; there are "

@@ -51,7 +51,7 @@ sealed interface NextStep {
    * @param leaders the preferred leaders, one for each group
    * @param workers the workers that may be members
    */
-  record Found(List<Integer> leaders, List<Integer> workers) implements NextStep {}
+  record CreateReplicatedGroups(List<Integer> leaders, List<Integer> workers) implements NextStep {}
 
   /** Plan the moves again. The rebalance ends when there are none. */
   record Plan() implements NextStep {}
@@ -59,9 +59,10 @@ sealed interface NextStep {
   /**
    * Returns the step that is due.
    *
-   * @param settledFor how long ago the last new worker joined; empty during the grace period
+   * @param timeSinceLastJoin how long ago the last new worker joined; empty during the grace period
    */
-  static NextStep of(ClusterFacts facts, Optional<Duration> settledFor, RebalanceRules rules) {
+  static NextStep of(
+      ClusterFacts facts, Optional<Duration> timeSinceLastJoin, RebalanceRules rules) {
     boolean automatic = rules.automatic();
     MasterTimes times = rules.times();
     RegistrySnapshot now = facts.snapshot();
@@ -69,8 +70,8 @@ sealed interface NextStep {
       return facts.isReplicated()
           ? bootstrapGroups(facts)
           : now.view().copies() == 1
-              ? bootstrap(facts, settledFor, times)
-              : createGroupsStep(facts, settledFor, rules);
+              ? bootstrap(facts, timeSinceLastJoin, times)
+              : createGroupsStep(facts, timeSinceLastJoin, rules);
     }
     if (MoveObstacles.whyNoSlotCanMove(facts).isPresent()) {
       return new Wait();
@@ -78,12 +79,12 @@ sealed interface NextStep {
     Rebalance rebalance = now.rebalance();
     if (automatic || rebalance.isRunning()) {
       List<Integer> leaders = leadersOfMoreGroups(facts, rules);
-      if (!leaders.isEmpty() && isSettled(settledFor, times.noNewMember())) {
-        return new Found(leaders, facts.voters());
+      if (!leaders.isEmpty() && isSettled(timeSinceLastJoin, times.noNewMember())) {
+        return new CreateReplicatedGroups(leaders, facts.workersEligibleForNewGroups());
       }
       if (!leaders.isEmpty()
           || !doNewGroupsExist(facts)
-          || willNewGroupChangeLeader(facts, !isSettled(settledFor, WAIT_FOR_COPY_TO_OPEN))
+          || willNewGroupChangeLeader(facts, !isSettled(timeSinceLastJoin, WAIT_FOR_COPY_TO_OPEN))
           || isWaitingForVoters(facts)) {
         return new Wait();
       }
@@ -97,8 +98,8 @@ sealed interface NextStep {
   }
 
   /** Whether this much time has passed since the last worker joined. */
-  private static boolean isSettled(Optional<Duration> settledFor, Duration needed) {
-    return settledFor.filter(time -> time.compareTo(needed) >= 0).isPresent();
+  private static boolean isSettled(Optional<Duration> timeSinceLastJoin, Duration minQuietTime) {
+    return timeSinceLastJoin.filter(time -> time.compareTo(minQuietTime) >= 0).isPresent();
   }
 
   /**
@@ -106,34 +107,36 @@ sealed interface NextStep {
    * takes too long.
    */
   private static NextStep createGroupsStep(
-      ClusterFacts facts, Optional<Duration> settledFor, RebalanceRules rules) {
+      ClusterFacts facts, Optional<Duration> timeSinceLastJoin, RebalanceRules rules) {
     MasterTimes times = rules.times();
-    List<Integer> workers = facts.voters();
+    List<Integer> workers = facts.workersEligibleForNewGroups();
     boolean all = workers.size() == facts.members().size();
     if (workers.size() >= facts.snapshot().view().copies()) {
       boolean announced = !facts.snapshot().reservations().isEmpty() || expectsMoreMachines(facts);
-      Duration quiet = times.areAllFounders(workers.size()) ? Duration.ZERO : times.noNewMember();
+      Duration quiet =
+          times.reachesInitialWorkerCount(workers.size()) ? Duration.ZERO : times.noNewMember();
       return isSettled(
-              settledFor, announced ? WAIT_FOR_MORE_WORKERS : all ? quiet : WAIT_FOR_STORES_TO_OPEN)
-          ? new Found(firstLeaders(facts, rules), workers)
+              timeSinceLastJoin,
+              announced ? WAIT_FOR_MORE_WORKERS : all ? quiet : WAIT_FOR_STORES_TO_OPEN)
+          ? new CreateReplicatedGroups(firstLeaders(facts, rules), workers)
           : new Wait();
     }
     // Workers that are up but cannot vote yet get more time: they may be busy.
     boolean tooFew = facts.presentWorkerCount() < facts.snapshot().view().copies();
-    return tooFew && isSettled(settledFor, WAIT_FOR_MORE_WORKERS)
-        ? bootstrap(facts, settledFor, times)
+    return tooFew && isSettled(timeSinceLastJoin, WAIT_FOR_MORE_WORKERS)
+        ? bootstrap(facts, timeSinceLastJoin, times)
         : new Wait();
   }
 
   /** Creates a group with these members, unless further workers may be about to join. */
-  static Optional<Found> createGroupsStep(
+  static Optional<CreateReplicatedGroups> createGroupsStep(
       ClusterFacts facts,
       List<Integer> members,
-      Optional<Duration> settledFor,
+      Optional<Duration> timeSinceLastJoin,
       RebalanceRules rules) {
     return workerLeadingFewestGroups(facts, members)
-        .filter(leader -> isSettled(settledFor, rules.times().noNewMember()))
-        .map(leader -> new Found(List.of(leader), members));
+        .filter(leader -> isSettled(timeSinceLastJoin, rules.times().noNewMember()))
+        .map(leader -> new CreateReplicatedGroups(List.of(leader), members));
   }
 
   private static Optional<Integer> workerLeadingFewestGroups(
@@ -153,12 +156,15 @@ sealed interface NextStep {
    */
   private static boolean expectsMoreMachines(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();
-    long ofMasters = hosts(now.masters().stream().flatMap(masters -> masters.urls().stream()));
-    return hosts(facts.voters().stream().map(worker -> now.worker(worker).orElseThrow().url()))
+    long ofMasters =
+        countDistinctHosts(now.masters().stream().flatMap(masters -> masters.urls().stream()));
+    return countDistinctHosts(
+            facts.workersEligibleForNewGroups().stream()
+                .map(worker -> now.worker(worker).orElseThrow().url()))
         < Math.min(ofMasters, now.view().copies());
   }
 
-  private static long hosts(Stream<String> urls) {
+  private static long countDistinctHosts(Stream<String> urls) {
     return urls.map(url -> NodeUrl.parse(url).host()).distinct().count();
   }
 
@@ -167,9 +173,9 @@ sealed interface NextStep {
    * members of a group are the workers that follow its leader.
    */
   private static List<Integer> firstLeaders(ClusterFacts facts, RebalanceRules rules) {
-    List<Integer> workers = facts.voters();
+    List<Integer> workers = facts.workersEligibleForNewGroups();
     // For unequal disks, the planner chooses the further groups.
-    int groups = new Disks(facts).areEqual() ? rules.groupsFor(workers.size()) : 1;
+    int groups = new Disks(facts).areEqual() ? rules.groupCountFor(workers.size()) : 1;
     return IntStream.range(0, groups)
         .mapToObj(n -> workers.get(n * workers.size() / groups))
         .toList();
@@ -183,7 +189,7 @@ sealed interface NextStep {
    * of more groups.
    */
   private static List<Integer> leadersOfMoreGroups(ClusterFacts facts, RebalanceRules rules) {
-    List<Integer> workers = facts.voters();
+    List<Integer> workers = facts.workersEligibleForNewGroups();
     List<Group> groups = facts.replicatedGroups();
     List<Integer> up = workers.stream().filter(facts::isUp).toList();
     int copies = facts.snapshot().view().copies();
@@ -193,7 +199,7 @@ sealed interface NextStep {
     if (groups.isEmpty()) {
       return firstLeaders(facts, rules);
     }
-    return groups.size() < rules.groupsFor(up.size())
+    return groups.size() < rules.groupCountFor(up.size())
             && new Disks(facts).areEqual()
             && doNewGroupsExist(facts)
             && facts.snapshot().everyWorkerReported()
@@ -209,7 +215,7 @@ sealed interface NextStep {
     int copies = facts.snapshot().view().copies();
     return copies > 1
         && !facts.isReplicated()
-        && facts.voters().size() < copies
+        && facts.workersEligibleForNewGroups().size() < copies
         && facts.presentWorkerCount() >= copies
         && facts.snapshot().rebalance().isRunning()
         && facts.snapshot().rebalance().groups().isEmpty();
@@ -221,7 +227,7 @@ sealed interface NextStep {
    */
   private static boolean doNewGroupsExist(ClusterFacts facts) {
     return facts.replicatedGroups().stream()
-        .filter(group -> facts.table().count(group.id()) == 0 && facts.hasMajority(group))
+        .filter(group -> facts.table().slotCountOf(group.id()) == 0 && facts.hasMajority(group))
         .allMatch(facts::hasReportingLeader);
   }
 
@@ -229,25 +235,27 @@ sealed interface NextStep {
    * Whether a group without slots is about to change its leader. Slots that arrive at that time are
    * unavailable until the new leader serves.
    *
-   * @param isRecent whether a member that is up and does not lead may still be opening its copy
+   * @param mayStillBeOpeningCopy whether a member that is up and does not lead may still be opening
+   *     its copy
    */
-  static boolean willNewGroupChangeLeader(ClusterFacts facts, boolean isRecent) {
+  static boolean willNewGroupChangeLeader(ClusterFacts facts, boolean mayStillBeOpeningCopy) {
     return facts.replicatedGroups().stream()
-        .filter(group -> facts.table().count(group.id()) == 0 && facts.isUp(group.preferred()))
+        .filter(
+            group -> facts.table().slotCountOf(group.id()) == 0 && facts.isUp(group.preferred()))
         .anyMatch(
             group ->
                 facts
                     .leader(group.id())
                     .map(MemberFacts::index)
                     .filter(leader -> !leader.equals(group.preferred()))
-                    .filter(leader -> isRecent || shouldHandOver(facts, group, leader))
+                    .filter(leader -> mayStillBeOpeningCopy || shouldHandOver(facts, group, leader))
                     .isPresent());
   }
 
   private static boolean shouldHandOver(ClusterFacts facts, Group group, int leader) {
     IntFunction<Optional<GroupReport>> copies =
         member -> facts.member(member).flatMap(known -> known.reportIfUp(group.id()));
-    return LeaderPlacement.successor(
+    return LeaderPlacement.nextLeader(
             group,
             leader,
             copies,
@@ -263,12 +271,15 @@ sealed interface NextStep {
   }
 
   private static NextStep bootstrap(
-      ClusterFacts facts, Optional<Duration> settledFor, MasterTimes times) {
+      ClusterFacts facts, Optional<Duration> timeSinceLastJoin, MasterTimes times) {
     SortedSet<Integer> groups = facts.availableGroups();
     boolean all = groups.size() == facts.members().size();
-    Duration quiet = times.areAllFounders(groups.size()) ? Duration.ZERO : times.noNewWorker();
+    Duration quiet =
+        times.reachesInitialWorkerCount(groups.size()) ? Duration.ZERO : times.noNewWorker();
     Duration needed = all ? quiet : WAIT_FOR_STORES_TO_OPEN;
-    return isSettled(settledFor, needed) && !groups.isEmpty() && facts.pendingWorkers().isEmpty()
+    return isSettled(timeSinceLastJoin, needed)
+            && !groups.isEmpty()
+            && facts.pendingWorkers().isEmpty()
         ? new Bootstrap(groups)
         : new Wait();
   }
@@ -280,23 +291,27 @@ sealed interface NextStep {
   static boolean hasSlotsToDrain(ClusterFacts facts) {
     return facts.members().values().stream()
         .filter(worker -> worker.member().draining())
-        .anyMatch(worker -> facts.table().count(Group.solo(worker.index()).id()) > 0);
+        .anyMatch(worker -> facts.table().slotCountOf(Group.solo(worker.index()).id()) > 0);
   }
 
-  private static boolean needsNewPlan(ClusterFacts facts, boolean automatic) {
+  private static boolean needsNewPlan(ClusterFacts facts, boolean rebalancesAutomatically) {
     Rebalance rebalance = facts.snapshot().rebalance();
     List<Move> left = rebalance.remainingMoves(facts.table());
     return left.isEmpty()
         || rebalance.groups().isEmpty()
-        || (automatic && !rebalance.groups().containsAll(SlotPlan.groups(facts)))
+        || (rebalancesAutomatically
+            && !rebalance.groups().containsAll(SlotPlan.plannedGroups(facts)))
         || left.stream().anyMatch(move -> isGone(facts, move.to()))
         || planLacksRoom(new Disks(facts), rebalance, left)
         || (hasSlotsToDrain(facts) && left.stream().anyMatch(move -> isDown(facts, move.to())));
   }
 
   /** Whether the disks no longer have the room that a plan has assumed. */
-  private static boolean planLacksRoom(Disks disks, Rebalance rebalance, List<Move> left) {
-    return rebalance.byRoom() ? disks.lackRoomFor(left) : disks.wouldBeTight(left);
+  private static boolean planLacksRoom(
+      Disks disks, Rebalance rebalance, List<Move> remainingMoves) {
+    return rebalance.byRoom()
+        ? disks.lackRoomFor(remainingMoves)
+        : disks.wouldLackGrowthHeadroom(remainingMoves);
   }
 
   /** Whether this is the solo group of a worker that is down, so that slots cannot move to it. */
@@ -319,7 +334,7 @@ sealed interface NextStep {
   /** Whether a slot is moving to a group that should have none, and must move again afterwards. */
   static boolean mustMoveSlotAgain(ClusterFacts facts) {
     SortedSet<Integer> active = facts.activeGroups();
-    return facts.progress().values().stream()
+    return facts.moveProgressByWorker().values().stream()
         .flatMap(progress -> progress.moving().stream())
         .anyMatch(moving -> !active.contains(moving.to()));
   }

@@ -51,38 +51,40 @@ public final class Orders {
    *     it
    * @param orders the orders, in the order of the plan
    */
-  public record Given(RegistrySnapshot snapshot, Optional<Group> group, List<MoveOrder> orders) {}
+  public record GivenOrders(
+      RegistrySnapshot snapshot, Optional<Group> group, List<MoveOrder> orders) {}
 
   /** Gives the sender of a heartbeat its orders, which replace the earlier ones. */
-  public Given give(int worker, Heartbeat heartbeat) {
+  public GivenOrders giveOrders(int worker, Heartbeat heartbeat) {
     return ordersLock.call(() -> replaceOrders(worker, heartbeat));
   }
 
-  private Given replaceOrders(int worker, Heartbeat heartbeat) {
+  private GivenOrders replaceOrders(int worker, Heartbeat heartbeat) {
     RegistrySnapshot now = registry.snapshot();
-    Optional<Group> group = RegistrySnapshot.groupOf(worker, heartbeat);
+    Optional<Group> group = RegistrySnapshot.reportedSoloGroup(worker, heartbeat);
     Stream<Integer> replicated =
         now.trustedSlotReports(worker, heartbeat).keySet().stream().filter(id -> !isSolo(id));
     List<MoveOrder> orders =
         Stream.concat(group.map(Group::id).stream(), replicated)
             .flatMap(from -> now.movesLeftOf(from).stream())
-            .flatMap(move -> order(now, move).stream())
+            .flatMap(move -> orderFor(now, move).stream())
             .limit(HeartbeatReply.MAX_ORDERS)
             .toList();
     destinationsByWorker.put(
         worker, orders.stream().map(MoveOrder::to).collect(Collectors.toSet()));
-    return new Given(now, group, orders);
+    return new GivenOrders(now, group, orders);
   }
 
   /** Calls a function while no worker gets orders. */
-  <R> R whileNoneAreGiven(Supplier<R> what) {
-    return ordersLock.call(what);
+  <R> R whileNoOrdersAreGiven(Supplier<R> action) {
+    return ordersLock.call(action);
   }
 
   /** The order for a move; empty while the destination cannot take the slot. */
-  private Optional<MoveOrder> order(RegistrySnapshot now, Move move) {
+  private Optional<MoveOrder> orderFor(RegistrySnapshot snapshot, Move move) {
     Integer from = isSolo(move.from()) ? null : move.from();
-    return now.leader(move.to())
+    return snapshot
+        .leader(move.to())
         .filter(leader -> liveness.of(leader).reportsSlotsOf(move.to()))
         .map(leader -> new MoveOrder(move.slot(), move.to(), leader.url(), from));
   }
@@ -92,12 +94,12 @@ public final class Orders {
   }
 
   /** The workers from which slots may be moving to this group, by rising index. */
-  List<Integer> senders(RegistrySnapshot now, int group) {
+  List<Integer> workersSendingSlotsTo(RegistrySnapshot snapshot, int group) {
     return ordersLock.call(
         () ->
             Stream.concat(
-                    now.workers().stream()
-                        .filter(worker -> !now.leads(worker.index(), group))
+                    snapshot.workers().stream()
+                        .filter(worker -> !snapshot.leads(worker.index(), group))
                         .filter(
                             worker ->
                                 liveness.of(worker).maySendSlotsTo(group)
@@ -105,19 +107,20 @@ public final class Orders {
                                         .getOrDefault(worker.index(), Set.of())
                                         .contains(group))
                         .map(Member::index),
-                    silentMembers(now))
+                    membersOfGroupsWithSilentLeader(snapshot))
                 .distinct()
                 .sorted()
                 .toList());
   }
 
   /** The members of groups whose leader does not report, so that their moves are unknown. */
-  private Stream<Integer> silentMembers(RegistrySnapshot now) {
-    return now.groups().stream()
+  private Stream<Integer> membersOfGroupsWithSilentLeader(RegistrySnapshot snapshot) {
+    return snapshot.groups().stream()
         .map(GroupRow::group)
         .filter(
             group ->
-                now.leader(group.id())
+                snapshot
+                    .leader(group.id())
                     .filter(leader -> liveness.of(leader).reportsSlotsOf(group.id()))
                     .isEmpty())
         .flatMap(group -> group.members().stream());

@@ -20,8 +20,8 @@ public final class RebalanceMeter {
   private final Map<Integer, MoveProgress> lastProgressByWorker = new HashMap<>();
   private final Deque<Sample> samples = new ArrayDeque<>();
   private Instant rebalanceStartedAt;
-  private long keys;
-  private long bytes;
+  private long movedKeys;
+  private long movedBytes;
 
   private record Sample(Instant at, int slots, long bytes) {}
 
@@ -39,49 +39,49 @@ public final class RebalanceMeter {
    * Takes a sample of the workers' progress. Call this at least once a second.
    *
    * @param startedAt the start of the rebalance, which identifies it; null when there never was one
-   * @param slots how many slots it has moved so far
-   * @param workers the progress of each worker, by index
+   * @param movedSlots how many slots it has moved so far
+   * @param progressByWorker the progress of each worker, by index
    */
   synchronized void sample(
-      Instant startedAt, Instant now, int slots, Map<Integer, MoveProgress> workers) {
+      Instant startedAt, Instant now, int movedSlots, Map<Integer, MoveProgress> progressByWorker) {
     if (!Objects.equals(startedAt, rebalanceStartedAt)) {
       rebalanceStartedAt = startedAt;
-      keys = 0;
-      bytes = 0;
+      movedKeys = 0;
+      movedBytes = 0;
       samples.clear();
     }
-    workers.forEach(this::count);
+    progressByWorker.forEach(this::addProgress);
     if (samples.isEmpty() || !now.isBefore(samples.getLast().at().plus(SAMPLE_INTERVAL))) {
-      samples.add(new Sample(now, slots, bytes));
+      samples.add(new Sample(now, movedSlots, movedBytes));
     }
     while (samples.getFirst().at().isBefore(now.minus(WINDOW))) {
       samples.removeFirst();
     }
   }
 
-  private void count(int worker, MoveProgress now) {
-    MoveProgress before = lastProgressByWorker.put(worker, now);
+  private void addProgress(int worker, MoveProgress progress) {
+    MoveProgress before = lastProgressByWorker.put(worker, progress);
     if (before == null) {
       return;
     }
     // Counters that fell belong to a new process, which starts at 0.
     boolean restarted =
-        now.movedBytes() < before.movedBytes() || now.movedKeys() < before.movedKeys();
-    keys += now.movedKeys() - (restarted ? 0 : before.movedKeys());
-    bytes += now.movedBytes() - (restarted ? 0 : before.movedBytes());
+        progress.movedBytes() < before.movedBytes() || progress.movedKeys() < before.movedKeys();
+    movedKeys += progress.movedKeys() - (restarted ? 0 : before.movedKeys());
+    movedBytes += progress.movedBytes() - (restarted ? 0 : before.movedBytes());
   }
 
   /** The result so far. */
   synchronized Reading read() {
     if (samples.size() < 2) {
-      return new Reading(keys, bytes, 0, 0);
+      return new Reading(movedKeys, movedBytes, 0, 0);
     }
     Sample first = samples.getFirst();
     Sample latest = samples.getLast();
     double seconds = Duration.between(first.at(), latest.at()).toMillis() / 1000.0;
     return new Reading(
-        keys,
-        bytes,
+        movedKeys,
+        movedBytes,
         Math.max(0, latest.bytes() - first.bytes()) / seconds,
         Math.max(0, latest.slots() - first.slots()) / seconds);
   }

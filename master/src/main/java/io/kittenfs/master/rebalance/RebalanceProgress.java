@@ -12,7 +12,7 @@ import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.RebalanceStatus;
 import io.kittenfs.wire.cluster.RebalanceStatus.MemberChange;
-import io.kittenfs.wire.cluster.RebalanceStatus.Source;
+import io.kittenfs.wire.cluster.RebalanceStatus.SourceWorker;
 import io.kittenfs.wire.cluster.WorkerStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ record RebalanceProgress(ClusterFacts facts) {
     Rebalance rebalance = now.rebalance();
     SlotTable table = now.view().slots();
     List<Move> left = rebalance.isRunning() ? rebalance.remainingMoves(table) : List.of();
-    SortedMap<Integer, List<Move>> bySource = byLeader(now.view(), left);
+    SortedMap<Integer, List<Move>> bySource = groupBySourceLeader(now.view(), left);
     int done = rebalance.doneMoveCount(table);
     return new RebalanceStatus(
         rebalance.state(),
@@ -42,25 +42,26 @@ record RebalanceProgress(ClusterFacts facts) {
         MissingReplicas.of(facts).orElse(null),
         rebalance.startedAt(),
         rebalance.endedAt(),
-        rebalance.isRunning() ? done + left.size() : rebalance.planned(),
+        rebalance.isRunning() ? done + left.size() : rebalance.plannedMoveCount(),
         done,
         meter.keys(),
         meter.bytes(),
         bytesLeft(bySource),
         rebalance.isRunning() ? Math.round(meter.bytesPerSecond()) : 0,
-        eta(left.size(), meter),
+        etaSeconds(left.size(), meter),
         sources(bySource),
         memberChanges());
   }
 
-  private static Long eta(int slotsLeft, RebalanceMeter.Reading meter) {
+  private static Long etaSeconds(int slotsLeft, RebalanceMeter.Reading meter) {
     return slotsLeft == 0 || meter.slotsPerSecond() == 0
         ? null
         : Long.valueOf((long) Math.ceil(slotsLeft / meter.slotsPerSecond()));
   }
 
   /** The moves, grouped by the leader of their source. */
-  private static SortedMap<Integer, List<Move>> byLeader(ClusterView view, List<Move> moves) {
+  private static SortedMap<Integer, List<Move>> groupBySourceLeader(
+      ClusterView view, List<Move> moves) {
     SortedMap<Integer, List<Move>> byLeader = new TreeMap<>();
     for (Move move : moves) {
       view.leaderOf(move.from())
@@ -74,21 +75,21 @@ record RebalanceProgress(ClusterFacts facts) {
    * Estimates the bytes that must still move, from the average size of a slot on each source
    * worker.
    */
-  private long bytesLeft(Map<Integer, List<Move>> bySource) {
+  private long bytesLeft(Map<Integer, List<Move>> movesBySourceWorker) {
     long bytes = 0;
     for (WorkerStatus worker : facts.statuses()) {
-      int moves = bySource.getOrDefault(worker.index(), List.of()).size();
+      int moves = movesBySourceWorker.getOrDefault(worker.index(), List.of()).size();
       bytes += moves == 0 ? 0 : worker.clusterBytes() / Math.max(1, worker.slots()) * moves;
     }
     return bytes;
   }
 
-  private List<Source> sources(Map<Integer, List<Move>> bySource) {
-    List<Source> sources = new ArrayList<>();
-    bySource.forEach(
+  private List<SourceWorker> sources(Map<Integer, List<Move>> movesBySourceWorker) {
+    List<SourceWorker> sources = new ArrayList<>();
+    movesBySourceWorker.forEach(
         (worker, moves) ->
             sources.add(
-                new Source(
+                new SourceWorker(
                     worker,
                     moves.size(),
                     facts.member(worker).flatMap(MemberFacts::moves).orElse(null))));
@@ -106,7 +107,7 @@ record RebalanceProgress(ClusterFacts facts) {
     Integer add = group.joining().map(PeerId::worker).orElse(null);
     Integer remove = group.leaving().map(PeerId::worker).orElse(null);
     if (add == null) {
-      return new MemberChange(group.id(), null, remove, null, missingBlobsOf(group), null);
+      return new MemberChange(group.id(), null, remove, null, missingBlobCount(group), null);
     }
     Optional<GroupReport> copy = facts.reportOf(add, group.id());
     Optional<Long> most = facts.reportOfLeader(group).map(GroupReport::applied);
@@ -119,8 +120,8 @@ record RebalanceProgress(ClusterFacts facts) {
         copy.map(GroupReport::problem).orElse(null));
   }
 
-  private long missingBlobsOf(Group group) {
-    return group.staying().stream()
+  private long missingBlobCount(Group group) {
+    return group.stayingPeers().stream()
         .flatMap(peer -> facts.reportOf(peer.worker(), group.id()).stream())
         .mapToLong(GroupReport::missingBlobs)
         .sum();

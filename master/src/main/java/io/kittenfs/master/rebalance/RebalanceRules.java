@@ -18,15 +18,15 @@ public record RebalanceRules(boolean automatic, int maxGroups, MasterTimes times
   public static final int DEFAULT_GROUPS = 0;
 
   /** The most replicated groups that unequal disks may need. */
-  int mostGroupsFor(int workers) {
-    return maxGroups == DEFAULT_GROUPS ? 3 * workers : maxGroups;
+  int maxGroupCountFor(int workerCount) {
+    return maxGroups == DEFAULT_GROUPS ? 3 * workerCount : maxGroups;
   }
 
   /** How many replicated groups this many workers with equal disks should have. */
-  int groupsFor(int workers) {
+  int groupCountFor(int workerCount) {
     if (maxGroups == DEFAULT_GROUPS) {
-      return workers <= 3 ? 1 : workers;
+      return workerCount <= 3 ? 1 : workerCount;
     }
-    return Math.min(workers, maxGroups);
+    return Math.min(workerCount, maxGroups);
   }
 }

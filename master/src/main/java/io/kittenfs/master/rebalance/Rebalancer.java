@@ -63,7 +63,7 @@ public final class Rebalancer {
    * The facts for which planning last found nothing to change. Planning is skipped while the facts
    * stay the same. Null until there was such a plan. Guarded by {@link #decisionLock}.
    */
-  private Considered factsOfLastUnchangedPlan;
+  private PlanInputs factsOfLastUnchangedPlan;
 
   /**
    * The facts on which a plan is based.
@@ -72,7 +72,7 @@ public final class Rebalancer {
    * @param progress the progress of each worker that can take slots
    * @param period rises every few seconds while a disk is tight, so that the plan is made again
    */
-  private record Considered(
+  private record PlanInputs(
       RegistrySnapshot snapshot, SortedMap<Integer, MoveProgress> progress, long period) {}
 
   /**
@@ -124,29 +124,29 @@ public final class Rebalancer {
         rebalance.startedAt(),
         settings.clock().instant(),
         rebalance.doneMoveCount(facts.table()),
-        facts.progress());
+        facts.moveProgressByWorker());
     NextStep next = NextStep.of(facts, registrar.timeSinceLastJoin(), settings.rules());
     if (next instanceof NextStep.Bootstrap bootstrap) {
       if (registry.change(new BootstrapMap(bootstrap.groups()))) {
-        notifyLeaders(facts, bootstrap.groups());
+        requestHeartbeatsFromLeaders(facts, bootstrap.groups());
       }
-    } else if (next instanceof NextStep.Found found) {
+    } else if (next instanceof NextStep.CreateReplicatedGroups found) {
       createGroups(facts, found);
     } else if (next instanceof NextStep.Plan) {
       plan(facts);
     }
     members.steps(facts).forEach(step -> applyMemberChange(facts, step));
     if (settings.rules().automatic()) {
-      removal.removeReplaced(facts);
+      removal.removeReplacedWorkers(facts);
     }
   }
 
-  private void applyMemberChange(ClusterFacts facts, MemberPlan.Step step) {
+  private void applyMemberChange(ClusterFacts facts, MemberPlan.GroupChangeUpdate step) {
     Group.Change after = step.after();
     if (registry.change(new ChangeMembers(step.group(), step.before(), after)) && after != null) {
-      notifyWorker(facts.leader(step.group()));
+      requestHeartbeatFrom(facts.leader(step.group()));
       Optional.ofNullable(after.add())
-          .ifPresent(joiner -> notifyWorker(facts.member(joiner.worker())));
+          .ifPresent(joiner -> requestHeartbeatFrom(facts.member(joiner.worker())));
     }
   }
 
@@ -154,8 +154,9 @@ public final class Rebalancer {
     Instant now = settings.clock().instant();
     // Disks fill up without any change of the registry. So while a disk is close to full, the plan
     // is also made again every few seconds.
-    long period = new Disks(facts).isAnyTight() ? now.getEpochSecond() / REPLAN_SECONDS : 0;
-    Considered considered = new Considered(facts.snapshot(), facts.progress(), period);
+    long period =
+        new Disks(facts).doesAnyLackGrowthHeadroom() ? now.getEpochSecond() / REPLAN_SECONDS : 0;
+    PlanInputs considered = new PlanInputs(facts.snapshot(), facts.moveProgressByWorker(), period);
     if (considered.equals(factsOfLastUnchangedPlan)) {
       return;
     }
@@ -175,52 +176,55 @@ public final class Rebalancer {
     if (moves.isEmpty()) {
       factsOfLastUnchangedPlan = considered;
       if (rebalance.isRunning()) {
-        change(rebalance, rebalance.ended(RebalanceStatus.State.IDLE, now));
+        compareAndSetRebalance(rebalance, rebalance.ended(RebalanceStatus.State.IDLE, now));
       }
       return;
     }
     Rebalance planned =
         rebalance
-            .planned(SlotPlan.groups(facts), moves, facts.table(), now)
+            .withNewPlan(SlotPlan.plannedGroups(facts), moves, facts.table(), now)
             .withByRoom(plan.byRoom());
     if (planned.equals(rebalance)) {
       factsOfLastUnchangedPlan = considered;
-    } else if (change(rebalance, planned)) {
-      notifyLeaders(facts, moves.stream().map(Move::from).collect(Collectors.toSet()));
+    } else if (compareAndSetRebalance(rebalance, planned)) {
+      requestHeartbeatsFromLeaders(
+          facts, moves.stream().map(Move::from).collect(Collectors.toSet()));
     }
   }
 
-  private void createGroups(ClusterFacts facts, NextStep.Found found) {
-    List<UUID> names = Stream.generate(settings.newUuid()).limit(found.leaders().size()).toList();
+  private void createGroups(ClusterFacts facts, NextStep.CreateReplicatedGroups creationStep) {
+    List<UUID> names =
+        Stream.generate(settings.newUuid()).limit(creationStep.leaders().size()).toList();
     int before = facts.snapshot().view().groups().size();
-    if (registry.change(new CreateGroups(before, found.leaders(), found.workers(), names))) {
-      found.workers().forEach(worker -> notifyWorker(facts.member(worker)));
+    if (registry.change(
+        new CreateGroups(before, creationStep.leaders(), creationStep.workers(), names))) {
+      creationStep.workers().forEach(worker -> requestHeartbeatFrom(facts.member(worker)));
     }
   }
 
   /**
    * Asks the leaders for a heartbeat, so that they get their orders now and not within a second.
    */
-  private void notifyLeaders(ClusterFacts facts, Set<Integer> groups) {
-    groups.forEach(group -> notifyWorker(facts.leader(group)));
+  private void requestHeartbeatsFromLeaders(ClusterFacts facts, Set<Integer> groups) {
+    groups.forEach(group -> requestHeartbeatFrom(facts.leader(group)));
   }
 
-  private void notifyWorker(Optional<MemberFacts> worker) {
+  private void requestHeartbeatFrom(Optional<MemberFacts> worker) {
     worker.ifPresent(known -> settings.requestHeartbeat().accept(known.member().address()));
   }
 
-  private boolean change(Rebalance from, Rebalance to) {
+  private boolean compareAndSetRebalance(Rebalance from, Rebalance to) {
     return registry.change(new ChangeRebalance(from, to));
   }
 
   /**
    * Changes the rebalance. Tries again when workers that join or leave have changed it meanwhile.
    */
-  private void change(UnaryOperator<Rebalance> to) {
+  private void updateRebalance(UnaryOperator<Rebalance> to) {
     Rebalance before;
     do {
       before = registry.snapshot().rebalance();
-    } while (!change(before, to.apply(before)));
+    } while (!compareAndSetRebalance(before, to.apply(before)));
   }
 
   /**
@@ -237,9 +241,9 @@ public final class Rebalancer {
           } else {
             refuseIf(MoveObstacles.whyNoSlotCanMove(directory.facts()));
           }
-          change(
+          updateRebalance(
               rebalance ->
-                  rebalance.requested(
+                  rebalance.withNewPlanRequested(
                       registry.snapshot().view().slots(), settings.clock().instant()));
           step();
         });
@@ -279,7 +283,11 @@ public final class Rebalancer {
           refuseIf(MoveObstacles.whyCannotKeepCopies(directory.facts(), copies));
           registry.change(new ChangeReplicas(copies, settings.clock().instant()));
           step();
-          directory.facts().members().values().forEach(worker -> notifyWorker(Optional.of(worker)));
+          directory
+              .facts()
+              .members()
+              .values()
+              .forEach(worker -> requestHeartbeatFrom(Optional.of(worker)));
         });
   }
 
@@ -287,7 +295,7 @@ public final class Rebalancer {
   public void stop() {
     decisionLock.run(
         () ->
-            change(
+            updateRebalance(
                 rebalance ->
                     rebalance.ended(RebalanceStatus.State.STOPPED, settings.clock().instant())));
   }
@@ -298,15 +306,16 @@ public final class Rebalancer {
    * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when no other worker
    *     can take its slots, or when the drain could never finish
    */
-  public void drain(int index, boolean draining) {
+  public void drain(int workerIndex, boolean draining) {
     decisionLock.run(
         () -> {
           ClusterFacts facts = directory.facts();
           if (draining) {
-            refuseIf(MoveObstacles.whyCannotDrain(facts, index));
+            refuseIf(MoveObstacles.whyCannotDrain(facts, workerIndex));
           }
           registry.change(
-              new Drain(index, draining, facts.availableGroups(), settings.clock().instant()));
+              new Drain(
+                  workerIndex, draining, facts.availableGroups(), settings.clock().instant()));
           step();
         });
   }
@@ -323,8 +332,8 @@ public final class Rebalancer {
       refuseIf(LeaderPlacement.whyCannotLead(facts, group, worker));
     }
     registry.change(new PreferLeader(group, worker));
-    notifyWorker(facts.leader(group));
-    notifyWorker(facts.member(worker));
+    requestHeartbeatFrom(facts.leader(group));
+    requestHeartbeatFrom(facts.member(worker));
   }
 
   /**
@@ -338,12 +347,12 @@ public final class Rebalancer {
    */
   public GroupRecovery recover(
       int group, int worker, Optional<ReplicaContents> copy, boolean acceptLoss) {
-    return decisionLock.call(() -> recoverNow(group, worker, copy, acceptLoss));
+    return decisionLock.call(() -> recoverUnderLock(group, worker, copy, acceptLoss));
   }
 
-  private GroupRecovery recoverNow(
+  private GroupRecovery recoverUnderLock(
       int group, int worker, Optional<ReplicaContents> copy, boolean acceptLoss) {
-    ClusterFacts facts = directory.consistentFacts();
+    ClusterFacts facts = directory.factsUnderChangeLock();
     GroupRecovery recovery = new RecoveryCheck(facts).examine(group, worker, copy);
     if (!acceptLoss) {
       return recovery;
@@ -351,23 +360,24 @@ public final class Rebalancer {
     Group before = facts.snapshot().view().group(group).orElseThrow();
     MemberFacts survivor = facts.member(worker).orElseThrow();
     registry.change(
-        new RecoverGroup(before, survivor.vote().orElseThrow(), settings.newUuid().get()));
-    notifyWorker(Optional.of(survivor));
+        new RecoverGroup(before, survivor.peerId().orElseThrow(), settings.newUuid().get()));
+    requestHeartbeatFrom(Optional.of(survivor));
     return recovery.markedRecovered();
   }
 
   /**
    * Removes a worker for good.
    *
-   * @param discard whether to remove it together with its slots and node-local keys
+   * @param discardsData whether to remove it together with its slots and node-local keys
    * @return what was lost with it
    * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when it has slots, or
    *     may be sent some
    */
-  public LostData remove(int index, boolean discard) {
+  public LostData removeWorker(int workerIndex, boolean discardsData) {
     return decisionLock.call(
         () -> {
-          LostData given = removal.remove(index, discard, directory.facts().availableGroups());
+          LostData given =
+              removal.remove(workerIndex, discardsData, directory.facts().availableGroups());
           step();
           return given;
         });
@@ -404,7 +414,7 @@ public final class Rebalancer {
   }
 
   /** How much was moved, and how fast. */
-  public RebalanceMeter.Reading moved() {
+  public RebalanceMeter.Reading meterReading() {
     return meter.read();
   }
 }

@@ -40,22 +40,22 @@ public record RecoveryCheck(ClusterFacts facts) {
    *     copy has not diverged, when a member has a later copy than the given former member, or when
    *     the worker's copy is not usable
    */
-  GroupRecovery examine(int id, int worker, Optional<ReplicaContents> contents) {
+  GroupRecovery examine(int groupId, int worker, Optional<ReplicaContents> contents) {
     Group group =
-        groupWithId(id)
+        groupWithId(groupId)
             .orElseThrow(
                 () ->
                     new KittenException(
                         ErrorCode.NOT_FOUND,
-                        "No replicated group has id " + id + ". GET /groups lists all."));
+                        "No replicated group has id " + groupId + ". GET /groups lists all."));
     boolean isFormer =
         contents.filter(copy -> isCopyOfFormerMember(group, worker, copy)).isPresent();
     if (facts.member(worker).filter(known -> known.hasDivergedFrom(group)).isPresent()) {
       return new GroupRecovery(
-          id,
+          groupId,
           worker,
           group.members().stream().filter(member -> member != worker).toList(),
-          facts.table().count(id),
+          facts.table().slotCountOf(groupId),
           describeCopy(group, worker, contents.map(ReplicaContents::stored)),
           false);
     }
@@ -64,7 +64,7 @@ public record RecoveryCheck(ClusterFacts facts) {
           "Worker "
               + worker
               + " is not a member of group "
-              + id
+              + groupId
               + ", and has no copy of it. The members are "
               + group.members()
               + ".");
@@ -73,18 +73,18 @@ public record RecoveryCheck(ClusterFacts facts) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "Group "
-              + id
+              + groupId
               + " still has a majority of members with copies, so it recovers by itself without"
               + " loss.");
     }
     if (isFormer) {
-      checkNobodyHasMore(group, worker);
+      requireNoMemberWithLaterCopy(group, worker);
     }
     return new GroupRecovery(
-        id,
+        groupId,
         worker,
         membersWithoutCopy(group),
-        facts.table().count(id),
+        facts.table().slotCountOf(groupId),
         isFormer ? null : describeCopy(group, worker, contents.map(ReplicaContents::stored)),
         false);
   }
@@ -94,7 +94,7 @@ public record RecoveryCheck(ClusterFacts facts) {
    * its worker has a new peer ID because its directory was restored to an earlier state.
    */
   private boolean isCopyOfFormerMember(Group group, int worker, ReplicaContents copy) {
-    return facts.member(worker).flatMap(MemberFacts::vote).isPresent()
+    return facts.member(worker).flatMap(MemberFacts::peerId).isPresent()
         && (Objects.equals(copy.retired(), true) || !copy.name().equals(group.uuid()));
   }
 
@@ -102,7 +102,7 @@ public record RecoveryCheck(ClusterFacts facts) {
    * Refuses a former member's copy while a current member has one, because only current members
    * have the data that was stored since the last recovery.
    */
-  private void checkNobodyHasMore(Group group, int former) {
+  private void requireNoMemberWithLaterCopy(Group group, int formerMember) {
     for (PeerId peer : group.peers()) {
       if (hasCopy(group, peer)) {
         throw new KittenException(
@@ -112,13 +112,14 @@ public record RecoveryCheck(ClusterFacts facts) {
                 + " is up and has a later copy of group "
                 + group.id()
                 + " than worker "
-                + former
+                + formerMember
                 + ". Use that worker, or stop it if its copy is useless.");
       }
     }
   }
 
-  private Replica describeCopy(Group group, int worker, Optional<ReplicaContents.Stored> contents) {
+  private Replica describeCopy(
+      Group group, int worker, Optional<ReplicaContents.StoredDataSummary> contents) {
     Optional<GroupReport> report = report(group, worker);
     if (report.isEmpty() || contents.isEmpty()) {
       throw new KittenException(
@@ -129,7 +130,7 @@ public record RecoveryCheck(ClusterFacts facts) {
               + group.id()
               + " that can be used. GET /groups shows why.");
     }
-    ReplicaContents.Stored stored = contents.get();
+    ReplicaContents.StoredDataSummary stored = contents.get();
     return new Replica(
         stored.keys(),
         stored.bytes(),
@@ -157,7 +158,7 @@ public record RecoveryCheck(ClusterFacts facts) {
     return facts
         .member(peer.worker())
         .filter(member -> member.state() != MemberState.DOWN)
-        .filter(member -> member.vote().filter(peer::equals).isPresent())
+        .filter(member -> member.peerId().filter(peer::equals).isPresent())
         .filter(member -> !member.hasDivergedFrom(group))
         .filter(member -> member.isPending() || !member.lacksCopyOf(group.id()))
         .isPresent();
@@ -181,11 +182,11 @@ public record RecoveryCheck(ClusterFacts facts) {
         .filter(
             member ->
                 member.hasDivergedFrom(group)
-                    || (member.vote().equals(voter) && member.takesPartIn(group.id())))
+                    || (member.peerId().equals(voter) && member.takesPartIn(group.id())))
         .flatMap((MemberFacts member) -> member.reportIfUp(group.id()));
   }
 
-  DoubtfulSlots doubtfulSlots(int group, ReplicaContents.Stored copy) {
+  DoubtfulSlots doubtfulSlots(int group, ReplicaContents.StoredDataSummary copy) {
     SlotTable table = facts.table();
     List<Integer> owned =
         copy.owned().stream().flatMap(SlotRange::singleSlotRanges).map(SlotRange::from).toList();

@@ -37,7 +37,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
    * The most moves in one plan that relieves nearly full disks. Plans are kept small, so that the
    * moving stops soon if other programs free space on the disk.
    */
-  private static final int RELIEF_MOVES = 32;
+  private static final int MAX_MOVES_OFF_FULL_DISKS = 32;
 
   /**
    * @param isRequested whether to spread the slots even if the groups have not changed
@@ -50,7 +50,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
    * The groups that a plan covers. The solo group of a worker that has not reported is left out and
    * keeps its slots, because its disk is unknown.
    */
-  static SortedSet<Integer> groups(ClusterFacts facts) {
+  static SortedSet<Integer> plannedGroups(ClusterFacts facts) {
     SortedSet<Integer> groups = facts.activeGroups();
     groups.removeIf(group -> facts.member(group).filter(MemberFacts::hasNeverReported).isPresent());
     return groups;
@@ -61,7 +61,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
     private final RebalanceRules rules;
     private final Disks disks;
     private final SortedSet<Integer> groups;
-    private final List<Move> underway = new ArrayList<>();
+    private final List<Move> movesUnderway = new ArrayList<>();
 
     /**
      * The slot table as it will be once the moving slots have arrived. Slots that cannot move have
@@ -73,7 +73,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       this.facts = facts;
       this.rules = rules;
       this.disks = new Disks(facts);
-      this.groups = groups(facts);
+      this.groups = plannedGroups(facts);
       this.table = facts.table();
       facts.activeGroups().stream()
           .filter(group -> !groups.contains(group))
@@ -82,7 +82,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
         // A drain must not wait for workers that may never come back.
         leaveOutWorkersThatAreDown();
       }
-      facts.progress().forEach(this::includeMovesUnderway);
+      facts.moveProgressByWorker().forEach(this::includeMovesUnderway);
     }
 
     private void leaveOutWorkersThatAreDown() {
@@ -93,13 +93,13 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
 
     private void leaveOut(int group) {
       groups.remove(group);
-      SlotTable.Builder then = table.change();
-      table.slotsOf(group).forEach(slot -> then.set(slot, SlotTable.NOBODY, 0));
+      SlotTable.Builder then = table.toBuilder();
+      table.slotsOf(group).forEach(slot -> then.set(slot, SlotTable.NO_OWNER, 0));
       table = then.build();
     }
 
     private void includeMovesUnderway(int worker, MoveProgress progress) {
-      SlotTable.Builder then = table.change();
+      SlotTable.Builder then = table.toBuilder();
       for (MovingSlot moving : progress.moving()) {
         int slot = moving.slot();
         int from = facts.table().group(slot);
@@ -107,7 +107,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
         if (from != moving.to()
             && groups.contains(moving.to())
             && facts.snapshot().leads(worker, from)) {
-          underway.add(new Move(slot, from, moving.to()));
+          movesUnderway.add(new Move(slot, from, moving.to()));
           then.set(slot, moving.to(), facts.table().epoch(slot) + 1);
         }
       }
@@ -116,49 +116,49 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
 
     SlotPlan plan(boolean isRequested) {
       boolean isDue = isRequested || isSpreadDue();
-      if (disks.areEqual() && !disks.isAnyTight()) {
-        SlotPlan even = isDue ? bySize(List.of()) : planWithoutNewMoves(false);
-        if (!disks.wouldBeTight(even.moves())) {
+      if (disks.areEqual() && !disks.doesAnyLackGrowthHeadroom()) {
+        SlotPlan even = isDue ? planByDiskSize(List.of()) : planWithoutNewMoves(false);
+        if (!disks.wouldLackGrowthHeadroom(even.moves())) {
           return even;
         }
       }
-      if (!findGroupsWithKnownDisks()) {
+      if (!tryRetainGroupsWithKnownDisks()) {
         return disks.areEqual() && isDue
-            ? bySize(List.of())
+            ? planByDiskSize(List.of())
             : planWithoutNewMoves(!disks.areEqual());
       }
       return groups.isEmpty()
-          ? new SlotPlan(underway, firstGroup(), false, true)
-          : spread(isDue).orElseGet(this::relief);
+          ? new SlotPlan(movesUnderway, proposeFirstGroup(), false, true)
+          : planSpreadIfNeeded(isDue).orElseGet(this::relief);
     }
 
     /** Spreads the slots over disks that are unequal or tight; empty if that is not needed. */
-    private Optional<SlotPlan> spread(boolean isDue) {
+    private Optional<SlotPlan> planSpreadIfNeeded(boolean mustSpread) {
       List<List<Integer>> further =
-          disks.areEqual() ? List.of() : furtherGroups(disks.layoutBySize(groups));
+          disks.areEqual() ? List.of() : proposeAdditionalGroups(disks.layoutBySize(groups));
       boolean hasNewDisk =
           further.stream().flatMap(List::stream).anyMatch(it -> facts.groupsWith(it).isEmpty());
-      if (!isDue && !hasSlotsInUnplannedGroups() && !hasNewDisk) {
+      if (!mustSpread && !hasSlotsInUnplannedGroups() && !hasNewDisk) {
         return Optional.empty();
       }
-      SlotPlan bySize = bySize(further);
+      SlotPlan bySize = planByDiskSize(further);
       if (!further.isEmpty() || !disks.isAllFreeSpaceKnown()) {
         return Optional.of(bySize);
       }
-      return disks.wouldBeTight(bySize.moves())
-          ? Optional.of(byRoom(false))
-          : Optional.of(bySize).filter(plan -> plan.moves().size() > underway.size());
+      return disks.wouldLackGrowthHeadroom(bySize.moves())
+          ? Optional.of(planByFreeSpace(false))
+          : Optional.of(bySize).filter(plan -> plan.moves().size() > movesUnderway.size());
     }
 
     private SlotPlan relief() {
-      return disks.isAnyTight() && disks.isAllFreeSpaceKnown()
-          ? byRoom(true)
+      return disks.doesAnyLackGrowthHeadroom() && disks.isAllFreeSpaceKnown()
+          ? planByFreeSpace(true)
           : planWithoutNewMoves(false);
     }
 
     private boolean isSpreadDue() {
       Rebalance last = facts.snapshot().rebalance();
-      return !last.groups().equals(groups(facts))
+      return !last.groups().equals(plannedGroups(facts))
           || hasSlotsInUnplannedGroups()
           || (!last.byRoom()
               && (last.isRunning() || !last.remainingMoves(facts.table()).isEmpty()));
@@ -166,7 +166,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
 
     private boolean hasSlotsInUnplannedGroups() {
       return table.slotsPerGroup().keySet().stream()
-          .anyMatch(group -> group != SlotTable.NOBODY && !groups.contains(group));
+          .anyMatch(group -> group != SlotTable.NO_OWNER && !groups.contains(group));
     }
 
     /**
@@ -174,7 +174,7 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
      * can replace a drained member. Returns false, and removes nothing, if another group has a
      * member with an unknown disk or is about to change its members.
      */
-    private boolean findGroupsWithKnownDisks() {
+    private boolean tryRetainGroupsWithKnownDisks() {
       SortedSet<Integer> known = new TreeSet<>();
       for (int id : groups) {
         Group group = facts.snapshot().view().group(id).orElseThrow();
@@ -190,21 +190,22 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
       return true;
     }
 
-    private SlotPlan planWithoutNewMoves(boolean waits) {
-      return new SlotPlan(underway, List.of(), facts.snapshot().rebalance().byRoom(), waits);
-    }
-
-    private SlotPlan bySize(List<List<Integer>> further) {
+    private SlotPlan planWithoutNewMoves(boolean waitsForMembers) {
       return new SlotPlan(
-          moves(disks.layoutBySize(groups), Integer.MAX_VALUE), further, false, false);
+          movesUnderway, List.of(), facts.snapshot().rebalance().byRoom(), waitsForMembers);
     }
 
-    private SlotPlan byRoom(boolean isRelief) {
+    private SlotPlan planByDiskSize(List<List<Integer>> newGroupMembers) {
+      return new SlotPlan(
+          moves(disks.layoutBySize(groups), Integer.MAX_VALUE), newGroupMembers, false, false);
+    }
+
+    private SlotPlan planByFreeSpace(boolean onlyOffFullDisks) {
       leaveOutWorkersThatAreDown();
-      Layout layout = disks.layoutByFreeSpace(groups, isRelief);
+      Layout layout = disks.layoutByFreeSpace(groups, onlyOffFullDisks);
       return new SlotPlan(
-          moves(layout, isRelief ? RELIEF_MOVES : Integer.MAX_VALUE),
-          furtherGroups(layout),
+          moves(layout, onlyOffFullDisks ? MAX_MOVES_OFF_FULL_DISKS : Integer.MAX_VALUE),
+          proposeAdditionalGroups(layout),
           true,
           false);
     }
@@ -213,18 +214,18 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
      * The moves under way, followed by new ones. A slot that is moving gets no second move, because
      * a slot that a plan moves twice would always have a move left. The next plan moves it.
      */
-    private List<Move> moves(Layout layout, int limit) {
-      Set<Integer> moving = underway.stream().map(Move::slot).collect(Collectors.toSet());
+    private List<Move> moves(Layout layout, int maxNewMoves) {
+      Set<Integer> moving = movesUnderway.stream().map(Move::slot).collect(Collectors.toSet());
       return Stream.concat(
-              underway.stream(),
-              Planner.plan(table, layout, limit).stream()
+              movesUnderway.stream(),
+              Planner.plan(table, layout, maxNewMoves).stream()
                   .filter(move -> !moving.contains(move.slot())))
           .toList();
     }
 
     /** The workers that may be members of new groups. */
-    private List<Integer> candidates() {
-      return facts.voters().stream()
+    private List<Integer> candidateWorkers() {
+      return facts.workersEligibleForNewGroups().stream()
           .filter(worker -> facts.isReplicated() && facts.snapshot().everyWorkerReported())
           .filter(worker -> facts.isUp(worker) && disks.hasKnownSize(worker))
           .toList();
@@ -234,21 +235,21 @@ record SlotPlan(List<Move> moves, List<List<Integer>> newGroups, boolean byRoom,
      * Proposes a new group of the disks with the most room, for the case that all existing groups
      * must give their slots away. Empty if there are too few suitable disks.
      */
-    private List<List<Integer>> firstGroup() {
+    private List<List<Integer>> proposeFirstGroup() {
       int copies = facts.snapshot().view().copies();
       List<Integer> members =
-          GroupRules.complete(
+          GroupRules.fillUpMembers(
               List.of(),
               copies,
-              candidates(),
+              candidateWorkers(),
               facts.snapshot()::zone,
-              Comparator.comparingDouble(worker -> -disks.room(worker)));
+              Comparator.comparingDouble(worker -> -disks.remainingBytes(worker)));
       return members.size() == copies && spansEnoughZones(members) ? List.of(members) : List.of();
     }
 
-    private List<List<Integer>> furtherGroups(Layout layout) {
-      List<Integer> candidates = candidates();
-      int limit = rules.mostGroupsFor(candidates.size()) - facts.replicatedGroups().size();
+    private List<List<Integer>> proposeAdditionalGroups(Layout layout) {
+      List<Integer> candidates = candidateWorkers();
+      int limit = rules.maxGroupCountFor(candidates.size()) - facts.replicatedGroups().size();
       return Planner.additionalGroups(table, layout, candidates, limit).stream()
           .filter(this::spansEnoughZones)
           .toList();

@@ -82,7 +82,7 @@ public final class StalledGroups {
         group.id(),
         TIMEOUT.toSeconds(),
         group.change(),
-        group.configured(),
+        group.voterConfiguration(),
         group.members().stream()
             .map(worker -> reports.apply(worker).map(GroupReport::agreed))
             .toList());

@@ -19,9 +19,10 @@ record UnclaimedSlots(List<Integer> lost, SortedSet<Integer> holders) {
   /** Checks each slot that its group has not claimed. */
   static UnclaimedSlots of(ClusterFacts facts) {
     SlotAssignments slots = facts.snapshot().slots();
-    List<Integer> lost = slots.unclaimed().filter(slot -> isLost(facts, slot)).boxed().toList();
+    List<Integer> lost =
+        slots.unclaimedSlots().filter(slot -> isLost(facts, slot)).boxed().toList();
     TreeSet<Integer> holders = new TreeSet<>(facts.pendingWorkers());
-    if (!lost.isEmpty() || !slots.unclaimed().allMatch(slots::isAssigned)) {
+    if (!lost.isEmpty() || !slots.unclaimedSlots().allMatch(slots::isAssigned)) {
       // A slot may have moved to a group that cannot report it at the moment.
       facts.groups().stream()
           .filter(group -> facts.hasMajority(group) && !facts.hasReportingLeader(group))

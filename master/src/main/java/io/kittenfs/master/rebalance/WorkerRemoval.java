@@ -32,16 +32,16 @@ final class WorkerRemoval {
    * first have reported that it is not sending slots there: a slot may have just arrived without
    * the master knowing it.
    *
-   * @param successors the groups that get the discarded slots
+   * @param successorGroups the groups that get the discarded slots
    * @return what was lost with it
    * @throws KittenException NOT_FOUND when there is no such worker; CONFLICT when it has slots, or
    *     may be sent some
    */
-  LostData remove(int index, boolean discard, SortedSet<Integer> successors) {
-    return orders.whileNoneAreGiven(
+  LostData remove(int index, boolean discardsData, SortedSet<Integer> successorGroups) {
+    return orders.whileNoOrdersAreGiven(
         () -> {
           WorkerStatus worker = directory.facts().status(index);
-          if (discard
+          if (discardsData
               && worker.state() != MemberState.DOWN
               && worker.slots() > 0
               && registry.snapshot().view().settings().haveLocks()) {
@@ -50,11 +50,11 @@ final class WorkerRemoval {
                 "Worker %d runs, and may have locked versions. Drain it instead. Nothing was changed."
                     .formatted(index));
           }
-          if (!discard || worker.state() != MemberState.DOWN) {
-            requireNoSenders(index);
+          if (!discardsData || worker.state() != MemberState.DOWN) {
+            requireNoIncomingSlots(index);
           }
           LostData known = LostData.of(worker);
-          int slots = registry.change(new Remove(index, discard, successors));
+          int slots = registry.change(new Remove(index, discardsData, successorGroups));
           return new LostData(slots, known.keys(), known.bytes());
         });
   }
@@ -63,7 +63,7 @@ final class WorkerRemoval {
    * Removes the workers that a new, empty worker has replaced, once the cluster no longer needs
    * them.
    */
-  void removeReplaced(ClusterFacts facts) {
+  void removeReplacedWorkers(ClusterFacts facts) {
     RegistrySnapshot now = facts.snapshot();
     for (MemberFacts worker : facts.members().values()) {
       int index = worker.index();
@@ -79,23 +79,23 @@ final class WorkerRemoval {
   private static boolean holdsNothing(ClusterFacts facts, MemberFacts worker) {
     int index = worker.index();
     return worker.lastKnown().figures().keys() == 0
-        && facts.table().count(Group.solo(index).id()) == 0
+        && facts.table().slotCountOf(Group.solo(index).id()) == 0
         && facts.groups().stream()
             .noneMatch(group -> group.isReplicated() && group.involves(index));
   }
 
-  private void requireNoSenders(int index) {
+  private void requireNoIncomingSlots(int workerIndex) {
     RegistrySnapshot now = registry.snapshot();
-    List<Integer> senders = orders.senders(now, Group.solo(index).id());
-    if (!senders.isEmpty() && now.worker(index).isPresent()) {
+    List<Integer> senders = orders.workersSendingSlotsTo(now, Group.solo(workerIndex).id());
+    if (!senders.isEmpty() && now.worker(workerIndex).isPresent()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "Slots may be moving to worker "
-              + index
+              + workerIndex
               + " from workers "
               + senders
               + ". POST /workers/"
-              + index
+              + workerIndex
               + "/drain stops new moves; repeat this when the current ones have ended. Remove a"
               + " sender first if it is lost for good.");
     }

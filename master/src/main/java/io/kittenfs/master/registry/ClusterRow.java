@@ -57,7 +57,7 @@ public record ClusterRow(
   }
 
   /** The id of the next replicated group. */
-  public int firstFreeGroup() {
+  public int firstFreeGroupId() {
     return nextGroup == null ? Member.MAX_INDEX + 1 : nextGroup;
   }
 
@@ -72,8 +72,8 @@ public record ClusterRow(
   }
 
   /** The row after a replicated group with this id was added. */
-  ClusterRow withGroup(int id) {
-    int next = Math.max(firstFreeGroup(), Math.min(id, Group.MAX_ID) + 1);
+  ClusterRow withGroupIdUsed(int id) {
+    int next = Math.max(firstFreeGroupId(), Math.min(id, Group.MAX_ID) + 1);
     return withNextGroup(next);
   }
 
@@ -88,16 +88,16 @@ public record ClusterRow(
   }
 
   /**
-   * Returns this row with its format raised to {@code other}; unchanged if {@code other} is null
-   * (unknown) or not higher.
+   * Returns this row with its format raised to {@code minFormat}; unchanged if {@code minFormat} is
+   * null (unknown) or not higher.
    */
-  ClusterRow withFormatAtLeast(Integer other) {
-    return other == null || other <= reachedFormat() ? this : withFormat(other);
+  ClusterRow withFormatAtLeast(Integer minFormat) {
+    return minFormat == null || minFormat <= reachedFormat() ? this : withFormat(minFormat);
   }
 
   /** The row after a worker of this cluster has registered. */
-  ClusterRow settledAs(UUID name) {
-    return with().cluster(name).settled(true).build();
+  ClusterRow withSettledClusterId(UUID clusterId) {
+    return with().cluster(clusterId).settled(true).build();
   }
 
   /** The row after workers, groups and slots were forgotten. */

@@ -42,16 +42,16 @@ final class Decisions {
 
   /** Applies a command, and saves its result. */
   <R> RegistryCommand.Applied<R> decide(RegistrySnapshot before, RegistryCommand<R> command) {
-    shared.requireActing(before);
+    shared.requireActingMaster(before);
     RegistryCommand.Applied<R> applied;
     try {
       applied = command.applyTo(before);
     } catch (Refusal e) {
-      shared.requireLatest(before);
+      shared.requireLatestDecision(before);
       throw e;
     }
     if (applied.state() == before) {
-      shared.requireLatest(before);
+      shared.requireLatestDecision(before);
       return applied;
     }
     return save(before, before.lastDecisionVersion(), applied.state()).answer(applied.answer());
@@ -60,13 +60,14 @@ final class Decisions {
   /**
    * Returns the changed registry with the version of a new decision. If a replicated group keeps
    * the registry, the result is first saved there, on the condition that the saved registry has the
-   * version {@code expected}.
+   * version {@code expectedVersion}.
    */
-  RegistrySnapshot save(RegistrySnapshot before, long expected, RegistrySnapshot changed) {
+  RegistrySnapshot save(RegistrySnapshot before, long expectedVersion, RegistrySnapshot changed) {
     boolean keepsGroup = changed.registryGroup().isPresent() && changed.view().copies() > 1;
     Masters masters = changed.masters().orElseThrow();
     RegistrySnapshot after =
-        raised(changed.with(keepsGroup ? masters : masters.withGroup(null)), VERSION_STEP);
+        withRaisedVersion(
+            changed.with(keepsGroup ? masters : masters.withGroup(null)), VERSION_STEP);
     if (before.registryGroup().isPresent()) {
       byte[] content = RegistryCodec.encode(after);
       if (content.length
@@ -78,7 +79,8 @@ final class Decisions {
             "The registry is full, so nothing was changed. Reuse tokens instead of creating one for"
                 + " each use; deleted ones take space for three months. Or remove settings of buckets.");
       }
-      shared.replace(before, expected, new SavedRegistry(after.lastDecisionVersion(), content));
+      shared.replace(
+          before, expectedVersion, new SavedRegistry(after.lastDecisionVersion(), content));
     }
     return after;
   }
@@ -95,24 +97,24 @@ final class Decisions {
    * Nothing is saved in the registry group, so this works while that group is unavailable.
    */
   static RegistrySnapshot forceMasters(RegistrySnapshot before, Masters masters) {
-    return raised(before.with(masters), FORCED_VERSION_STEP);
+    return withRaisedVersion(before.with(masters), FORCED_VERSION_STEP);
   }
 
   /** Whether the encoded registry is small enough to be saved in a replicated group. */
-  static boolean fitsInGroup(RegistrySnapshot now) {
-    return RegistryCodec.encode(now).length <= MAX_BYTES_TO_ADD_USER_DATA;
+  static boolean fitsInRegistryGroup(RegistrySnapshot snapshot) {
+    return RegistryCodec.encode(snapshot).length <= MAX_BYTES_TO_ADD_USER_DATA;
   }
 
-  private static RegistrySnapshot raised(RegistrySnapshot now, long by) {
-    return now.decidedAs(raised(now.cluster().version(), by));
+  private static RegistrySnapshot withRaisedVersion(RegistrySnapshot snapshot, long step) {
+    return snapshot.withDecisionVersion(raiseVersion(snapshot.cluster().version(), step));
   }
 
-  private static long raised(long version, long by) {
-    return LongMath.saturatedAdd(version - version % VERSION_STEP, by);
+  private static long raiseVersion(long version, long step) {
+    return LongMath.saturatedAdd(version - version % VERSION_STEP, step);
   }
 
   /** The version of the view after a decision. */
-  static long versionAfter(long version) {
-    return raised(version, VERSION_STEP);
+  static long versionAfterDecision(long version) {
+    return raiseVersion(version, VERSION_STEP);
   }
 }

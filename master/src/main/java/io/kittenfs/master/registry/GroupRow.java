@@ -43,22 +43,22 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * wins. With equal numbers the newer view wins, except that the members come from the later log
    * entry and the leader from the highest term.
    */
-  GroupRow mergedWith(Group other, boolean newer) {
+  GroupRow mergedWith(Group other, boolean isOtherNewer) {
     if (!other.uuid().equals(group.uuid())) {
       int more = other.recoveries() - group.recoveries();
-      return more > 0 || (more == 0 && newer) ? fromView(other) : this;
+      return more > 0 || (more == 0 && isOtherNewer) ? fromView(other) : this;
     }
     Group right =
-        newer
-            ? withLeaderOf(group, other).withAgreedConfiguration(group.configured())
-            : withLeaderOf(other, group).withAgreedConfiguration(other.configured());
+        isOtherNewer
+            ? withLeaderOf(group, other).withAgreedConfiguration(group.voterConfiguration())
+            : withLeaderOf(other, group).withAgreedConfiguration(other.voterConfiguration());
     return right.equals(group) ? this : withMembers(right);
   }
 
-  private static Group withLeaderOf(Group one, Group other) {
-    return one.led() == null || !other.members().contains(one.led().worker())
-        ? other
-        : other.led(one.led());
+  private static Group withLeaderOf(Group leaderSource, Group target) {
+    return leaderSource.led() == null || !target.members().contains(leaderSource.led().worker())
+        ? target
+        : target.led(leaderSource.led());
   }
 
   /** The same row with another state of its group. */
@@ -68,15 +68,15 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
 
   /**
    * Whether this worker should create its copy of the group: it is a member under the voting id
-   * {@code vote}, and has never reported a copy. {@code vote} is null if the worker reports no
+   * {@code peerId}, and has never reported a copy. {@code peerId} is null if the worker reports no
    * voting id.
    */
-  public boolean shouldCreateCopy(int worker, PeerId vote) {
-    return !reportedBy.contains(worker) && isVoteOf(worker, vote);
+  public boolean shouldCreateCopy(int worker, PeerId peerId) {
+    return !reportedBy.contains(worker) && isCurrentPeerId(worker, peerId);
   }
 
-  private boolean isVoteOf(int worker, PeerId vote) {
-    return group.peerOf(worker).filter(listed -> listed.equals(vote)).isPresent();
+  private boolean isCurrentPeerId(int worker, PeerId peerId) {
+    return group.peerOf(worker).filter(listed -> listed.equals(peerId)).isPresent();
   }
 
   /**
@@ -84,26 +84,26 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * the highest known term. Of two workers that claim the same term, the later claim wins, because
    * a deposed leader may briefly report its successor's term as its own.
    */
-  boolean isNewestLeader(int worker, PeerId vote, GroupReport report) {
+  boolean isNewestLeader(int worker, PeerId peerId, GroupReport report) {
     return report.isOf(group)
         && report.leads()
-        && isVoteOf(worker, vote)
-        && isLatest(report.term());
+        && isCurrentPeerId(worker, peerId)
+        && isLatestTerm(report.term());
   }
 
-  private boolean isLatest(long term) {
+  private boolean isLatestTerm(long term) {
     return group.led() == null || term >= group.led().term();
   }
 
   /** The row after a report of this worker; the same object when nothing changed. */
-  GroupRow afterReport(int worker, PeerId vote, GroupReport report) {
+  GroupRow afterReport(int worker, PeerId peerId, GroupReport report) {
     if (!report.isOf(group)) {
       return this;
     }
     if (report.dissolved()) {
       return group.isDissolved() ? this : with(group.dissolved());
     }
-    GroupRow known = report.agreed() == null ? this : agreed(report.agreed());
+    GroupRow known = report.agreed() == null ? this : withAgreedConfiguration(report.agreed());
     SortedSet<Integer> reporters = new TreeSet<>(known.reportedBy);
     if (known.group.members().contains(worker) && report.takesPart()) {
       // A worker that cannot take part may have no copy.
@@ -111,12 +111,12 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
     }
     Group.Leader leader = new Group.Leader(worker, report.term());
     boolean isNewLeader =
-        known.isNewestLeader(worker, vote, report) && !leader.equals(known.group.led());
+        known.isNewestLeader(worker, peerId, report) && !leader.equals(known.group.led());
     GroupRow row = new GroupRow(isNewLeader ? known.group.withLed(leader) : known.group, reporters);
     return row.equals(this) ? this : row;
   }
 
-  private GroupRow agreed(Configuration configuration) {
+  private GroupRow withAgreedConfiguration(Configuration configuration) {
     return withMembers(group.withAgreedConfiguration(configuration));
   }
 
@@ -124,11 +124,13 @@ public record GroupRow(Group group, SortedSet<Integer> reportedBy) {
    * Returns the row with the group's new list of members. Newly added members are recorded as
    * having a copy, because they received one when they joined and must not create another.
    */
-  private GroupRow withMembers(Group now) {
+  private GroupRow withMembers(Group updatedGroup) {
     List<Integer> come =
-        now.members().stream().filter(member -> !group.members().contains(member)).toList();
+        updatedGroup.members().stream()
+            .filter(member -> !group.members().contains(member))
+            .toList();
     SortedSet<Integer> reporters = new TreeSet<>(reportedBy);
     reporters.addAll(come);
-    return new GroupRow(now, reporters);
+    return new GroupRow(updatedGroup, reporters);
   }
 }

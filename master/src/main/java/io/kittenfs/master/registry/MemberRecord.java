@@ -79,32 +79,34 @@ public record MemberRecord(
    *
    * @param before what was known of the index; null when it is new
    */
-  static MemberRecord fromHeartbeat(int index, Heartbeat by, MemberRecord before) {
+  static MemberRecord fromHeartbeat(int index, Heartbeat heartbeat, MemberRecord before) {
     return new MemberRecord(
         index,
-        by.url(),
-        by.uuid(),
-        by.process(),
-        by.incarnation(),
-        by.createdAt(),
+        heartbeat.url(),
+        heartbeat.uuid(),
+        heartbeat.process(),
+        heartbeat.incarnation(),
+        heartbeat.createdAt(),
         false,
         before != null && before.draining,
-        voteOf(index, by, before),
-        by.zone(),
+        voteOf(index, heartbeat, before),
+        heartbeat.zone(),
         false,
-        by.disk() == null ? before != null && before.encrypted : by.disk().encrypted(),
-        Objects.requireNonNullElse(by.format(), 0));
+        heartbeat.disk() == null
+            ? before != null && before.encrypted
+            : heartbeat.disk().encrypted(),
+        Objects.requireNonNullElse(heartbeat.format(), 0));
   }
 
   /**
    * Returns the voting id and Raft port to record for a worker. A worker that reports none, because
    * it is starting or stopping, keeps its previous one.
    */
-  private static Member.Vote voteOf(int index, Heartbeat by, MemberRecord before) {
-    if (by.vote() != null && by.vote().peer().worker() == index) {
-      return by.vote();
+  private static Member.Vote voteOf(int index, Heartbeat heartbeat, MemberRecord before) {
+    if (heartbeat.vote() != null && heartbeat.vote().peer().worker() == index) {
+      return heartbeat.vote();
     }
-    return before != null && by.uuid().equals(before.uuid) ? before.vote : null;
+    return before != null && heartbeat.uuid().equals(before.uuid) ? before.vote : null;
   }
 
   /** The record after a new worker has taken this worker's address. */
@@ -113,7 +115,7 @@ public record MemberRecord(
   }
 
   /** The record corrected by a newer view. */
-  MemberRecord corrected(Member member) {
+  MemberRecord correctedBy(Member member) {
     return new MemberRecord(
         index,
         member.url(),

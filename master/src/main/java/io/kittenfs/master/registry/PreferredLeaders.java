@@ -18,20 +18,20 @@ final class PreferredLeaders {
    *
    * @param before the same group with its former members
    */
-  static GroupRow spread(GroupRow row, Group before, RegistrySnapshot now) {
+  static GroupRow withLeastLoadedLeader(GroupRow row, Group before, RegistrySnapshot snapshot) {
     Group changed = row.group();
     if (changed.peers().equals(before.peers())
         || changed.members().size() > changed.copies()
         || changed.isDissolved()) {
       return row;
     }
-    List<Group> all = now.view().groups();
+    List<Group> all = snapshot.view().groups();
     int best =
         changed.members().stream()
             .min(
                 Comparator.<Integer, Boolean>comparing(
-                        member -> isDraining(now.members().get(member)))
-                    .thenComparing(member -> otherGroupsLedBy(changed, member, all))
+                        member -> isDraining(snapshot.members().get(member)))
+                    .thenComparing(member -> countOtherGroupsLedBy(changed, member, all))
                     .thenComparing(member -> !member.equals(before.preferred()))
                     .thenComparing(Comparator.naturalOrder()))
             .orElseThrow();
@@ -42,11 +42,12 @@ final class PreferredLeaders {
     return member != null && member.draining();
   }
 
-  private static long otherGroupsLedBy(Group changed, int member, List<Group> all) {
-    return all.stream()
+  private static long countOtherGroupsLedBy(Group changedGroup, int member, List<Group> allGroups) {
+    return allGroups.stream()
         .filter(
             group ->
-                group.id() != changed.id() && Integer.valueOf(member).equals(group.preferred()))
+                group.id() != changedGroup.id()
+                    && Integer.valueOf(member).equals(group.preferred()))
         .count();
   }
 }

@@ -65,14 +65,14 @@ public record Rebalance(
   }
 
   /** How many moves were planned, including the done ones of earlier plans. */
-  public int planned() {
+  public int plannedMoveCount() {
     return movesBefore + moves.size();
   }
 
   /**
    * Returns this rebalance with a new plan, or a new rebalance with that plan when none is running.
    */
-  public Rebalance planned(
+  public Rebalance withNewPlan(
       SortedSet<Integer> overGroups, List<Move> plan, SlotTable table, Instant now) {
     return isRunning()
         ? new Rebalance(
@@ -84,13 +84,13 @@ public record Rebalance(
    * Returns this rebalance without a plan, so that a new one is made; a new rebalance when none is
    * running.
    */
-  public Rebalance requested(SlotTable table, Instant now) {
-    return planned(new TreeSet<>(), remainingMoves(table), table, now);
+  public Rebalance withNewPlanRequested(SlotTable table, Instant now) {
+    return withNewPlan(new TreeSet<>(), remainingMoves(table), table, now);
   }
 
   /** Returns this rebalance after its end. */
-  public Rebalance ended(State how, Instant now) {
-    return with().state(how).endedAt(now).build();
+  public Rebalance ended(State endState, Instant now) {
+    return with().state(endState).endedAt(now).build();
   }
 
   /** Returns this rebalance after the workers changed: a stopped one may start again. */

@@ -27,27 +27,27 @@ public record Register(
     implements RegistryCommand<RegisterOutcome> {
 
   @Override
-  public Applied<RegisterOutcome> applyTo(RegistrySnapshot now) {
-    ClusterRow cluster = now.cluster();
+  public Applied<RegisterOutcome> applyTo(RegistrySnapshot snapshot) {
+    ClusterRow cluster = snapshot.cluster();
     checkSameCluster(cluster);
-    MemberRecord known = now.memberOf(heartbeat.uuid());
+    MemberRecord known = snapshot.memberOf(heartbeat.uuid());
     if (known != null && isAnotherProcess(known)) {
       if (heartbeat.incarnation() < known.incarnation()) {
-        throw superseded(known);
+        throw supersededError(known);
       }
       if (!known.process().equals(silentProcess)) {
-        return now.answer(new RegisterOutcome.Probe(known.url(), known.process()));
+        return snapshot.answer(new RegisterOutcome.Probe(known.url(), known.process()));
       }
       if (heartbeat.incarnation() == known.incarnation() || lacksLastKnownStart(known)) {
-        throw superseded(known);
+        throw supersededError(known);
       }
     }
     boolean joins = known == null && isNew();
-    if (joins && !mayAssign && now.reservedFor(heartbeat.url()) == null) {
-      return now.answer(new RegisterOutcome.Wait());
+    if (joins && !mayAssign && snapshot.reservedFor(heartbeat.url()) == null) {
+      return snapshot.answer(new RegisterOutcome.Wait());
     }
-    checkNotRemoved(now);
-    RegistrySnapshot told = ViewAdoption.adopt(now, heartbeat.view());
+    checkNotRemoved(snapshot);
+    RegistrySnapshot told = ViewAdoption.adopt(snapshot, heartbeat.view());
     // The worker's view may have shown only now that it was removed.
     checkNotRemoved(told);
     checkFormat(told.cluster());
@@ -55,17 +55,20 @@ public record Register(
     RegistrySnapshot after =
         raiseFormat(
             recordSlotClaims(
-                recordGroupReports(recordWorker(joins ? markReplaced(told) : told, index), index),
+                recordGroupReports(
+                    recordWorker(joins ? markReplacedWorkers(told) : told, index), index),
                 index));
     // Members are compared too, because a worker's record has more than the view shows, such as its
     // process.
-    if (!after.members().equals(now.members())
-        || !after.view().equals(now.view())
+    if (!after.members().equals(snapshot.members())
+        || !after.view().equals(snapshot.view())
         || heartbeat.view().version() > cluster.version()
         || !cluster.settled()) {
       long version =
           ClusterRow.nextVersion(Math.max(cluster.version(), heartbeat.view().version()));
-      after = after.with(after.cluster().settledAs(clusterName(cluster)).withVersion(version));
+      after =
+          after.with(
+              after.cluster().withSettledClusterId(clusterIdToUse(cluster)).withVersion(version));
     }
     return (joins ? after.with(after.rebalance().reactivated()) : after)
         .answer(new RegisterOutcome.Registered(index));
@@ -74,11 +77,12 @@ public record Register(
   /**
    * The cluster reaches a format once each of its workers has reported that format to any master.
    */
-  private static RegistrySnapshot raiseFormat(RegistrySnapshot now) {
-    RegistrySnapshot after = now;
+  private static RegistrySnapshot raiseFormat(RegistrySnapshot snapshot) {
+    RegistrySnapshot after = snapshot;
     for (int format : List.of(Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
-      if (format > now.cluster().reachedFormat() && now.workersWithoutFormat(format).isEmpty()) {
-        after = now.with(now.cluster().withFormatAtLeast(format));
+      if (format > snapshot.cluster().reachedFormat()
+          && snapshot.workersWithoutFormat(format).isEmpty()) {
+        after = snapshot.with(snapshot.cluster().withFormatAtLeast(format));
       }
     }
     return after;
@@ -97,12 +101,12 @@ public record Register(
    * Marks as replaced each voting worker whose address this new worker now has, or whose disk it
    * reports as replaced.
    */
-  private RegistrySnapshot markReplaced(RegistrySnapshot now) {
-    RegistrySnapshot after = now;
-    for (Member worker : now.workers()) {
+  private RegistrySnapshot markReplacedWorkers(RegistrySnapshot snapshot) {
+    RegistrySnapshot after = snapshot;
+    for (Member worker : snapshot.workers()) {
       if ((worker.url().equals(heartbeat.url()) || isDiskReplaced(worker))
           && worker.voting().isPresent()) {
-        after = after.with(now.requireWorker(worker.index()).asReplaced());
+        after = after.with(snapshot.requireWorker(worker.index()).asReplaced());
       }
     }
     return after;
@@ -121,29 +125,32 @@ public record Register(
    * A registration needs the acting master only if it gives the worker a new or different index.
    */
   @Override
-  public boolean isDecision(RegistrySnapshot now) {
-    MemberRecord known = ViewAdoption.adopt(now, heartbeat.view()).memberOf(heartbeat.uuid());
+  public boolean isDecision(RegistrySnapshot snapshot) {
+    MemberRecord known = ViewAdoption.adopt(snapshot, heartbeat.view()).memberOf(heartbeat.uuid());
     return known == null || (heartbeat.index() != null && heartbeat.index() != known.index());
   }
 
-  private boolean isAnotherProcess(MemberRecord known) {
-    return known.process() != null && !known.process().equals(heartbeat.process());
+  private boolean isAnotherProcess(MemberRecord registeredMember) {
+    return registeredMember.process() != null
+        && !registeredMember.process().equals(heartbeat.process());
   }
 
   /**
    * Whether the start history in the worker's directory lacks the last start that the registry
    * knows. The directory is then an older copy, even if it has a higher count of starts.
    */
-  private boolean lacksLastKnownStart(MemberRecord known) {
+  private boolean lacksLastKnownStart(MemberRecord registeredMember) {
     return heartbeat.starts() != null
-        && !heartbeat.starts().include(known.incarnation(), known.process());
+        && !heartbeat
+            .starts()
+            .containsStart(registeredMember.incarnation(), registeredMember.process());
   }
 
   private boolean isNew() {
     return heartbeat.index() == null || heartbeat.view().cluster() == null;
   }
 
-  private UUID clusterName(ClusterRow cluster) {
+  private UUID clusterIdToUse(ClusterRow cluster) {
     UUID theirs = heartbeat.view().cluster();
     if (theirs != null && !cluster.settled()) {
       return theirs;
@@ -151,21 +158,21 @@ public record Register(
     return cluster.cluster() == null ? freshCluster : cluster.cluster();
   }
 
-  private int indexFor(RegistrySnapshot now) {
-    MemberRecord known = now.memberOf(heartbeat.uuid());
+  private int indexFor(RegistrySnapshot snapshot) {
+    MemberRecord known = snapshot.memberOf(heartbeat.uuid());
     Integer claimed = heartbeat.index();
     if (known != null && (claimed == null || claimed == known.index())) {
       return known.index();
     }
     if (claimed == null) {
-      MemberRecord reserved = now.reservedFor(heartbeat.url());
-      return reserved == null ? ReserveIndex.nextIndex(now) : reserved.index();
+      MemberRecord reserved = snapshot.reservedFor(heartbeat.url());
+      return reserved == null ? ReserveIndex.nextIndex(snapshot) : reserved.index();
     }
-    checkFree(now.members().get(claimed));
+    checkIndexFree(snapshot.members().get(claimed));
     return claimed;
   }
 
-  private void checkFree(MemberRecord member) {
+  private void checkIndexFree(MemberRecord member) {
     if (member == null || (member.isReservation() && member.url().equals(heartbeat.url()))) {
       return;
     }
@@ -189,22 +196,23 @@ public record Register(
    * Records the worker under its index. A worker that claims another index than its present one
    * loses the present one: the index on its disk wins.
    */
-  private RegistrySnapshot recordWorker(RegistrySnapshot now, int index) {
-    MemberRecord known = now.memberOf(heartbeat.uuid());
-    MemberRecord taken = MemberRecord.fromHeartbeat(index, heartbeat, now.members().get(index));
+  private RegistrySnapshot recordWorker(RegistrySnapshot snapshot, int index) {
+    MemberRecord known = snapshot.memberOf(heartbeat.uuid());
+    MemberRecord taken =
+        MemberRecord.fromHeartbeat(index, heartbeat, snapshot.members().get(index));
     return known == null || known.index() == index
-        ? now.with(taken)
-        : now.with(known.tombstone()).with(taken);
+        ? snapshot.with(taken)
+        : snapshot.with(known.tombstone()).with(taken);
   }
 
   /** Records the worker's reports on its copies of replicated groups. */
-  private RegistrySnapshot recordGroupReports(RegistrySnapshot now, int index) {
-    RegistrySnapshot after = now;
+  private RegistrySnapshot recordGroupReports(RegistrySnapshot snapshot, int index) {
+    RegistrySnapshot after = snapshot;
     for (GroupReport report : heartbeat.groups()) {
       GroupRow before = after.groupRow(report.group()).orElse(null);
       if (before != null) {
         GroupRow row = before.afterReport(index, heartbeat.voter(), report);
-        after = after.with(PreferredLeaders.spread(row, before.group(), after));
+        after = after.with(PreferredLeaders.withLeastLoadedLeader(row, before.group(), after));
       }
     }
     return after;
@@ -214,16 +222,17 @@ public record Register(
    * Merges the worker's slot table into the registry, and records the slots that it claims for the
    * groups that it leads.
    */
-  private RegistrySnapshot recordSlotClaims(RegistrySnapshot now, int index) {
-    SlotAssignments slots = now.slots().mergedWith(heartbeat.view().slots());
-    for (var report : now.trustedSlotReports(index, heartbeat).entrySet()) {
+  private RegistrySnapshot recordSlotClaims(RegistrySnapshot snapshot, int index) {
+    SlotAssignments slots = snapshot.slots().mergedWith(heartbeat.view().slots());
+    for (var report : snapshot.trustedSlotReports(index, heartbeat).entrySet()) {
       slots = slots.afterReport(report.getKey(), report.getValue());
     }
-    return now.with(slots);
+    return snapshot.with(slots);
   }
 
-  private void checkNotRemoved(RegistrySnapshot now) {
-    MemberRecord member = heartbeat.index() == null ? null : now.members().get(heartbeat.index());
+  private void checkNotRemoved(RegistrySnapshot snapshot) {
+    MemberRecord member =
+        heartbeat.index() == null ? null : snapshot.members().get(heartbeat.index());
     if (member != null && member.removed() && heartbeat.uuid().equals(member.uuid())) {
       throw new RegistrationRefusedException(
           RejectionReason.REMOVED,
@@ -249,13 +258,13 @@ public record Register(
     }
   }
 
-  private static RegistrationRefusedException superseded(MemberRecord known) {
+  private static RegistrationRefusedException supersededError(MemberRecord registeredMember) {
     return new RegistrationRefusedException(
         RejectionReason.SUPERSEDED,
         "A later start of this worker's data directory has registered as index "
-            + known.index()
+            + registeredMember.index()
             + " at "
-            + known.url()
+            + registeredMember.url()
             + ". This one is an old process, or uses a copy or a backup of the directory, and must"
             + " stop. With three copies, start it on an empty directory, which gets the data from the"
             + " others. If the other is lost for good and this is the only copy, DELETE /clear on"

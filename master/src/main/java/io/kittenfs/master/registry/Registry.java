@@ -28,13 +28,13 @@ public final class Registry {
    * are needed to recover from a full disk, so they may use the space that {@code --min-free} keeps
    * free of values.
    */
-  public static final long MIN_FREE = 4 << 20;
+  public static final long MIN_FREE_BYTES = 4 << 20;
 
   private final Database database;
   private final CommandLog log;
   private final SpaceGuard space;
   private final RegistryRows rowCodec;
-  private final Runnable changed;
+  private final Runnable onChange;
   private final Decisions decisions;
   private final Mutex changeLock;
 
@@ -54,13 +54,13 @@ public final class Registry {
    * A registry over its open database and log, both closed by their owner.
    *
    * @param space refuses changes while the disk is nearly full
-   * @param changed called after each change, on the thread that made it; must return at once
+   * @param onChange called after each change, on the thread that made it; must return at once
    */
   public Registry(
       Database database,
       CommandLog log,
       SpaceGuard space,
-      Runnable changed,
+      Runnable onChange,
       SharedRegistry shared,
       Scheduler scheduler) {
     this.decisions = new Decisions(shared);
@@ -69,7 +69,7 @@ public final class Registry {
     this.log = log;
     this.space = space;
     this.rowCodec = new RegistryRows();
-    this.changed = changed;
+    this.onChange = onChange;
     refreshSnapshot();
   }
 
@@ -130,7 +130,7 @@ public final class Registry {
   private <R> R apply(RegistryCommand<R> command) {
     R answer = submit(command);
     refreshSnapshot();
-    changed.run();
+    onChange.run();
     return answer;
   }
 
@@ -172,8 +172,8 @@ public final class Registry {
    * Whether the registry is small enough to be saved in a replicated group, which standby masters
    * need for an automatic takeover.
    */
-  public boolean fitsInGroup() {
-    return Decisions.fitsInGroup(snapshot);
+  public boolean fitsInRegistryGroup() {
+    return Decisions.fitsInRegistryGroup(snapshot);
   }
 
   /**
@@ -196,7 +196,7 @@ public final class Registry {
    * Sets the list of masters, and saves the registry as a new decision, including what heartbeats
    * have changed since the previous one. Does nothing if nothing has changed.
    */
-  public void saveWith(Masters masters) {
+  public void saveWithMasters(Masters masters) {
     changeLock.run(
         () -> {
           RegistrySnapshot next = snapshot.with(masters);
@@ -208,16 +208,16 @@ public final class Registry {
 
   /**
    * Makes the given master the acting one. The change is saved in the registry group, on the
-   * condition that the registry saved there has the version {@code expected}.
+   * condition that the registry saved there has the version {@code expectedVersion}.
    */
-  public void takeOver(String master, long expected) {
+  public void takeOver(String masterUrl, long expectedVersion) {
     changeLock.run(
         () ->
             install(
                 decisions.save(
                     snapshot,
-                    expected,
-                    snapshot.with(snapshot.masters().orElseThrow().withActing(master)))));
+                    expectedVersion,
+                    snapshot.with(snapshot.masters().orElseThrow().withActingMaster(masterUrl)))));
   }
 
   /**
@@ -238,12 +238,12 @@ public final class Registry {
    * Saves the workers' figures (numbers of keys and bytes), even while the disk is nearly full.
    * They are not part of any snapshot.
    */
-  public void save(Map<Integer, SavedFigures> figures) {
-    submit(new RecordFigures(figures));
+  public void saveFigures(Map<Integer, SavedFigures> figuresByWorker) {
+    submit(new RecordFigures(figuresByWorker));
   }
 
   /** Reads the figures that were saved last, by index. */
   public Map<Integer, SavedFigures> savedFigures() {
-    return rowCodec.figures(database);
+    return rowCodec.readFigures(database);
   }
 }

@@ -32,17 +32,17 @@ public final class RegistryCodec {
   private RegistryCodec() {}
 
   /** Writes a registry. */
-  public static byte[] encode(RegistrySnapshot now) {
+  public static byte[] encode(RegistrySnapshot snapshot) {
     Document document =
         new Document(
-            now.cluster(),
-            List.copyOf(now.members().values()),
-            List.copyOf(now.groups()),
-            now.slots(),
-            now.rebalance(),
-            now.tokens(),
-            now.mastersRow(),
-            now.rules());
+            snapshot.cluster(),
+            List.copyOf(snapshot.members().values()),
+            List.copyOf(snapshot.groups()),
+            snapshot.slots(),
+            snapshot.rebalance(),
+            snapshot.tokens(),
+            snapshot.mastersRow(),
+            snapshot.rules());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
       out.write(WireJson.write(document));

@@ -20,7 +20,7 @@ public interface RegistryCommand<R> extends Command<R> {
    * Applies this command to the registry, under the contract of {@link
    * io.kittenfs.log.StateMachine}.
    */
-  Applied<R> applyTo(RegistrySnapshot now);
+  Applied<R> applyTo(RegistrySnapshot snapshot);
 
   /** Whether this command is refused while the disk is nearly full. */
   default boolean needsSpace() {
@@ -31,7 +31,7 @@ public interface RegistryCommand<R> extends Command<R> {
    * Whether only the acting master may apply this command. Any master may apply other commands,
    * because their changes can be learned again from workers.
    */
-  default boolean isDecision(RegistrySnapshot now) {
+  default boolean isDecision(RegistrySnapshot snapshot) {
     return true;
   }
 }

@@ -66,8 +66,8 @@ public final class RegistryRows {
   }
 
   @SuppressWarnings("unchecked")
-  private <T> T read(byte[] row, T missing) {
-    return row == null ? missing : read(row, (Class<T>) missing.getClass());
+  private <T> T read(byte[] row, T defaultValue) {
+    return row == null ? defaultValue : read(row, (Class<T>) defaultValue.getClass());
   }
 
   private <T> T read(byte[] row, Class<T> type) {
@@ -90,8 +90,8 @@ public final class RegistryRows {
 
   /** Writes the rows in which two states differ. */
   void write(Transaction txn, RegistrySnapshot before, RegistrySnapshot after) {
-    Map<ByteBuffer, Object> rows = rows(after, before);
-    Sets.difference(rows(before, after).keySet(), rows.keySet())
+    Map<ByteBuffer, Object> rows = rowsDifferingFrom(after, before);
+    Sets.difference(rowsDifferingFrom(before, after).keySet(), rows.keySet())
         .forEach(key -> txn.delete(key.array()));
     Sets.difference(before.members().keySet(), after.members().keySet())
         .forEach(index -> txn.delete(figuresKey(index)));
@@ -99,18 +99,19 @@ public final class RegistryRows {
   }
 
   /** The rows of a state that another one does not have, or has with another value. */
-  private static Map<ByteBuffer, Object> rows(RegistrySnapshot state, RegistrySnapshot other) {
+  private static Map<ByteBuffer, Object> rowsDifferingFrom(
+      RegistrySnapshot state, RegistrySnapshot other) {
     Map<ByteBuffer, Object> rows = new HashMap<>();
-    put(rows, key('C'), state.cluster(), other.cluster(), ClusterRow.EMPTY);
-    put(rows, key('T'), state.slots(), other.slots(), SlotAssignments.EMPTY);
-    put(rows, key('R'), state.rebalance(), other.rebalance(), Rebalance.NONE);
-    put(rows, key('K'), state.tokens(), other.tokens(), TokenRow.NONE);
-    put(rows, key('M'), state.mastersRow(), other.mastersRow(), MastersRow.NONE);
-    put(rows, key('P'), state.rules(), other.rules(), ClusterSettings.NONE);
+    putIfChanged(rows, key('C'), state.cluster(), other.cluster(), ClusterRow.EMPTY);
+    putIfChanged(rows, key('T'), state.slots(), other.slots(), SlotAssignments.EMPTY);
+    putIfChanged(rows, key('R'), state.rebalance(), other.rebalance(), Rebalance.NONE);
+    putIfChanged(rows, key('K'), state.tokens(), other.tokens(), TokenRow.NONE);
+    putIfChanged(rows, key('M'), state.mastersRow(), other.mastersRow(), MastersRow.NONE);
+    putIfChanged(rows, key('P'), state.rules(), other.rules(), ClusterSettings.NONE);
     for (GroupRow row : state.groups()) {
       int id = row.group().id();
       byte[] key = key('G', id >>> 16, id >>> 8, id);
-      put(rows, key, row, other.groupRow(id).orElse(null), null);
+      putIfChanged(rows, key, row, other.groupRow(id).orElse(null), null);
     }
     for (MemberRecord member : state.members().values()) {
       int index = member.index();
@@ -126,16 +127,16 @@ public final class RegistryRows {
     return rows;
   }
 
-  private static void put(
-      Map<ByteBuffer, Object> rows, byte[] key, Object row, Object other, Object missing) {
-    if (!row.equals(other) && !row.equals(missing)) {
+  private static void putIfChanged(
+      Map<ByteBuffer, Object> rows, byte[] key, Object row, Object otherRow, Object defaultRow) {
+    if (!row.equals(otherRow) && !row.equals(defaultRow)) {
       rows.put(ByteBuffer.wrap(key), row);
     }
   }
 
   /** Writes the figures of known workers. */
-  void write(Transaction txn, Map<Integer, SavedFigures> figures) {
-    figures.forEach(
+  void write(Transaction txn, Map<Integer, SavedFigures> figuresByWorker) {
+    figuresByWorker.forEach(
         (index, saved) -> {
           if (txn.get(memberKey(index)) != null) {
             txn.put(figuresKey(index), WireJson.write(saved));
@@ -144,7 +145,7 @@ public final class RegistryRows {
   }
 
   /** Reads the figures that were saved last, by index. */
-  Map<Integer, SavedFigures> figures(Database database) {
+  Map<Integer, SavedFigures> readFigures(Database database) {
     try (Cursor cursor = database.cursor()) {
       Map<Integer, SavedFigures> figures = new TreeMap<>();
       byte[] family = key('F');
@@ -165,11 +166,11 @@ public final class RegistryRows {
     return key('F', index >>> 8, index);
   }
 
-  private static byte[] key(char family, int... id) {
-    byte[] key = new byte[1 + id.length];
+  private static byte[] key(char family, int... idBytes) {
+    byte[] key = new byte[1 + idBytes.length];
     key[0] = (byte) family;
-    for (int i = 0; i < id.length; i++) {
-      key[i + 1] = (byte) id[i];
+    for (int i = 0; i < idBytes.length; i++) {
+      key[i + 1] = (byte) idBytes[i];
     }
     return key;
   }

@@ -49,11 +49,12 @@ public final class RegistrySnapshot {
    * The view and other data derived from the rows. Calculated when first used, because most
    * snapshots are only intermediate steps of a command.
    */
-  private final Supplier<Derived> derived = Suppliers.memoize(this::derive);
+  private final Supplier<DerivedData> derived = Suppliers.memoize(this::derive);
 
-  private final Supplier<Map<UUID, MemberRecord>> byId = Suppliers.memoize(this::membersById);
+  private final Supplier<Map<UUID, MemberRecord>> membersByUuid =
+      Suppliers.memoize(this::membersById);
 
-  private record Derived(
+  private record DerivedData(
       ClusterView view, Map<Integer, Member> workers, Map<Integer, List<Move>> movesLeft) {}
 
   /** Combines the rows. The maps must not change afterwards. */
@@ -76,7 +77,7 @@ public final class RegistrySnapshot {
     this.rules = rules;
   }
 
-  private Derived derive() {
+  private DerivedData derive() {
     ClusterView view =
         new ClusterView(
             cluster.cluster(),
@@ -90,7 +91,7 @@ public final class RegistrySnapshot {
             masters.masters(),
             rules.equals(ClusterSettings.NONE) ? null : rules,
             cluster.format());
-    return new Derived(
+    return new DerivedData(
         view,
         Maps.uniqueIndex(
             view.members().stream().filter(member -> !member.removed()).iterator(), Member::index),
@@ -125,12 +126,12 @@ public final class RegistrySnapshot {
   }
 
   /** Adds or replaces records, by index; the caller passes only records that have changed. */
-  RegistrySnapshot withMembers(Map<Integer, MemberRecord> changed) {
-    if (changed.isEmpty()) {
+  RegistrySnapshot withMembers(Map<Integer, MemberRecord> changedByIndex) {
+    if (changedByIndex.isEmpty()) {
       return this;
     }
     SortedMap<Integer, MemberRecord> after = new TreeMap<>(members);
-    after.putAll(changed);
+    after.putAll(changedByIndex);
     int next = Math.max(cluster.nextIndex(), after.lastKey() + 1);
     return new RegistrySnapshot(
         cluster.withNextIndex(next), after, groups, slots, rebalance, tokens, masters, rules);
@@ -145,7 +146,7 @@ public final class RegistrySnapshot {
     SortedMap<Integer, GroupRow> after = new TreeMap<>(groups);
     after.put(id, row);
     return new RegistrySnapshot(
-        cluster.withGroup(id), members, after, slots, rebalance, tokens, masters, rules);
+        cluster.withGroupIdUsed(id), members, after, slots, rebalance, tokens, masters, rules);
   }
 
   /** Replaces the owners and claims of the slots. */
@@ -162,14 +163,16 @@ public final class RegistrySnapshot {
    * Returns a snapshot in which the lost slots are spread over the successor groups. The slots
    * start empty there; their keys are lost.
    */
-  public RegistrySnapshot reassigned(List<Integer> lost, SortedSet<Integer> successors) {
+  public RegistrySnapshot reassigned(List<Integer> lostSlots, SortedSet<Integer> successorGroups) {
     return with(
-        slots.reassigned(Planner.spread(slots.table(), lost, successors), cluster.highestEpoch()));
+        slots.reassigned(
+            Planner.assignSlotsEvenly(slots.table(), lostSlots, successorGroups),
+            cluster.highestEpoch()));
   }
 
   /** Requests a new plan of the rebalance, after a change of its goal. */
-  public RegistrySnapshot replanned(Instant now) {
-    return with(rebalance.requested(slots.table(), now)).withNextVersion();
+  public RegistrySnapshot withNewPlanRequested(Instant now) {
+    return with(rebalance.withNewPlanRequested(slots.table(), now)).withNextVersion();
   }
 
   /** Replaces the rebalance. */
@@ -184,7 +187,8 @@ public final class RegistrySnapshot {
     if (row.equals(tokens)) {
       return this;
     }
-    ClusterRow after = row.tokens().equals(tokens.tokens()) ? cluster : afterChangeOfAccess();
+    ClusterRow after =
+        row.tokens().equals(tokens.tokens()) ? cluster : clusterRowAfterTokenOrSettingsChange();
     return new RegistrySnapshot(after, members, groups, slots, rebalance, row, masters, rules);
   }
 
@@ -196,7 +200,7 @@ public final class RegistrySnapshot {
     if (row.version() <= rules.version()) {
       return this;
     }
-    ClusterRow after = afterChangeOfAccess();
+    ClusterRow after = clusterRowAfterTokenOrSettingsChange();
     return new RegistrySnapshot(after, members, groups, slots, rebalance, tokens, masters, row);
   }
 
@@ -205,13 +209,13 @@ public final class RegistrySnapshot {
    * version makes a large jump, so that a view without this change can never appear to be newer.
    * With several masters {@link Decisions} makes that jump; a single master makes it here.
    */
-  private ClusterRow afterChangeOfAccess() {
+  private ClusterRow clusterRowAfterTokenOrSettingsChange() {
     if (!cluster.settled()) {
       return cluster;
     }
     return masters().isPresent()
         ? cluster.withNextVersion()
-        : cluster.withVersion(Decisions.versionAfter(cluster.version()));
+        : cluster.withVersion(Decisions.versionAfterDecision(cluster.version()));
   }
 
   public ClusterSettings rules() {
@@ -219,8 +223,8 @@ public final class RegistrySnapshot {
   }
 
   /** Replaces the masters. */
-  public RegistrySnapshot with(Masters others) {
-    return with(new MastersRow(others, masters.decided()));
+  public RegistrySnapshot with(Masters newMasters) {
+    return with(new MastersRow(newMasters, masters.decided()));
   }
 
   private RegistrySnapshot with(MastersRow row) {
@@ -230,7 +234,7 @@ public final class RegistrySnapshot {
   }
 
   /** Marks this as the result of a decision, with this version. */
-  RegistrySnapshot decidedAs(long version) {
+  RegistrySnapshot withDecisionVersion(long version) {
     return with(cluster.withVersion(version)).with(new MastersRow(masters.masters(), version));
   }
 
@@ -288,7 +292,7 @@ public final class RegistrySnapshot {
 
   /** The record of this worker, or null when there is none or it was removed. */
   MemberRecord memberOf(UUID worker) {
-    return byId.get().get(worker);
+    return membersByUuid.get().get(worker);
   }
 
   private Map<UUID, MemberRecord> membersById() {
@@ -311,8 +315,8 @@ public final class RegistrySnapshot {
   }
 
   /** The last day on which a token was used; empty if none is known. */
-  public Optional<LocalDate> lastUseOf(String token) {
-    return Optional.ofNullable(tokens.lastUsed().get(token));
+  public Optional<LocalDate> lastUseOf(String tokenId) {
+    return Optional.ofNullable(tokens.lastUsed().get(tokenId));
   }
 
   /** The view of the cluster that workers get. Its version orders snapshots. */
@@ -434,7 +438,7 @@ public final class RegistrySnapshot {
    * Whether this group can take slots of a worker: its leader is another worker, which is not being
    * drained.
    */
-  public boolean takesSlotsFrom(int worker, int group) {
+  public boolean canGroupTakeSlotsFrom(int worker, int group) {
     return leader(group)
         .filter(leader -> leader.index() != worker && !leader.draining())
         .isPresent();
@@ -452,7 +456,7 @@ public final class RegistrySnapshot {
    *
    * @param sender the index of the worker that sent it
    */
-  public static Optional<Group> groupOf(int sender, Heartbeat heartbeat) {
+  public static Optional<Group> reportedSoloGroup(int sender, Heartbeat heartbeat) {
     SlotReport report = heartbeat.slots();
     Integer named = report == null ? null : report.group();
     return Group.soloWithId(named == null ? sender : named).filter(group -> group.isLedBy(sender));
@@ -468,7 +472,8 @@ public final class RegistrySnapshot {
   public SortedMap<Integer, SlotReport> trustedSlotReports(int sender, Heartbeat heartbeat) {
     SortedMap<Integer, SlotReport> counting = new TreeMap<>();
     if (heartbeat.slots() != null) {
-      groupOf(sender, heartbeat).ifPresent(group -> counting.put(group.id(), heartbeat.slots()));
+      reportedSoloGroup(sender, heartbeat)
+          .ifPresent(group -> counting.put(group.id(), heartbeat.slots()));
     }
     for (GroupReport report : heartbeat.groups()) {
       groupRow(report.group())

@@ -8,18 +8,18 @@ import io.kittenfs.model.cluster.Member;
 public record ReserveIndex(String url) implements RegistryCommand<Integer> {
 
   @Override
-  public Applied<Integer> applyTo(RegistrySnapshot now) {
-    MemberRecord reserved = now.reservedFor(url);
+  public Applied<Integer> applyTo(RegistrySnapshot snapshot) {
+    MemberRecord reserved = snapshot.reservedFor(url);
     if (reserved != null) {
-      return now.answer(reserved.index());
+      return snapshot.answer(reserved.index());
     }
-    int index = nextIndex(now);
-    return now.with(MemberRecord.reserved(index, url)).withNextVersion().answer(index);
+    int index = nextIndex(snapshot);
+    return snapshot.with(MemberRecord.reserved(index, url)).withNextVersion().answer(index);
   }
 
   /** The index of the next new worker. */
-  static int nextIndex(RegistrySnapshot now) {
-    int next = now.cluster().nextIndex();
+  static int nextIndex(RegistrySnapshot snapshot) {
+    int next = snapshot.cluster().nextIndex();
     if (next > Member.MAX_INDEX) {
       throw new Refusal(
           ErrorCode.CONFLICT,

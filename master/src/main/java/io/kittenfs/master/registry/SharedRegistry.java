@@ -13,15 +13,15 @@ public interface SharedRegistry {
    * Throws unless this master is the acting master, as far as it knows locally. Does not wait for
    * other nodes.
    */
-  void requireActing(RegistrySnapshot now);
+  void requireActingMaster(RegistrySnapshot snapshot);
 
   /** Throws if another master may have saved a later decision. */
-  void requireLatest(RegistrySnapshot now);
+  void requireLatestDecision(RegistrySnapshot snapshot);
 
   /**
    * Replaces the saved registry if it has the expected version.
    *
    * @throws KittenException OUTCOME_UNKNOWN if it may have been replaced
    */
-  void replace(RegistrySnapshot now, long expected, SavedRegistry next);
+  void replace(RegistrySnapshot snapshot, long expectedVersion, SavedRegistry next);
 }

@@ -28,7 +28,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
   /** Whether every slot was claimed by its group. */
   @JsonIgnore
   public boolean isComplete() {
-    return unclaimed().findAny().isEmpty();
+    return unclaimedSlots().findAny().isEmpty();
   }
 
   /** Whether the group of this slot claimed it. */
@@ -42,7 +42,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
   }
 
   /** The slots that their groups have not claimed, rising. */
-  public IntStream unclaimed() {
+  public IntStream unclaimedSlots() {
     return IntStream.range(0, SlotTable.SLOTS).filter(slot -> !isClaimed(slot));
   }
 
@@ -98,7 +98,8 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
             .filter(slot -> statuses.of(slot) == ClaimStatus.UNCONFIRMED)
             .mapToObj(
                 slot ->
-                    new SlotRange(slot, slot, table.epoch(slot) + EpochSteps.WITH_REMAINING_DATA))
+                    new SlotRange(
+                        slot, slot, table.epoch(slot) + EpochSteps.INCREASE_WITH_REMAINING_DATA))
             .toList());
   }
 
@@ -143,16 +144,19 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
                 .map(claim -> new Change(claim.from(), group, claim.epoch(), ClaimStatus.CLAIMED)),
             singleSlotRanges(report.lost())
                 .filter(loss -> isLoss(group, loss))
-                .map(loss -> unconfirmed(loss.from(), table))));
+                .map(loss -> changeToUnconfirmed(loss.from(), table))));
   }
 
   /**
    * Returns the assignments for a group that may have forgotten its slots, and must claim each of
    * them again.
    */
-  public SlotAssignments unconfirmed(int group) {
+  public SlotAssignments withClaimsUnconfirmed(int group) {
     return with(
-        table.slotsOf(group).filter(this::isClaimed).mapToObj(slot -> unconfirmed(slot, table)));
+        table
+            .slotsOf(group)
+            .filter(this::isClaimed)
+            .mapToObj(slot -> changeToUnconfirmed(slot, table)));
   }
 
   /** Returns the assignments after a worker sent this table. The higher epoch of a slot wins. */
@@ -160,36 +164,38 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
     return with(
         IntStream.range(0, SlotTable.SLOTS)
             .filter(slot -> other.epoch(slot) > table.epoch(slot))
-            .mapToObj(slot -> unconfirmed(slot, other)));
+            .mapToObj(slot -> changeToUnconfirmed(slot, other)));
   }
 
   /** The slot as this table has it, without a claim. */
-  private static Change unconfirmed(int slot, SlotTable as) {
-    return new Change(slot, as.group(slot), as.epoch(slot), ClaimStatus.UNCONFIRMED);
+  private static Change changeToUnconfirmed(int slot, SlotTable sourceTable) {
+    return new Change(
+        slot, sourceTable.group(slot), sourceTable.epoch(slot), ClaimStatus.UNCONFIRMED);
   }
 
   /**
    * Returns the first assignments.
    *
-   * @param groups group by slot
+   * @param groupBySlot group by slot
    */
-  public SlotAssignments bootstrapped(Map<Integer, Integer> groups) {
-    return assigned(groups, 1);
+  public SlotAssignments bootstrapped(Map<Integer, Integer> groupBySlot) {
+    return assigned(groupBySlot, 1);
   }
 
   /**
    * Assigns slots to other groups, where they start empty; their keys are lost.
    *
-   * @param groups group by slot
+   * @param groupBySlot group by slot
    * @param highestEpochEver the highest epoch of any slot, including forgotten ones
    */
-  SlotAssignments reassigned(Map<Integer, Integer> groups, long highestEpochEver) {
-    return assigned(groups, Math.max(highestEpoch(), highestEpochEver) + EpochSteps.WITHOUT_DATA);
+  SlotAssignments reassigned(Map<Integer, Integer> groupBySlot, long highestEpochEver) {
+    return assigned(
+        groupBySlot, Math.max(highestEpoch(), highestEpochEver) + EpochSteps.INCREASE_WITHOUT_DATA);
   }
 
-  private SlotAssignments assigned(Map<Integer, Integer> groups, long epoch) {
+  private SlotAssignments assigned(Map<Integer, Integer> groupBySlot, long epoch) {
     return with(
-        groups.entrySet().stream()
+        groupBySlot.entrySet().stream()
             .map(to -> new Change(to.getKey(), to.getValue(), epoch, ClaimStatus.ASSIGNED)));
   }
 
@@ -206,7 +212,7 @@ public record SlotAssignments(SlotTable table, @JsonProperty("standings") ClaimS
     if (news.isEmpty()) {
       return this;
     }
-    SlotTable.Builder changedTable = table.change();
+    SlotTable.Builder changedTable = table.toBuilder();
     List<ClaimStatus> changedStatuses = new ArrayList<>(statuses.bySlot());
     for (Change change : news) {
       changedTable.set(change.slot(), change.group(), change.epoch());

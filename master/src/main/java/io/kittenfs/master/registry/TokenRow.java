@@ -61,9 +61,9 @@ public record TokenRow(
   }
 
   /** Returns the row with later days of use. See {@code RecordTokenUses}. */
-  public TokenRow usedOn(Map<String, LocalDate> days, LocalDate today) {
+  public TokenRow withLastUses(Map<String, LocalDate> lastUseByTokenId, LocalDate today) {
     Map<String, LocalDate> all = new TreeMap<>(lastUsed);
-    days.forEach(
+    lastUseByTokenId.forEach(
         (id, day) ->
             all.merge(
                 id,
@@ -115,8 +115,8 @@ public record TokenRow(
    * Returns the cutoff time for purging when this token is added: only tokens that were created at
    * or before it may be purged from the list. No other change purges a token.
    */
-  private static Instant purgeCutoffFor(Credential added) {
-    return added.createdAt().minus(EXPIRED_TOKEN_RETENTION);
+  private static Instant purgeCutoffFor(Credential addedToken) {
+    return addedToken.createdAt().minus(EXPIRED_TOKEN_RETENTION);
   }
 
   private static long countValid(Collection<Credential> tokens, Instant now) {
@@ -144,7 +144,7 @@ public record TokenRow(
    * sign-on, its tombstone also records the time of the removal, so that logins from before that
    * time are refused.
    */
-  public TokenRow removing(String id, Instant now) {
+  public TokenRow withoutAndLoginsRevoked(String id, Instant now) {
     Map<String, Credential> all = byId();
     all.computeIfPresent(
         id,
@@ -157,9 +157,10 @@ public record TokenRow(
     return of(all).without(id, now);
   }
 
-  private void replaceWithTombstone(Credential token, Map<String, Credential> all, Instant now) {
-    all.put(token.id(), token.tombstone(now.plus(TOMBSTONE_RETENTION)));
-    childrenOf(token.id()).forEach(child -> replaceWithTombstone(child, all, now));
+  private void replaceWithTombstone(
+      Credential token, Map<String, Credential> tokensById, Instant now) {
+    tokensById.put(token.id(), token.tombstone(now.plus(TOMBSTONE_RETENTION)));
+    childrenOf(token.id()).forEach(child -> replaceWithTombstone(child, tokensById, now));
   }
 
   public List<Credential> childrenOf(String id) {
@@ -167,8 +168,8 @@ public record TokenRow(
   }
 
   /** Returns any token that matches the predicate and is not deleted. */
-  public Optional<Credential> find(Predicate<Credential> wanted) {
-    return tokens.stream().filter(it -> !it.wasDeleted() && wanted.test(it)).findAny();
+  public Optional<Credential> find(Predicate<Credential> condition) {
+    return tokens.stream().filter(it -> !it.wasDeleted() && condition.test(it)).findAny();
   }
 
   /**
@@ -183,12 +184,12 @@ public record TokenRow(
    * Merges the row with the tokens that another node knows. A token that either of them knows as
    * deleted is deleted; otherwise the later revision wins.
    */
-  public TokenRow mergedWith(List<Credential> others) {
-    if (others.isEmpty()) {
+  public TokenRow mergedWith(List<Credential> otherTokens) {
+    if (otherTokens.isEmpty()) {
       return this;
     }
     Map<String, Credential> all = byId();
-    for (Credential other : others) {
+    for (Credential other : otherTokens) {
       all.merge(
           other.id(),
           other,
@@ -207,12 +208,12 @@ public record TokenRow(
    * purged from it. Younger tokens stay: the newer row cannot have purged them, so it never had
    * them.
    */
-  TokenRow withoutForgottenBy(TokenRow later) {
-    if (tokens.isEmpty() || later.tokens.isEmpty()) {
+  TokenRow withoutTokensPurgedFrom(TokenRow newerRow) {
+    if (tokens.isEmpty() || newerRow.tokens.isEmpty()) {
       return this;
     }
-    Instant horizon = purgeCutoffFor(later.tokens.get(later.tokens.size() - 1));
-    Map<String, Credential> known = later.byId();
+    Instant horizon = purgeCutoffFor(newerRow.tokens.get(newerRow.tokens.size() - 1));
+    Map<String, Credential> known = newerRow.byId();
     Map<String, Credential> all = byId();
     all.values().removeIf(it -> !known.containsKey(it.id()) && !it.createdAt().isAfter(horizon));
     return of(all);
@@ -224,7 +225,7 @@ public record TokenRow(
     return all;
   }
 
-  private TokenRow of(Map<String, Credential> all) {
-    return new TokenRow(List.copyOf(all.values()), lastUsed);
+  private TokenRow of(Map<String, Credential> tokensById) {
+    return new TokenRow(List.copyOf(tokensById.values()), lastUsed);
   }
 }

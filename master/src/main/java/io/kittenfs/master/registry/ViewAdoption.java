@@ -17,13 +17,13 @@ final class ViewAdoption {
   private ViewAdoption() {}
 
   /** Returns the registry with a view merged into it. */
-  static RegistrySnapshot adopt(RegistrySnapshot now, ClusterView view) {
-    ClusterRow cluster = now.cluster();
+  static RegistrySnapshot adopt(RegistrySnapshot snapshot, ClusterView view) {
+    ClusterRow cluster = snapshot.cluster();
     boolean newer = view.version() > cluster.version();
     int nextIndex = Math.max(cluster.nextIndex(), view.nextIndex());
     RegistrySnapshot after =
         adopt(
-            now.with(cluster.withNextIndex(nextIndex).withFormatAtLeast(view.format())),
+            snapshot.with(cluster.withNextIndex(nextIndex).withFormatAtLeast(view.format())),
             view.members(),
             newer);
     for (Group group : view.groups()) {
@@ -35,7 +35,7 @@ final class ViewAdoption {
     if (newer && view.masters() != null) {
       after = after.with(view.masters());
     }
-    return after.with(tokensAfter(now, view, newer)).with(view.settings());
+    return after.with(mergedTokens(snapshot, view, newer)).with(view.settings());
   }
 
   /**
@@ -46,29 +46,31 @@ final class ViewAdoption {
    * before it learned the newest state. Policies and public folders need no such rule, because the
    * later {@link io.kittenfs.model.bucket.ClusterSettings} replace the earlier ones completely.
    */
-  private static TokenRow tokensAfter(RegistrySnapshot now, ClusterView view, boolean newer) {
-    TokenRow ours = now.tokens();
-    UUID cluster = now.cluster().cluster();
+  private static TokenRow mergedTokens(
+      RegistrySnapshot snapshot, ClusterView view, boolean isViewNewer) {
+    TokenRow ours = snapshot.tokens();
+    UUID cluster = snapshot.cluster().cluster();
     if (view.tokens().isEmpty() || (cluster != null && !cluster.equals(view.cluster()))) {
       // A cleared registry may join another cluster, whose versions say nothing about its own.
       return ours.mergedWith(view.tokens());
     }
     TokenRow theirs = new TokenRow(view.tokens(), Map.of());
-    return newer
-        ? ours.withoutForgottenBy(theirs).mergedWith(theirs.tokens())
-        : ours.mergedWith(theirs.withoutForgottenBy(ours).tokens());
+    return isViewNewer
+        ? ours.withoutTokensPurgedFrom(theirs).mergedWith(theirs.tokens())
+        : ours.mergedWith(theirs.withoutTokensPurgedFrom(ours).tokens());
   }
 
-  private static RegistrySnapshot adopt(RegistrySnapshot now, List<Member> theirs, boolean newer) {
+  private static RegistrySnapshot adopt(
+      RegistrySnapshot snapshot, List<Member> viewMembers, boolean isViewNewer) {
     Map<Integer, MemberRecord> changed = new HashMap<>();
-    for (Member member : theirs) {
-      MemberRecord before = now.members().get(member.index());
+    for (Member member : viewMembers) {
+      MemberRecord before = snapshot.members().get(member.index());
       MemberRecord told =
           before == null
               ? MemberRecord.fromView(member)
-              : newer ? before.corrected(member) : before;
+              : isViewNewer ? before.correctedBy(member) : before;
       if (!told.equals(before)) {
-        MemberRecord elsewhere = now.memberOf(member.uuid());
+        MemberRecord elsewhere = snapshot.memberOf(member.uuid());
         boolean moved =
             elsewhere != null
                 && elsewhere.index() != member.index()
@@ -78,14 +80,18 @@ final class ViewAdoption {
         changed.put(member.index(), moved ? told.tombstone() : told);
       }
     }
-    return now.withMembers(changed);
+    return snapshot.withMembers(changed);
   }
 
-  private static RegistrySnapshot adopt(RegistrySnapshot now, Group group, boolean newer) {
-    GroupRow before = now.groupRow(group.id()).orElse(null);
-    GroupRow told = before == null ? GroupRow.fromView(group) : before.mergedWith(group, newer);
+  private static RegistrySnapshot adopt(
+      RegistrySnapshot snapshot, Group group, boolean isViewNewer) {
+    GroupRow before = snapshot.groupRow(group.id()).orElse(null);
+    GroupRow told =
+        before == null ? GroupRow.fromView(group) : before.mergedWith(group, isViewNewer);
     boolean recovered = before != null && !told.group().uuid().equals(before.group().uuid());
     // The slots were claimed by copies from before the recovery, which are obsolete.
-    return now.with(recovered ? now.slots().unconfirmed(group.id()) : now.slots()).with(told);
+    return snapshot
+        .with(recovered ? snapshot.slots().withClaimsUnconfirmed(group.id()) : snapshot.slots())
+        .with(told);
   }
 }

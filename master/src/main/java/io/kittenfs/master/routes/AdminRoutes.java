@@ -54,17 +54,17 @@ public final class AdminRoutes {
   private final StatsHistory history;
   private final BucketWatch buckets;
   private final ProblemWatch problems;
-  private final ImportState importing;
+  private final ImportState importState;
   private final InstantSource clock;
-  private final Instant started;
-  private final String engine;
-  private final String fsync;
+  private final Instant startedAt;
+  private final String levelDbEngine;
+  private final String fsyncMode;
 
   /**
    * Creates the routes. The uptime is counted from here.
    *
-   * @param engine the LevelDB engine, as shown in {@code /stats}
-   * @param fsync the fsync mode, as shown in {@code /stats}
+   * @param levelDbEngine the LevelDB engine, as shown in {@code /stats}
+   * @param fsyncMode the fsync mode, as shown in {@code /stats}
    */
   public AdminRoutes(
       MasterNode node,
@@ -73,39 +73,39 @@ public final class AdminRoutes {
       StatsHistory history,
       BucketWatch buckets,
       ProblemWatch problems,
-      ImportState importing,
+      ImportState importState,
       InstantSource clock,
-      String engine,
-      String fsync) {
+      String levelDbEngine,
+      String fsyncMode) {
     this.node = node;
     this.proxy = proxy;
     this.control = control;
     this.history = history;
     this.buckets = buckets;
     this.problems = problems;
-    this.importing = importing;
+    this.importState = importState;
     this.clock = clock;
-    this.started = clock.instant();
-    this.engine = engine;
-    this.fsync = fsync;
+    this.startedAt = clock.instant();
+    this.levelDbEngine = levelDbEngine;
+    this.fsyncMode = fsyncMode;
   }
 
   public void addTo(Routes routes) {
-    routes.postWithoutBody("/", this::open);
-    routes.openTo(Access.NODES).changingGet("/close", this::close);
+    routes.postWithoutBody("/", this::openStore);
+    routes.openTo(Access.NODES).mutatingGetAndPost("/close", this::closeStore);
     routes
         .openTo(Access.EVERYBODY)
-        .getHealth(exchange -> Json.write(exchange, 200, new Health("master", "ok")));
+        .getHealth(exchange -> Json.write(exchange, 200, new HealthResponse("master", "ok")));
     routes
         .openTo(Access.READERS)
         .getOrRedirectToPage("/", this::status, () -> "." + Console.PATH)
-        .getMetrics("/metrics", this::clusterFigures);
+        .getMetrics("/metrics", this::clusterMetrics);
     Routes forwarded = routes.wrappedBy(proxy::forwardingToActing);
     forwarded.post(ImportState.MARK_COMPARED_PATH, this::markImportCompared);
     forwarded
         .openTo(Access.NODES)
-        .delete("/clear", this::clear)
-        .get(FIGURES_PATH, exchange -> node.answer(exchange, this::figures));
+        .delete("/clear", this::clearRegistry)
+        .get(FIGURES_PATH, exchange -> node.answer(exchange, this::collectMetrics));
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
         .openTo(Access.READERS)
@@ -114,27 +114,30 @@ public final class AdminRoutes {
         .get(
             "/stats",
             exchange ->
-                node.answer(exchange, store -> stats(store, store.status(visibleTo(exchange)))));
+                node.answer(
+                    exchange, store -> stats(store, store.status(problemsVisibleTo(exchange)))));
   }
 
   /**
    * Returns the figures for {@code GET /metrics}. While the master's store is closed, they contain
    * only the problem that it is closed.
    */
-  private Object clusterFigures() {
+  private Object clusterMetrics() {
     try {
-      boolean isForwarded = node.withStoreIfOpen(store -> !node.answersItself()).orElse(false);
+      boolean isForwarded =
+          node.withStoreIfOpen(store -> !node.answersWithoutForwarding()).orElse(false);
       return isForwarded
-          ? proxy.fetch(FIGURES_PATH)
-          : node.<Object>withStoreIfOpen(this::figures)
-              .orElseGet(() -> Map.of("problems", problems.currentProblems().figures()));
+          ? proxy.fetchJson(FIGURES_PATH)
+          : node.<Object>withStoreIfOpen(this::collectMetrics)
+              .orElseGet(
+                  () -> Map.of("problems", problems.currentProblems().problemPrefixesByType()));
     } catch (KittenException e) {
       return Map.of("master_acts", false);
     }
   }
 
   /** The answer to {@code GET /health}: sent whether or not the store is open. */
-  record Health(String node, String status) {}
+  record HealthResponse(String node, String status) {}
 
   /**
    * The answer to {@code GET /ready} when every key can be read and written.
@@ -163,7 +166,7 @@ public final class AdminRoutes {
   }
 
   private void problems(Exchange exchange) throws IOException {
-    ProblemList list = node.withStore(open -> visibleTo(exchange));
+    ProblemList list = node.withStore(open -> problemsVisibleTo(exchange));
     List<ClusterProblem> all = new ArrayList<>(list.faults());
     if (exchange.query().flag("warnings")) {
       all.addAll(list.warnings());
@@ -179,13 +182,13 @@ public final class AdminRoutes {
   private Status statusNow(Exchange exchange) {
     return node.withStoreIfOpen(
             store -> {
-              ProblemList list = visibleTo(exchange);
+              ProblemList list = problemsVisibleTo(exchange);
               return new Status(store.status(list), list.warnings());
             })
-        .orElse(new Status(MasterStatus.CLOSED, List.of()));
+        .orElse(new Status(MasterStatus.STATUS_OF_CLOSED_STORE, List.of()));
   }
 
-  private ProblemList visibleTo(Exchange exchange) {
+  private ProblemList problemsVisibleTo(Exchange exchange) {
     return problems.visibleTo(prefix -> control.mayRead(exchange, prefix));
   }
 
@@ -194,11 +197,11 @@ public final class AdminRoutes {
     // MinIO's files. They may be the only correct copy of a locked version, so a store with object
     // locks requires the secret.
     control.requireSecretIfLocksExist(exchange);
-    importing.markCompared();
+    importState.markCompared();
     exchange.status(204);
   }
 
-  private void open(Exchange exchange) throws IOException {
+  private void openStore(Exchange exchange) throws IOException {
     try {
       node.open();
     } catch (IOException e) {
@@ -212,17 +215,17 @@ public final class AdminRoutes {
     status(exchange);
   }
 
-  private void close(Exchange exchange) throws IOException {
+  private void closeStore(Exchange exchange) throws IOException {
     node.close();
-    Json.write(exchange, 200, MasterStatus.CLOSED);
+    Json.write(exchange, 200, MasterStatus.STATUS_OF_CLOSED_STORE);
   }
 
-  private void clear(Exchange exchange) throws IOException {
+  private void clearRegistry(Exchange exchange) throws IOException {
     node.answer(
         exchange,
         store -> {
           store.registrar().clear();
-          return store.status(visibleTo(exchange));
+          return store.status(problemsVisibleTo(exchange));
         });
   }
 
@@ -237,7 +240,7 @@ public final class AdminRoutes {
    * @param total sums over all workers, as of their last heartbeats
    * @param space what takes the space on all their disks
    */
-  record Stats(
+  record StatsResponse(
       ClusterStatus status,
       String engine,
       String fsync,
@@ -247,15 +250,15 @@ public final class AdminRoutes {
       SpaceUse space,
       CacheStats cache) {}
 
-  private Stats stats(MasterStore store, ClusterStatus status) {
+  private StatsResponse stats(MasterStore store, ClusterStatus status) {
     List<WorkerStatus> workers = store.facts().statuses();
-    return new Stats(
+    return new StatsResponse(
         status,
-        engine,
-        fsync,
-        Duration.between(started, clock.instant()).toSeconds(),
+        levelDbEngine,
+        fsyncMode,
+        Duration.between(startedAt, clock.instant()).toSeconds(),
         store.diskBytes(),
-        total(workers),
+        totalUsage(workers),
         workers.stream()
             .map(WorkerStatus::space)
             .filter(Objects::nonNull)
@@ -276,8 +279,8 @@ public final class AdminRoutes {
    * @param copiesMissing whether a value has fewer copies than configured
    * @param slotsToMove how many slots the current rebalance still has to move
    * @param workers the figures of each worker
-   * @param problems the current problems by type, in the form that {@link ProblemList#figures}
-   *     returns
+   * @param problems the current problems by type, in the form that {@link
+   *     ProblemList#problemPrefixesByType} returns
    */
   record Figures(
       boolean masterActs,
@@ -288,15 +291,15 @@ public final class AdminRoutes {
       UsageStats total,
       CacheStats cache,
       int slotsToMove,
-      List<WorkerFigures> workers,
+      List<WorkerMetrics> workers,
       Map<String, List<List<String>>> problems,
-      @JsonUnwrapped BucketWatch.Figures buckets) {}
+      @JsonUnwrapped BucketWatch.BucketMetrics buckets) {}
 
   /**
    * The figures of one worker, as of its last heartbeat. {@code up} is also true while it is
    * drained.
    */
-  record WorkerFigures(
+  record WorkerMetrics(
       int worker,
       boolean up,
       boolean draining,
@@ -312,8 +315,8 @@ public final class AdminRoutes {
       Boolean diskNearlyFull,
       Long corrupt,
       Long verifiedTimestampSeconds) {
-    static WorkerFigures of(WorkerStatus status, DiskReport disk) {
-      return new WorkerFigures(
+    static WorkerMetrics of(WorkerStatus status, DiskReport disk) {
+      return new WorkerMetrics(
           status.index(),
           status.state() == MemberState.UP || status.state() == MemberState.DRAINING,
           status.draining(),
@@ -332,13 +335,13 @@ public final class AdminRoutes {
     }
   }
 
-  private Figures figures(MasterStore store) {
+  private Figures collectMetrics(MasterStore store) {
     ClusterFacts facts = store.facts();
     RebalanceStatus rebalance = store.rebalancer().status();
     boolean moves = rebalance.state() == RebalanceStatus.State.RUNNING;
-    BucketWatch.Figures usage = buckets.figures();
+    BucketWatch.BucketMetrics usage = buckets.currentMetrics();
     ProblemList list = problems.currentProblems();
-    Stats stats = stats(store, store.status(list));
+    StatsResponse stats = stats(store, store.status(list));
     return new Figures(
         store.election().isActing(),
         Readiness.problem(facts).isEmpty(),
@@ -349,13 +352,13 @@ public final class AdminRoutes {
         stats.cache(),
         moves ? rebalance.slotsTotal() - rebalance.slotsDone() : 0,
         facts.statuses().stream()
-            .map(worker -> WorkerFigures.of(worker, facts.members().get(worker.index()).disk()))
+            .map(worker -> WorkerMetrics.of(worker, facts.members().get(worker.index()).disk()))
             .toList(),
-        list.figures(),
+        list.problemPrefixesByType(),
         usage);
   }
 
-  private static UsageStats total(List<WorkerStatus> workers) {
+  private static UsageStats totalUsage(List<WorkerStatus> workers) {
     return new UsageStats(
         workers.stream().mapToLong(WorkerStatus::keys).sum(),
         workers.stream().mapToLong(WorkerStatus::bytes).sum(),

@@ -12,18 +12,26 @@ import java.io.IOException;
 
 /** The route with which an admin drops the events that wait for a webhook. */
 public record BacklogRoutes(Notifier notifier) {
-  private static final String WEBHOOK = "webhook";
-  private static final String ONLY_NOTICE = "only_notice";
+  private static final String WEBHOOK_PARAMETER = "webhook";
+  private static final String ONLY_NOTICE_PARAMETER = "only_notice";
 
   public void addTo(Routes routes) {
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .delete(DroppedEvents.PATH + "{name}", this::drop, WEBHOOK, ONLY_NOTICE);
+        .delete(
+            DroppedEvents.PATH + "{name}",
+            this::dropWaitingEvents,
+            WEBHOOK_PARAMETER,
+            ONLY_NOTICE_PARAMETER);
   }
 
-  private void drop(Exchange exchange) throws IOException {
+  private void dropWaitingEvents(Exchange exchange) throws IOException {
     Query query = exchange.query();
     String bucket = BucketName.require(exchange.pathParameter("name"));
-    Json.write(exchange, 200, notifier.drop(bucket, query.get(WEBHOOK), query.flag(ONLY_NOTICE)));
+    Json.write(
+        exchange,
+        200,
+        notifier.dropEventsAndLossNotices(
+            bucket, query.get(WEBHOOK_PARAMETER), query.flag(ONLY_NOTICE_PARAMETER)));
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 
 /** The route {@code GET /events}: the latest events as a list, or a live feed. */
 public final class EventRoutes {
-  private static final String LAST_ID = "Last-Event-ID";
+  private static final String LAST_EVENT_ID_HEADER = "Last-Event-ID";
 
   private final EventHistory history;
   private final LiveFeeds feeds;
@@ -36,7 +36,7 @@ public final class EventRoutes {
   }
 
   private void send(Exchange exchange, AccessControl control) throws IOException {
-    long last = lastId(exchange);
+    long last = lastEventId(exchange);
     if (!LiveFeeds.isStreamRequested(exchange)) {
       Json.write(exchange, 200, visibleEventsAfter(last, exchange, control));
       return;
@@ -54,11 +54,12 @@ public final class EventRoutes {
   }
 
   /** The last event that the client has; browsers send its id when they reconnect. */
-  private static long lastId(Exchange exchange) {
-    String id = exchange.header(LAST_ID).orElse("0");
+  private static long lastEventId(Exchange exchange) {
+    String id = exchange.header(LAST_EVENT_ID_HEADER).orElse("0");
     if (!id.matches("[0-9]{1,18}")) {
       throw invalid(
-          LAST_ID + " must be the id of an event, which is a number. Omit it to get all events.");
+          LAST_EVENT_ID_HEADER
+              + " must be the id of an event, which is a number. Omit it to get all events.");
     }
     return Long.parseLong(id);
   }

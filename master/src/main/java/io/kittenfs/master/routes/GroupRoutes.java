@@ -86,9 +86,10 @@ public final class GroupRoutes {
   private void recover(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
     int worker =
-        worker(exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
+        workerParameter(
+            exchange, "Set ?worker=INDEX to the worker whose copy the group continues with.");
     boolean acceptLoss = exchange.query().flag("accept_loss");
-    Optional<ReplicaContents> copy = contents(group, worker);
+    Optional<ReplicaContents> copy = fetchCopyContents(group, worker);
     node.answer(
         exchange,
         store -> {
@@ -110,14 +111,14 @@ public final class GroupRoutes {
    * stores the masters' shared registry, the decision cannot be saved there, so this master takes
    * over alone. For any other group, this master must already be the acting one.
    */
-  private static void prepareRecovery(Election election, int keeper, int group) {
-    if (group == keeper) {
+  private static void prepareRecovery(Election election, int registryGroupId, int group) {
+    if (group == registryGroupId) {
       election.takeOverAlone();
     } else if (!election.isActing()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "No master acts. First start the workers of group "
-              + keeper
+              + registryGroupId
               + ", or recover it: it keeps the registry.");
     }
   }
@@ -127,14 +128,14 @@ public final class GroupRoutes {
    *
    * @throws KittenException CONFLICT when the worker cannot say
    */
-  private Optional<ReplicaContents> contents(int group, int worker) {
+  private Optional<ReplicaContents> fetchCopyContents(int group, int worker) {
     ClusterFacts now = node.withStore(MasterStore::facts);
     Optional<MemberFacts> known = now.member(worker);
     if (known.isEmpty() || new RecoveryCheck(now).groupWithId(group).isEmpty()) {
       return Optional.empty();
     }
     if (now.isDown(worker)) {
-      throw unknownCopy(group, worker, "The worker is down. Start it, or name another one.");
+      throw unknownCopyError(group, worker, "The worker is down. Start it, or name another one.");
     }
     try {
       return Optional.of(client.contents(known.get().member().address(), group, DEADLINE));
@@ -142,11 +143,11 @@ public final class GroupRoutes {
       if (e instanceof NodeRefusedException refusal && refusal.status() == 404) {
         return Optional.empty();
       }
-      throw unknownCopy(group, worker, e.getMessage());
+      throw unknownCopyError(group, worker, e.getMessage());
     }
   }
 
-  private static KittenException unknownCopy(int group, int worker, String cause) {
+  private static KittenException unknownCopyError(int group, int worker, String cause) {
     return new KittenException(
         ErrorCode.CONFLICT,
         "It is unknown what worker %d has of group %d. %s".formatted(worker, group, cause));
@@ -154,7 +155,8 @@ public final class GroupRoutes {
 
   private void setPreferredLeader(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
-    int worker = worker(exchange, "Set ?worker=INDEX to the member that should lead the group.");
+    int worker =
+        workerParameter(exchange, "Set ?worker=INDEX to the member that should lead the group.");
     node.answer(
         exchange,
         store -> {
@@ -164,12 +166,12 @@ public final class GroupRoutes {
         });
   }
 
-  private static int worker(Exchange exchange, String otherwise) {
+  private static int workerParameter(Exchange exchange, String errorMessage) {
     return exchange
         .query()
         .wholeNumber("worker")
         .filter(index -> index <= Member.MAX_INDEX)
-        .orElseThrow(() -> invalid(otherwise))
+        .orElseThrow(() -> invalid(errorMessage))
         .intValue();
   }
 }

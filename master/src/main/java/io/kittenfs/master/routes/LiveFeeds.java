@@ -19,25 +19,26 @@ import java.util.function.BooleanSupplier;
  * Streams server-sent events to clients. Closing ends all streams. Safe for use by many threads.
  */
 public final class LiveFeeds implements Closeable {
-  private static final String TYPE = "text/event-stream";
+  private static final String CONTENT_TYPE = "text/event-stream";
 
   /**
    * After this many seconds without an event, a comment is sent to detect a client that is gone.
    */
-  private static final int SILENT_SECONDS = 15;
+  private static final int KEEP_ALIVE_SECONDS = 15;
 
   private final int maxFeeds;
-  private final BooleanSupplier isCurrent;
+  private final BooleanSupplier shouldKeepFeedsOpen;
   private final Semaphore freeFeedPermits;
   private final Scheduler scheduler;
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
 
   /**
    * @param maxFeeds how many feeds may be open at a time
-   * @param isCurrent feeds end once this is false, so that clients connect to the acting master
+   * @param shouldKeepFeedsOpen feeds end once this is false, so that clients connect to the acting
+   *     master
    */
-  public LiveFeeds(int maxFeeds, BooleanSupplier isCurrent, Scheduler scheduler) {
-    this.isCurrent = isCurrent;
+  public LiveFeeds(int maxFeeds, BooleanSupplier shouldKeepFeedsOpen, Scheduler scheduler) {
+    this.shouldKeepFeedsOpen = shouldKeepFeedsOpen;
     this.scheduler = scheduler;
     this.maxFeeds = maxFeeds;
     this.freeFeedPermits = new Semaphore(maxFeeds);
@@ -45,7 +46,7 @@ public final class LiveFeeds implements Closeable {
 
   /** Whether the client asks for an event stream. */
   static boolean isStreamRequested(Exchange exchange) {
-    return Accept.of(exchange).asksFor(TYPE);
+    return Accept.of(exchange).asksFor(CONTENT_TYPE);
   }
 
   /** Where the events of a feed come from. */
@@ -80,7 +81,7 @@ public final class LiveFeeds implements Closeable {
     }
 
     private void flushWithKeepAlive() throws IOException {
-      if (++silentSeconds > SILENT_SECONDS) {
+      if (++silentSeconds > KEEP_ALIVE_SECONDS) {
         write(":\n\n");
       }
       out.flush();
@@ -89,7 +90,7 @@ public final class LiveFeeds implements Closeable {
 
   /** Sends events until the source has no more, or this is closed. */
   void run(Exchange exchange, Source source) throws IOException {
-    exchange.begin(200, TYPE);
+    exchange.begin(200, CONTENT_TYPE);
     // Without this header, an nginx proxy would hold the events back until its buffer is full.
     exchange.header("X-Accel-Buffering", "no");
     if (exchange.method().equals("HEAD")) {
@@ -109,7 +110,7 @@ public final class LiveFeeds implements Closeable {
       do {
         goesOn = source.writeTo(feed);
         feed.flushWithKeepAlive();
-      } while (goesOn && !closesWithinASecond() && isCurrent.getAsBoolean());
+      } while (goesOn && !closesWithinASecond() && shouldKeepFeedsOpen.getAsBoolean());
     } finally {
       freeFeedPermits.release();
     }

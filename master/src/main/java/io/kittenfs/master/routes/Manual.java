@@ -21,7 +21,7 @@ import org.commonmark.renderer.html.HtmlRenderer;
  * version.
  */
 final class Manual {
-  private static final String HEAD =
+  private static final String HTML_HEAD =
       """
       <!doctype html>
       <html lang="en">
@@ -53,7 +53,7 @@ final class Manual {
                 context ->
                     (node, tag, attributes) ->
                         attributes.computeIfPresent(
-                            "href", (name, link) -> target(page, link).orElse(null)))
+                            "href", (name, link) -> resolveLink(page, link).orElse(null)))
             .build()
             .render(
                 Parser.builder()
@@ -63,7 +63,7 @@ final class Manual {
     exchange.begin(200, "text/html; charset=utf-8");
     exchange.header(
         "Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'");
-    exchange.output().write((HEAD + html + "</main>\n").getBytes(StandardCharsets.UTF_8));
+    exchange.output().write((HTML_HEAD + html + "</main>\n").getBytes(StandardCharsets.UTF_8));
   }
 
   private static Optional<URL> find(String page) {
@@ -76,7 +76,7 @@ final class Manual {
    * The target of a link in the console; empty if it points to a file that is only in the
    * repository.
    */
-  private static Optional<String> target(String page, String link) {
+  private static Optional<String> resolveLink(String page, String link) {
     URI target = URI.create(page).resolve(link);
     return target.isAbsolute()
         ? Optional.of(link)

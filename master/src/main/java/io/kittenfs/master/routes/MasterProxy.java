@@ -65,7 +65,7 @@ public final class MasterProxy implements Closeable {
    * The forwarded requests in progress. They have no deadline, and are aborted when this master's
    * role changes.
    */
-  private final Set<Request> running = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Set<Request> forwardedRequests = Collections.synchronizedSet(new LinkedHashSet<>());
 
   private volatile boolean isClosed;
 
@@ -91,7 +91,7 @@ public final class MasterProxy implements Closeable {
     return exchange -> answer(exchange, route, false);
   }
 
-  private void answer(Exchange exchange, Route route, boolean waits) throws IOException {
+  private void answer(Exchange exchange, Route route, boolean waitsForTakeover) throws IOException {
     if (node.withStoreIfOpen(MasterStore::election).map(Election::isActing).orElse(true)) {
       route.handle(exchange);
     } else {
@@ -103,19 +103,20 @@ public final class MasterProxy implements Closeable {
                       Documents.read(exchange, MAX_BODY_BYTES)
                           .orElseThrow(() -> KittenException.invalid("The body is too large."))),
                   route,
-                  waits));
+                  waitsForTakeover));
     }
   }
 
-  private void dispatch(BufferedExchange exchange, Route route, boolean waits) throws IOException {
-    long end = http.scheduler().nanoTime() + (waits ? TIMEOUT : SHORT_TIMEOUT).toNanos();
+  private void dispatch(BufferedExchange exchange, Route route, boolean waitsForTakeover)
+      throws IOException {
+    long end = http.scheduler().nanoTime() + (waitsForTakeover ? TIMEOUT : SHORT_TIMEOUT).toNanos();
     while (true) {
       Election election = node.withStore(MasterStore::election);
       Role role = election.role();
       boolean isLast = isClosed || http.scheduler().nanoTime() - end >= 0;
       if (isLast
           || !election.expectsActingMasterSoon()
-          || (!waits && role.kind() != Role.Kind.STARTING)) {
+          || (!waitsForTakeover && role.kind() != Role.Kind.STARTING)) {
         if (role.answersItself()) {
           route.handle(exchange);
           return;
@@ -135,9 +136,9 @@ public final class MasterProxy implements Closeable {
   }
 
   /** Forwards a request. Returns false if that failed and the request may be sent again. */
-  private boolean tryForward(BufferedExchange exchange, Election election, String target)
+  private boolean tryForward(BufferedExchange exchange, Election election, String masterUrl)
       throws IOException {
-    Request request = request(exchange, target);
+    Request request = request(exchange, masterUrl);
     try {
       NodeStream response;
       try {
@@ -146,24 +147,24 @@ public final class MasterProxy implements Closeable {
                 request,
                 Timeouts.idle(Duration.ofHours(1)),
                 begun -> {
-                  running.add(begun);
-                  if (isClosed || !target.equals(election.role().target())) {
+                  forwardedRequests.add(begun);
+                  if (isClosed || !masterUrl.equals(election.role().target())) {
                     abort(begun);
                   }
                 });
       } catch (IOException e) {
         if (isRepeatable(exchange)
-            || NodeHttp.howMuchWasSent(request, e) == NodeHttp.Sent.NOTHING) {
+            || NodeHttp.howMuchWasSent(request, e) == NodeHttp.SendProgress.NOTHING) {
           return false;
         }
-        throw connectionLostError(exchange, target);
+        throw connectionLostError(exchange, masterUrl);
       }
       try (response) {
-        relay(response, exchange, target);
+        relay(response, exchange, masterUrl);
       }
       return true;
     } finally {
-      running.remove(request);
+      forwardedRequests.remove(request);
     }
   }
 
@@ -172,7 +173,7 @@ public final class MasterProxy implements Closeable {
         || exchange.rawPath().equals("/heartbeat");
   }
 
-  private Request request(BufferedExchange exchange, String target) {
+  private Request request(BufferedExchange exchange, String masterUrl) {
     Optional<String> hops = exchange.header(HOPS_HEADER);
     if (hops.filter(count -> !count.equals("1")).isPresent()) {
       throw unavailable("Another master is taking over. Nothing was changed; try again.");
@@ -180,12 +181,12 @@ public final class MasterProxy implements Closeable {
     String query = exchange.query().raw();
     Request request =
         http.request(
-            NodeAddress.ofMaster(NodeUrl.parse(target)),
+            NodeAddress.ofMaster(NodeUrl.parse(masterUrl)),
             exchange.method(),
             RequestTarget.of(exchange.rawPath() + (query.isEmpty() ? "" : "?" + query)));
     request.headers(
         fields -> {
-          fields.put(NodeIdentity.FORWARDER, fields.get("Authorization"));
+          fields.put(NodeIdentity.FORWARDER_HEADER, fields.get("Authorization"));
           // If the client did not send a header, the null value removes it. In particular, this
           // node's own credentials never stand in for the client's in Authorization.
           REQUEST_FIELDS.forEach(name -> fields.put(name, exchange.header(name).orElse(null)));
@@ -197,7 +198,7 @@ public final class MasterProxy implements Closeable {
         : request.body(new BytesRequestContent((String) null, exchange.bytes()));
   }
 
-  private static void relay(NodeStream response, Exchange exchange, String target)
+  private static void relay(NodeStream response, Exchange exchange, String masterUrl)
       throws IOException {
     exchange.status(response.status());
     RESPONSE_FIELDS.forEach(
@@ -206,11 +207,11 @@ public final class MasterProxy implements Closeable {
                 .ifPresent(value -> exchange.header(name, value)));
     OutputStream out = exchange.output();
     response.copyTo(
-        LiveFeeds.isStreamRequested(exchange) ? flushing(out) : out,
-        failure -> connectionLostError(exchange, target));
+        LiveFeeds.isStreamRequested(exchange) ? flushingAfterEachWrite(out) : out,
+        failure -> connectionLostError(exchange, masterUrl));
   }
 
-  private static OutputStream flushing(OutputStream events) throws IOException {
+  private static OutputStream flushingAfterEachWrite(OutputStream events) throws IOException {
     events.flush();
     return new FilterOutputStream(events) {
       @Override
@@ -221,8 +222,8 @@ public final class MasterProxy implements Closeable {
     };
   }
 
-  private static KittenException connectionLostError(Exchange exchange, String target) {
-    String what = "The master at " + target + " stopped answering.";
+  private static KittenException connectionLostError(Exchange exchange, String masterUrl) {
+    String what = "The master at " + masterUrl + " stopped answering.";
     return isRepeatable(exchange)
         ? unavailable(what + " Try again.")
         : new KittenException(
@@ -238,7 +239,7 @@ public final class MasterProxy implements Closeable {
    * parsed JSON. Throws UNAVAILABLE if there is no such master, and otherwise what {@link
    * NodeHttp#call} throws.
    */
-  public Object fetch(String path) {
+  public Object fetchJson(String path) {
     String target = node.withStore(MasterStore::election).role().target();
     if (target == null) {
       throw unavailable("No other master answers.");
@@ -253,26 +254,26 @@ public final class MasterProxy implements Closeable {
    * Returns a client that sends changes of settings to the master at this URL. Its requests are
    * aborted when this master stops forwarding to that one.
    */
-  RemoteRules rulesOfMaster(String target) {
+  RemoteRules rulesOfMaster(String masterUrl) {
     return new RemoteRules(
         http,
-        () -> Optional.of(NodeUrl.parse(target)),
+        () -> Optional.of(NodeUrl.parse(masterUrl)),
         (request, deadline) -> {
-          running.add(request);
+          forwardedRequests.add(request);
           try {
-            if (!target.equals(node.withStore(MasterStore::election).role().target())) {
+            if (!masterUrl.equals(node.withStore(MasterStore::election).role().target())) {
               throw unavailable("Another master is taking over. Nothing was changed; try again.");
             }
             byte[] unused = http.call(request, deadline);
           } finally {
-            running.remove(request);
+            forwardedRequests.remove(request);
           }
         });
   }
 
   /** Aborts the requests that are being forwarded. */
   public void abortAll() {
-    List.copyOf(running).forEach(MasterProxy::abort);
+    List.copyOf(forwardedRequests).forEach(MasterProxy::abort);
   }
 
   private static void abort(Request request) {

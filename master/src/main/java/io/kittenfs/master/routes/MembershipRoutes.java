@@ -41,7 +41,7 @@ public final class MembershipRoutes {
         .postWithoutBody("/workers/{index}/drain", exchange -> drain(exchange, true))
         .delete("/workers/{index}/drain", exchange -> drain(exchange, false))
         .delete("/workers/{index}", this::remove, "discard")
-        .postWithoutBody("/workers/{index}/adopt", this::adopt);
+        .postWithoutBody("/workers/{index}/adopt", this::adoptNodeLocalKeys);
   }
 
   private void drain(Exchange exchange, boolean draining) throws IOException {
@@ -71,7 +71,7 @@ public final class MembershipRoutes {
           if (!discard && store.facts().groupsWith(index).isEmpty()) {
             requireEmpty(store.facts().status(index));
           }
-          LostData given = store.rebalancer().remove(index, discard);
+          LostData given = store.rebalancer().removeWorker(index, discard);
           return new Removed(index, discard ? given : null);
         });
   }
@@ -107,20 +107,21 @@ public final class MembershipRoutes {
    */
   private record Adopted(long adopted, @JsonSetter(nulls = Nulls.AS_EMPTY) long bytes) {}
 
-  private void adopt(Exchange exchange) throws IOException {
+  private void adoptNodeLocalKeys(Exchange exchange) throws IOException {
     int index = NamedIds.workerInPath(exchange);
     WorkerStatus worker = node.withStore(store -> store.facts().status(index));
-    byte[] answer = client.adopt(worker.address(), ADOPTION_DEADLINE);
+    byte[] answer = client.adoptNodeLocalKeys(worker.address(), ADOPTION_DEADLINE);
     // The adoption is complete, even if the store was closed meanwhile.
-    node.withStoreIfOpen(MasterStore::events).ifPresent(events -> report(events, index, answer));
+    node.withStoreIfOpen(MasterStore::events)
+        .ifPresent(events -> reportAdoption(events, index, answer));
 
     Json.writeBytes(exchange, 200, answer);
   }
 
-  private void report(ClusterEvents events, int index, byte[] answer) {
+  private void reportAdoption(ClusterEvents events, int workerIndex, byte[] responseBody) {
     try {
-      Adopted adopted = WireJson.parse(answer, Adopted.class, "");
-      events.reportAdoptedKeys(index, adopted.adopted(), adopted.bytes());
+      Adopted adopted = WireJson.parse(responseBody, Adopted.class, "");
+      events.reportAdoptedKeys(workerIndex, adopted.adopted(), adopted.bytes());
     } catch (KittenException e) {
       // Only the event is missing; the client gets the answer as it is.
     }

@@ -30,19 +30,19 @@ public final class NodeLocalKeyRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.get("/gets", this::gets);
+    routes.get("/gets", this::listKeys);
     routes
         .openTo(Access.PER_KEY)
         .deleteKey("/delete", (exchange, key) -> delete(exchange, key, routes.control()));
   }
 
-  private void gets(Exchange exchange) throws IOException {
+  private void listKeys(Exchange exchange) throws IOException {
     int limit = exchange.query().number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
     Json.write(exchange, 200, fanOut.entries(workers(), limit));
   }
 
   /** The answer to a delete that reached every worker. */
-  record Deleted(List<Integer> deletedFrom) {}
+  record DeleteResponse(List<Integer> deletedFrom) {}
 
   /**
    * Clients that may use all keys can also give the hash of a key. Other clients cannot, because a
@@ -51,7 +51,7 @@ public final class NodeLocalKeyRoutes {
   private void delete(Exchange exchange, Key key, AccessControl control) throws IOException {
     Conditions.requireNoConditions(exchange);
     boolean mayBeHash = KeyHash.isHex(key.text()) && control.isForAllKeys(exchange);
-    WorkerFanOut.Deletion deletion = fanOut.delete(workers(), key.text(), mayBeHash);
+    WorkerFanOut.DeletionResult deletion = fanOut.delete(workers(), key.text(), mayBeHash);
     if (!deletion.unreachable().isEmpty()) {
       Problem.of(
               ErrorCode.BAD_GATEWAY,
@@ -65,7 +65,7 @@ public final class NodeLocalKeyRoutes {
       throw new KittenException(
           ErrorCode.NOT_FOUND, "No worker has this node-local key. GET /gets lists the keys.");
     } else {
-      Json.write(exchange, 200, new Deleted(deletion.deletedFrom()));
+      Json.write(exchange, 200, new DeleteResponse(deletion.deletedFrom()));
     }
   }
 

@@ -22,23 +22,24 @@ final class QrCodes {
    */
   private static final int MAX_BYTES = 1_000;
 
-  private static final String EXPLANATION = "Send a link of 1 to " + MAX_BYTES + " bytes.";
+  private static final String INVALID_LINK_MESSAGE = "Send a link of 1 to " + MAX_BYTES + " bytes.";
 
   private QrCodes() {}
 
   /**
    * @param path the dark squares, as SVG path data
    */
-  record Drawing(int size, String path) {}
+  record SvgDrawing(int size, String path) {}
 
   static void answer(Exchange exchange) throws IOException {
     String link =
-        new String(JsonBodies.body(exchange, MAX_BYTES, EXPLANATION), StandardCharsets.UTF_8);
+        new String(
+            JsonBodies.body(exchange, MAX_BYTES, INVALID_LINK_MESSAGE), StandardCharsets.UTF_8);
     BitMatrix code;
     try {
       code = new QRCodeWriter().encode(link, BarcodeFormat.QR_CODE, 0, 0);
     } catch (WriterException | IllegalArgumentException e) {
-      throw KittenException.invalid(EXPLANATION);
+      throw KittenException.invalid(INVALID_LINK_MESSAGE);
     }
     StringBuilder path = new StringBuilder();
     for (int y = 0; y < code.getHeight(); y++) {
@@ -48,6 +49,6 @@ final class QrCodes {
         }
       }
     }
-    Json.write(exchange, 200, new Drawing(code.getWidth(), path.toString()));
+    Json.write(exchange, 200, new SvgDrawing(code.getWidth(), path.toString()));
   }
 }

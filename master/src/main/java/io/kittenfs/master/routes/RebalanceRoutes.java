@@ -34,17 +34,17 @@ public final class RebalanceRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.openTo(Access.READERS).get("/rebalance", this::show);
+    routes.openTo(Access.READERS).get("/rebalance", this::showStatus);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .postWithoutBody("/rebalance", this::start, "dry_run", "accept_loss")
         .delete("/rebalance", exchange -> change(exchange, Rebalancer::stop));
-    routes.putWithoutBody("/replicas", this::replicate, "n");
+    routes.putWithoutBody("/replicas", this::setCopies, "n");
   }
 
-  private void show(Exchange exchange) throws IOException {
+  private void showStatus(Exchange exchange) throws IOException {
     if (LiveFeeds.isStreamRequested(exchange)) {
-      feed(exchange);
+      streamProgress(exchange);
     } else {
       node.answer(exchange, store -> store.rebalancer().status());
     }
@@ -73,7 +73,7 @@ public final class RebalanceRoutes {
     change(exchange, rebalancer -> rebalancer.start(acceptLoss));
   }
 
-  private void replicate(Exchange exchange) throws IOException {
+  private void setCopies(Exchange exchange) throws IOException {
     String text = exchange.query().get("n").orElse("");
     if (!text.matches("[0-9]{1,6}")) {
       throw invalid("Set the number of copies of each value with ?n=1 or ?n=3.");
@@ -87,12 +87,12 @@ public final class RebalanceRoutes {
    *
    * @throws KittenException INVALID_REQUEST when it is not
    */
-  public static int checkedCopies(int asked) {
-    if (asked == 1 || asked == 3) {
-      return asked;
+  public static int checkedCopies(int requestedCopies) {
+    if (requestedCopies == 1 || requestedCopies == 3) {
+      return requestedCopies;
     }
     throw invalid(
-        asked > 0 && asked % 2 == 0
+        requestedCopies > 0 && requestedCopies % 2 == 0
             ? "An even number of copies survives no more failures than one copy fewer. Use 1 or 3."
             : "This version supports 1 or 3 copies of each value.");
   }
@@ -105,7 +105,7 @@ public final class RebalanceRoutes {
   }
 
   /** Sends one event per second until slots and members of groups no longer move. */
-  private void feed(Exchange exchange) throws IOException {
+  private void streamProgress(Exchange exchange) throws IOException {
     // Fails while the store is closed. A feed that is open ends when the store is closed.
     Rebalancer unused = node.withStore(MasterStore::rebalancer);
     feeds.run(

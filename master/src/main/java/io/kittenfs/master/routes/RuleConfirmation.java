@@ -21,15 +21,16 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
    * Waits until the owners of all slots have the current rules, so that every later write obeys
    * them. A slot that moves afterwards takes the rules to its new owner.
    *
-   * @param needsCount whether the rules have a new quota, which needs the usage of its bucket
+   * @param needsBucketUsage whether the rules have a new quota, which needs the usage of its bucket
    * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get the rules
    */
-  void await(boolean needsCount) {
-    long version = node.view().settings().storeVersion(node.commonFormat() >= Releases.FORMAT);
+  void await(boolean needsBucketUsage) {
+    long version =
+        node.view().settings().writeRulesVersionForStores(node.commonFormat() >= Releases.FORMAT);
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     while (version > 0) {
       UsagePage all = keys.usage("", 1);
-      boolean isCounted = all.counted() || !needsCount;
+      boolean isCounted = all.counted() || !needsBucketUsage;
       if (isCounted && all.missingSlots() == 0 && all.writeVersion() >= version) {
         return;
       }

@@ -31,10 +31,10 @@ public final class RuleRoutes implements RuleChanges {
   private final RuleConfirmation confirmation;
   private final MasterSettings settings;
   private final Notifier notifier;
-  private final Runnable changed;
+  private final Runnable onChange;
 
   /**
-   * @param changed called after each change that this master has decided
+   * @param onChange called after each change that this master has decided
    */
   public RuleRoutes(
       MasterNode node,
@@ -43,21 +43,21 @@ public final class RuleRoutes implements RuleChanges {
       RuleConfirmation confirmation,
       MasterSettings settings,
       Notifier notifier,
-      Runnable changed) {
+      Runnable onChange) {
     this.notifier = notifier;
     this.settings = settings;
     this.confirmation = confirmation;
     this.node = node;
     this.proxy = proxy;
     this.propagation = propagation;
-    this.changed = changed;
+    this.onChange = onChange;
   }
 
-  public void addTo(Routes forwarded) {
-    forwarded
+  public void addTo(Routes forwardedRoutes) {
+    forwardedRoutes
         .serve(RemoteRules.SETTINGS, this::answer)
         .post(RemoteRules.PATH_OF_FORMAT_6, this::answer);
-    forwarded.serve(
+    forwardedRoutes.serve(
         RemoteRules.ACCOUNTS,
         exchange -> {
           decideAccountChange(RemoteRules.ACCOUNTS.read(exchange));
@@ -82,16 +82,19 @@ public final class RuleRoutes implements RuleChanges {
 
   private void decide(SettingsChange change) {
     Duration maxRetention = settings.http().s3().maxRetention();
-    if (change.newLock().filter(lock -> lock.length().compareTo(maxRetention) > 0).isPresent()) {
+    if (change
+        .newLock()
+        .filter(lock -> lock.defaultRetention().compareTo(maxRetention) > 0)
+        .isPresent()) {
       throw KittenException.invalid(LockRule.tooLongMessage(maxRetention));
     }
     ChangeRules command = new ChangeRules(change, node.now(), settings.keepDeleted());
     if (change.concerns(Setting.EVENTS)) {
-      notifier.change(command, () -> propagation.change(node, command));
+      notifier.checkAndApplySettingsChange(command, () -> propagation.change(node, command));
     } else {
       propagation.change(node, command);
     }
-    changed.run();
+    onChange.run();
     if (change.concernsWrites()) {
       confirmation.await(change.concernsQuota());
     }

@@ -94,7 +94,7 @@ public record SettingsRoutes(
             // The gaps in the bucket's history are left out here, because a backup stores them
             // together with that history.
             Maps.transformValues(
-                view.settings().newerSettings(),
+                view.settings().settingsUnknownToEarlierReleases(),
                 bucket -> bucket.with(Setting.RESTORED_GAPS, List.of()))));
   }
 
@@ -121,7 +121,7 @@ public record SettingsRoutes(
     RegistryCommand.Applied<RestoreReport> planned = command.applyTo(before);
     RestoreReport report = planned.answer();
     if (!isDryRun && planned.state() != before) {
-      report = notifier.change(command, () -> nodes.change(node, command));
+      report = notifier.checkAndApplySettingsChange(command, () -> nodes.change(node, command));
       rulesChanged.run();
     }
     if (!isDryRun && saved.hasWriteRules() && report.needsForce().isEmpty()) {

@@ -33,17 +33,18 @@ public final class StandbyRoutes {
   /**
    * Adds the routes.
    *
-   * @param forwarded for the routes that a standby forwards
+   * @param forwardedRoutes for the routes that a standby forwards
    */
-  public void addTo(Routes own, Routes forwarded) {
-    own.openTo(Access.NODES)
+  public void addTo(Routes localRoutes, Routes forwardedRoutes) {
+    localRoutes
+        .openTo(Access.NODES)
         .serve(MasterPeers.EXCHANGE_REPORTS, this::exchangeReports)
         .get(MasterPeers.REGISTRY_PATH, this::sendRegistry)
         .serve(
             Endpoints.ACTING,
             exchange -> node.answer(exchange, store -> store.election().role().reachesActing()));
-    forwarded.postWithoutBody(
-        "/takeover", exchange -> takeOver(exchange, own.control()), "accept_loss");
+    forwardedRoutes.postWithoutBody(
+        "/takeover", exchange -> takeOver(exchange, localRoutes.control()), "accept_loss");
   }
 
   private void exchangeReports(Exchange exchange) throws IOException {
@@ -58,7 +59,7 @@ public final class StandbyRoutes {
             // Otherwise a new worker would found a second cluster before the registry is copied.
             store.registrar().beginGrace();
           }
-          return store.election().exchange(other);
+          return store.election().exchangeReports(other);
         });
   }
 
@@ -79,7 +80,8 @@ public final class StandbyRoutes {
         store -> {
           if (store.election().isActing()) {
             throw new KittenException(
-                ErrorCode.CONFLICT, "The master at " + store.election().self() + " acts already.");
+                ErrorCode.CONFLICT,
+                "The master at " + store.election().ownUrl() + " acts already.");
           }
           store.election().takeOverAlone();
           return store.status(

@@ -25,47 +25,47 @@ record TypedText(InstantSource clock) {
    * @param value the parsed value in the form that the HTTP API accepts
    * @param understood the value in words, which the console shows below the field
    */
-  record Reading(String value, String understood) {}
+  record ParsedValue(String value, String understood) {}
 
   void answer(Exchange exchange) throws IOException {
     Query query = exchange.query();
     String text = query.get("text").orElse("");
-    Reading reading =
+    ParsedValue reading =
         switch (query.get("kind").orElse("")) {
           case "size" ->
               SizeText.parse(text)
-                  .map(bytes -> new Reading(bytes.toString(), SizeText.describe(bytes)))
+                  .map(bytes -> new ParsedValue(bytes.toString(), SizeText.describe(bytes)))
                   .orElseThrow(() -> refusal("a size such as " + SizeText.EXAMPLES));
           case "days" ->
               DurationText.parseDays(text)
                   .map(
                       days ->
-                          new Reading(
+                          new ParsedValue(
                               days.toString(), DurationText.describe(Duration.ofDays(days))))
                   .orElseThrow(() -> refusal("whole days, such as 30d, 2w or 1y"));
           case "duration" ->
               DurationText.parse(text)
                   .filter(time -> time.toSeconds() > 0 && !DurationText.mayMeanMonths(text))
-                  .map(time -> new Reading(time.toSeconds() + "s", DurationText.describe(time)))
+                  .map(time -> new ParsedValue(time.toSeconds() + "s", DurationText.describe(time)))
                   .orElseThrow(() -> refusal("a time such as " + DurationText.EXAMPLES));
-          case "time" -> time(text, query.get("zone").orElse("UTC"));
+          case "time" -> parseTime(text, query.get("zone").orElse("UTC"));
           default -> throw refusal("?kind= as size, days, duration or time");
         };
     Json.write(exchange, 200, reading);
   }
 
-  private Reading time(String text, String zone) {
+  private ParsedValue parseTime(String text, String zone) {
     try {
       TimeText reader = new TimeText(clock.instant().atZone(ZoneId.of(zone)));
       Instant time = reader.parse(text).truncatedTo(ChronoUnit.MILLIS);
-      return new Reading(time.toString(), reader.describe(time));
+      return new ParsedValue(time.toString(), reader.describe(time));
     } catch (DateTimeException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "The time zone " + zone + " is unknown.", e);
     }
   }
 
-  private static KittenException refusal(String wanted) {
-    return KittenException.invalid("Write " + wanted + ".");
+  private static KittenException refusal(String expectedFormat) {
+    return KittenException.invalid("Write " + expectedFormat + ".");
   }
 }

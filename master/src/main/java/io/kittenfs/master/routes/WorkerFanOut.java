@@ -32,7 +32,7 @@ public final class WorkerFanOut {
    * @param deletedFrom indices of the workers that deleted the key
    * @param unreachable indices of the workers that did not answer and may still have it
    */
-  record Deletion(List<Integer> deletedFrom, List<Integer> unreachable) {}
+  record DeletionResult(List<Integer> deletedFrom, List<Integer> unreachable) {}
 
   /**
    * Creates a fan-out that sends its requests through {@code client}.
@@ -70,41 +70,43 @@ public final class WorkerFanOut {
    *
    * @param mayBeHash whether the text is tried as the hash of a key when no worker has it as a key
    */
-  Deletion delete(Collection<WorkerStatus> workers, String key, boolean mayBeHash) {
-    Deletion byName = delete(workers, to -> client.deleteKey(to, key, DELETE_DEADLINE));
+  DeletionResult delete(Collection<WorkerStatus> workers, String key, boolean mayBeHash) {
+    DeletionResult byName = delete(workers, to -> client.deleteKey(to, key, DELETE_DEADLINE));
     if (!byName.deletedFrom().isEmpty() || !mayBeHash) {
       return byName;
     }
     List<WorkerStatus> reached =
         workers.stream().filter(each -> !byName.unreachable().contains(each.index())).toList();
-    Deletion byHash = delete(reached, to -> client.deleteHash(to, key, DELETE_DEADLINE));
+    DeletionResult byHash = delete(reached, to -> client.deleteHash(to, key, DELETE_DEADLINE));
     List<Integer> unreachable = new ArrayList<>(byName.unreachable());
     unreachable.addAll(byHash.unreachable());
-    return new Deletion(byHash.deletedFrom(), unreachable.stream().sorted().toList());
+    return new DeletionResult(byHash.deletedFrom(), unreachable.stream().sorted().toList());
   }
 
-  private enum Answer {
+  private enum DeleteOutcome {
     DELETED,
     ABSENT,
     UNKNOWN
   }
 
-  private Deletion delete(Collection<WorkerStatus> workers, Predicate<NodeAddress> delete) {
-    Map<Integer, Answer> answers =
+  private DeletionResult delete(Collection<WorkerStatus> workers, Predicate<NodeAddress> delete) {
+    Map<Integer, DeleteOutcome> answers =
         askAll(
             workers,
             worker -> {
               try {
-                return delete.test(worker.address()) ? Answer.DELETED : Answer.ABSENT;
+                return delete.test(worker.address()) ? DeleteOutcome.DELETED : DeleteOutcome.ABSENT;
               } catch (KittenException e) {
-                return Answer.UNKNOWN;
+                return DeleteOutcome.UNKNOWN;
               }
             });
-    return new Deletion(
-        workersWithAnswer(answers, Answer.DELETED), workersWithAnswer(answers, Answer.UNKNOWN));
+    return new DeletionResult(
+        workersWithAnswer(answers, DeleteOutcome.DELETED),
+        workersWithAnswer(answers, DeleteOutcome.UNKNOWN));
   }
 
-  private static List<Integer> workersWithAnswer(Map<Integer, Answer> answers, Answer answer) {
+  private static List<Integer> workersWithAnswer(
+      Map<Integer, DeleteOutcome> answers, DeleteOutcome answer) {
     return answers.entrySet().stream()
         .filter(each -> each.getValue() == answer)
         .map(Map.Entry::getKey)

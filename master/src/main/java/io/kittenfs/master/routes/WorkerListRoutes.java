@@ -60,17 +60,17 @@ public final class WorkerListRoutes {
   /**
    * Adds the routes.
    *
-   * @param atOnce for the routes that workers need while no master acts
+   * @param routesWithoutTakeoverWait for the routes that workers need while no master acts
    */
-  public void addTo(Routes routes, Routes atOnce) {
-    atOnce.openTo(Access.NODES).post("/heartbeat", this::heartbeat);
-    atOnce
+  public void addTo(Routes routes, Routes routesWithoutTakeoverWait) {
+    routesWithoutTakeoverWait.openTo(Access.NODES).post("/heartbeat", this::heartbeat);
+    routesWithoutTakeoverWait
         .openTo(Access.READERS)
         .get(
             "/map",
             exchange ->
                 node.answer(exchange, store -> ClusterMap.of(store.registry().snapshot().view())));
-    routes.changingGetOrBody("/add_worker", this::addWorker, "url");
+    routes.mutatingGetAndPostWithBody("/add_worker", this::addWorker, "url");
     routes
         .openTo(Access.READERS)
         .get("/workers", exchange -> node.answer(exchange, store -> store.facts().statuses()))
@@ -129,20 +129,20 @@ public final class WorkerListRoutes {
   }
 
   /** The answer to a reservation. */
-  record Reserved(int index, String url) {}
+  record ReservationResponse(int index, String url) {}
 
   private void addWorker(Exchange exchange) throws IOException {
     String url = NodeUrl.parse(url(exchange)).toString();
-    Json.write(exchange, 200, new Reserved(reserve(url), url));
+    Json.write(exchange, 200, new ReservationResponse(reserveIndex(url), url));
   }
 
   /**
    * Reserves an index for the worker at this URL, and retries until the master's grace period is
    * over. The store is not held between two attempts, so it can be closed meanwhile.
    */
-  private int reserve(String url) {
+  private int reserveIndex(String url) {
     while (true) {
-      Optional<Integer> index = node.withStore(store -> store.registrar().reserve(url));
+      Optional<Integer> index = node.withStore(store -> store.registrar().reserveIndex(url));
       if (index.isPresent()) {
         return index.get();
       }

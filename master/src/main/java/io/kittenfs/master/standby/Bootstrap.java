@@ -13,7 +13,7 @@ final class Bootstrap {
 
   /** Why this master, which knows no cluster, does not found one; empty if it does. */
   static Optional<String> obstacle(Seeds seeds, MasterPeers peers) {
-    Map<String, MasterPeers.Peer> live = Maps.uniqueIndex(peers.live(), MasterPeers.Peer::url);
+    Map<String, MasterPeers.Peer> live = Maps.uniqueIndex(peers.livePeers(), MasterPeers.Peer::url);
     if (live.values().stream().anyMatch(peer -> peer.report().hasCluster())) {
       return Optional.of("Joining the cluster.");
     }
@@ -23,7 +23,7 @@ final class Bootstrap {
       }
       if (!live.containsKey(url)) {
         return Optional.of(
-            ("Waiting for " + url + ". " + peers.failures().getOrDefault(url, "")).strip());
+            ("Waiting for " + url + ". " + peers.failuresByUrl().getOrDefault(url, "")).strip());
       }
       if (seeds.founder() != null && !seeds.founder().equals(live.get(url).report().founder())) {
         return Optional.of(

@@ -36,13 +36,13 @@ public final class Election implements AutoCloseable {
   private final Registry registry;
   private final RegistryGroup group;
   private final MasterPeers peers;
-  private final Master master;
+  private final MasterCallbacks master;
   private final Scheduler scheduler;
   private final Job job;
   private final Mutex stepLock;
 
   private volatile Role role;
-  private volatile long lastReachedActing;
+  private volatile long lastReachedActingNanos;
 
   /**
    * Whether this process has compared its registry with that of another running master at least
@@ -54,7 +54,7 @@ public final class Election implements AutoCloseable {
   private boolean hasBeenStandby;
 
   /** The callbacks through which the election uses the other parts of this master. */
-  public interface Master {
+  public interface MasterCallbacks {
     /** The present facts. */
     ClusterFacts facts();
 
@@ -76,16 +76,16 @@ public final class Election implements AutoCloseable {
    * other begins by looking for them.
    */
   public Election(
-      Seeds seeds, Registry registry, RegistryGroup group, NodeHttp http, Master master) {
+      Seeds seeds, Registry registry, RegistryGroup group, NodeHttp http, MasterCallbacks master) {
     this.seeds = seeds;
     this.registry = registry;
     this.group = group;
     this.master = master;
     this.scheduler = http.scheduler();
     this.stepLock = new Mutex(scheduler);
-    this.job = new TaskQueue(scheduler, "master-election").job(INTERVAL, this::run);
+    this.job = new TaskQueue(scheduler, "master-election").newJob(INTERVAL, this::run);
     this.peers = new MasterPeers(seeds, registry, http, this::report, this::peersChanged);
-    this.lastReachedActing = scheduler.nanoTime();
+    this.lastReachedActingNanos = scheduler.nanoTime();
     this.role =
         peers.areAllAsked() && group.mayAct(registry.snapshot())
             ? Role.ACTING
@@ -99,7 +99,7 @@ public final class Election implements AutoCloseable {
   }
 
   /** The URL of this master. */
-  public String self() {
+  public String ownUrl() {
     return seeds.self();
   }
 
@@ -124,7 +124,7 @@ public final class Election implements AutoCloseable {
         role.kind() == Role.Kind.STARTING || registry.snapshot().registryGroup().isPresent();
     return !role.reachesActing()
         && isExpected
-        && scheduler.nanoTime() - lastReachedActing < USUAL_TAKEOVER_TIME.toNanos();
+        && scheduler.nanoTime() - lastReachedActingNanos < USUAL_TAKEOVER_TIME.toNanos();
   }
 
   /** Whether this master has the registry of its cluster, and has looked for a later one. */
@@ -139,15 +139,15 @@ public final class Election implements AutoCloseable {
    * restored from a backup. It cannot if the worker is on its own host and it has not yet compared
    * its registry with another master's, because both directories may have been restored together.
    */
-  public boolean canCheckStartOf(String worker) {
+  public boolean canDetectRestoreOf(String workerUrl) {
     return hasComparedRegistry
         || isActing()
         || registry.snapshot().masters().filter(it -> it.urls().size() > 1).isEmpty()
-        || !MasterPlan.host(worker).equals(MasterPlan.host(self()));
+        || !MasterPlan.host(workerUrl).equals(MasterPlan.host(ownUrl()));
   }
 
   /** Answers the report of another master with that of this one. */
-  public MasterReport exchange(MasterReport other) {
+  public MasterReport exchangeReports(MasterReport other) {
     peers.recordIncomingReport(other);
     return report();
   }
@@ -157,13 +157,13 @@ public final class Election implements AutoCloseable {
     Role.Kind kind =
         role.kind() == Role.Kind.ACTING && !group.mayAct(now) ? Role.Kind.WAITING : role.kind();
     return new MasterReport(
-        self(),
+        ownUrl(),
         kind,
         now.view().cluster() != null || now.masters().isPresent(),
         now.lastDecisionVersion(),
         now.view().version(),
         seeds.founder(),
-        List.copyOf(peers.failures().keySet()),
+        List.copyOf(peers.failuresByUrl().keySet()),
         master.details());
   }
 
@@ -185,13 +185,13 @@ public final class Election implements AutoCloseable {
               .masters()
               .ifPresent(
                   masters ->
-                      registry.forceMasters(new Masters(masters.urls(), self(), null, true)));
-          enter(Role.ACTING);
+                      registry.forceMasters(new Masters(masters.urls(), ownUrl(), null, true)));
+          enterRole(Role.ACTING);
         });
   }
 
   private void peersChanged() {
-    if (!isActing() || peerWithNewerRegistry(peers.live()).isPresent()) {
+    if (!isActing() || peerWithNewerRegistry(peers.livePeers()).isPresent()) {
       job.wake();
     }
   }
@@ -211,14 +211,14 @@ public final class Election implements AutoCloseable {
     Optional<Role> following = roleIfAnotherActs();
     if (following.isPresent()) {
       hasBeenStandby = true;
-      enter(following.get());
+      enterRole(following.get());
       return;
     }
     if (!areAllAsked && role.kind() == Role.Kind.STARTING) {
       return;
     }
     RegistrySnapshot now = registry.snapshot();
-    enter(
+    enterRole(
         now.registryGroup().isPresent()
             ? roleWithRegistryGroup(now)
             : roleWithoutRegistryGroup(now, areAllAsked));
@@ -232,7 +232,7 @@ public final class Election implements AutoCloseable {
    * forwards.
    */
   private void copyFromPeers() {
-    List<MasterPeers.Peer> live = peers.live();
+    List<MasterPeers.Peer> live = peers.livePeers();
     RegistrySnapshot now = registry.snapshot();
     Optional<MasterPeers.Peer> source =
         peerWithNewerRegistry(live)
@@ -246,20 +246,20 @@ public final class Election implements AutoCloseable {
                                     && peer.report().version() != now.view().version())
                         .findAny());
     try {
-      source.map(peers::fetch).ifPresent(this::copy);
+      source.map(peers::fetchRegistry).ifPresent(this::copyRegistryIfNewer);
       hasComparedRegistry |= !live.isEmpty();
     } catch (KittenException e) {
       LOGGER.debug("The registry could not be copied", e);
     }
   }
 
-  private Optional<MasterPeers.Peer> peerWithNewerRegistry(List<MasterPeers.Peer> live) {
-    return live.stream()
+  private Optional<MasterPeers.Peer> peerWithNewerRegistry(List<MasterPeers.Peer> livePeers) {
+    return livePeers.stream()
         .filter(peer -> peer.report().decided() > registry.snapshot().lastDecisionVersion())
         .max(Comparator.comparing(peer -> peer.report().decided()));
   }
 
-  private void copy(RegistrySnapshot other) {
+  private void copyRegistryIfNewer(RegistrySnapshot other) {
     boolean isCopied =
         registry.exclusively(
             now -> {
@@ -282,11 +282,11 @@ public final class Election implements AutoCloseable {
   /** The role of this master if another one is known to act. */
   private Optional<Role> roleIfAnotherActs() {
     return peers
-        .acting()
+        .actingPeer()
         .map(peer -> new Role(Role.Kind.STANDBY, peer.url(), null))
         .or(
             () ->
-                peers.live().stream()
+                peers.livePeers().stream()
                     .filter(
                         peer ->
                             peer.report().role() == Role.Kind.STANDBY
@@ -299,45 +299,46 @@ public final class Election implements AutoCloseable {
    * Determines the role when a replicated group stores the shared registry. Asks that group for the
    * lease of the acting master, in order to renew it or to take over.
    */
-  private Role roleWithRegistryGroup(RegistrySnapshot now) {
+  private Role roleWithRegistryGroup(RegistrySnapshot snapshot) {
     if (!registry.isWritable()) {
       group.markLeaseLost();
-      String reason = "The disk of the master at " + self() + " is full, or has failed.";
+      String reason = "The disk of the master at " + ownUrl() + " is full, or has failed.";
       // With a full or failed disk, this master cannot record that workers have started. So it
       // leaves their heartbeats to another waiting master, if there is one.
-      return peers.live().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
+      return peers.livePeers().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
           ? new Role(Role.Kind.DETACHED, null, reason)
           : waitingRole(reason);
     }
-    if (isCutOff(now)) {
+    if (isCutOff(snapshot)) {
       group.markLeaseLost();
       return new Role(
           Role.Kind.DETACHED,
           null,
-          "The other masters cannot connect to " + self() + ". Open that port in the firewall.");
+          "The other masters cannot connect to " + ownUrl() + ". Open that port in the firewall.");
     }
     if (role.kind() != Role.Kind.ACTING
         && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
       // Begin to answer heartbeats now: the workers may need a reply before the registry group can
       // elect a leader.
-      enter(waitingRole("One is taking over."));
+      enterRole(waitingRole("One is taking over."));
     }
     if (role.kind() != Role.Kind.ACTING && mayBeCutOff()) {
       return waitingRole("One is taking over.");
     }
     try {
-      RegistryGroup.Grant grant = group.tryLease(now, now.registryGroup().orElseThrow());
-      if (!grant.holder().equals(self())) {
+      RegistryGroup.LeaseGrant grant =
+          group.requestLease(snapshot, snapshot.registryGroup().orElseThrow());
+      if (!grant.holder().equals(ownUrl())) {
         group.markLeaseLost();
         return roleWithoutLease(grant.holder());
       }
       if (grant.version() > registry.exclusively(RegistrySnapshot::lastDecisionVersion)) {
-        copy(RegistryCodec.decode(group.read(now, grant).content()));
+        copyRegistryIfNewer(RegistryCodec.decode(group.read(snapshot, grant).content()));
       }
       boolean wasActing = isActing();
       boolean acts =
           registry.exclusively(
-              latest -> confirmAsActing(latest, now.lastDecisionVersion(), grant.version()));
+              latest -> confirmAsActing(latest, snapshot.lastDecisionVersion(), grant.version()));
       if (acts && !wasActing) {
         master.forgetHeartbeats();
       }
@@ -348,10 +349,12 @@ public final class Election implements AutoCloseable {
   }
 
   /** Whether most other masters run but cannot call this one, so that one of them should act. */
-  private boolean isCutOff(RegistrySnapshot now) {
+  private boolean isCutOff(RegistrySnapshot snapshot) {
     long failing =
-        peers.live().stream().filter(peer -> peer.report().unreachable().contains(self())).count();
-    return failing > 0 && 2 * failing >= now.masters().orElseThrow().urls().size();
+        peers.livePeers().stream()
+            .filter(peer -> peer.report().unreachable().contains(ownUrl()))
+            .count();
+    return failing > 0 && 2 * failing >= snapshot.masters().orElseThrow().urls().size();
   }
 
   /**
@@ -361,33 +364,35 @@ public final class Election implements AutoCloseable {
    * takeover would.
    */
   private boolean mayBeCutOff() {
-    return scheduler.nanoTime() - lastReachedActing < USUAL_TAKEOVER_TIME.toNanos()
-        && peers.live().stream()
-            .anyMatch(peer -> peer.report().unreachable().equals(List.of(self())));
+    return scheduler.nanoTime() - lastReachedActingNanos < USUAL_TAKEOVER_TIME.toNanos()
+        && peers.livePeers().stream()
+            .anyMatch(peer -> peer.report().unreachable().equals(List.of(ownUrl())));
   }
 
   /** The role while another master has the lease, but is not known to act. */
-  private Role roleWithoutLease(String holder) {
-    return peers.live().stream().anyMatch(peer -> peer.report().url().equals(holder))
-        ? waitingRole("The one at " + holder + " is taking over.")
+  private Role roleWithoutLease(String leaseHolderUrl) {
+    return peers.livePeers().stream().anyMatch(peer -> peer.report().url().equals(leaseHolderUrl))
+        ? waitingRole("The one at " + leaseHolderUrl + " is taking over.")
         : new Role(
             Role.Kind.DETACHED,
             null,
-            "The master at " + holder + " acts. This one cannot reach it; use that one.");
+            "The master at " + leaseHolderUrl + " acts. This one cannot reach it; use that one.");
   }
 
   /**
    * Records this master as the acting one in the registry group's saved registry, unless that is
    * already so, and renews the lease. Returns whether this master is now the acting one.
    *
-   * @param before the version of the registry here before the group reported the saved one
+   * @param earlierLocalVersion the version of the registry here before the group reported the saved
+   *     one
    */
-  private boolean confirmAsActing(RegistrySnapshot now, long before, long saved) {
-    if (now.registryGroup().isEmpty() || saved > now.lastDecisionVersion()) {
+  private boolean confirmAsActing(
+      RegistrySnapshot snapshot, long earlierLocalVersion, long savedVersion) {
+    if (snapshot.registryGroup().isEmpty() || savedVersion > snapshot.lastDecisionVersion()) {
       return false;
     }
-    if (!seeds.isActingAccordingTo(now) || saved < before) {
-      registry.takeOver(self(), saved);
+    if (!seeds.isActingAccordingTo(snapshot) || savedVersion < earlierLocalVersion) {
+      registry.takeOver(ownUrl(), savedVersion);
     }
     group.markLeaseRenewed();
     return true;
@@ -398,21 +403,21 @@ public final class Election implements AutoCloseable {
    * takeover then: which master acts follows from the registry and from how this master was
    * started, with or without {@code --join}.
    */
-  private Role roleWithoutRegistryGroup(RegistrySnapshot now, boolean areAllAsked) {
-    if (seeds.isActingAccordingTo(now)) {
+  private Role roleWithoutRegistryGroup(RegistrySnapshot snapshot, boolean areAllPeersAsked) {
+    if (seeds.isActingAccordingTo(snapshot)) {
       return Role.ACTING;
     }
-    if (now.masters().isEmpty()) {
+    if (snapshot.masters().isEmpty()) {
       Optional<String> obstacle = Bootstrap.obstacle(seeds, peers);
       if (obstacle.isPresent()) {
         return new Role(Role.Kind.STARTING, null, obstacle.get());
       }
-      registry.saveWith(new Masters(seeds.urls(), self(), null, false));
+      registry.saveWithMasters(new Masters(seeds.urls(), ownUrl(), null, false));
       return Role.ACTING;
     }
-    Masters masters = now.masters().get();
-    if (seeds.urls().isEmpty() && !masters.elected() && !hasBeenStandby && areAllAsked) {
-      registry.forceMasters(masters.withActing(self()));
+    Masters masters = snapshot.masters().get();
+    if (seeds.urls().isEmpty() && !masters.elected() && !hasBeenStandby && areAllPeersAsked) {
+      registry.forceMasters(masters.withActingMaster(ownUrl()));
       return Role.ACTING;
     }
     return waitingRole(
@@ -423,11 +428,11 @@ public final class Election implements AutoCloseable {
 
   private Role waitingRole(String reason) {
     String first =
-        peers.live().stream()
+        peers.livePeers().stream()
             .filter(
                 peer ->
                     peer.report().role() == Role.Kind.WAITING
-                        && peer.report().url().compareTo(self()) < 0)
+                        && peer.report().url().compareTo(ownUrl()) < 0)
             .min(Comparator.comparing(peer -> peer.report().url()))
             .map(MasterPeers.Peer::url)
             .orElse(null);
@@ -439,27 +444,27 @@ public final class Election implements AutoCloseable {
    * masters and no registry group yet, begins to store the registry in a replicated group as soon
    * as one is ready.
    */
-  private void updateMasters(RegistrySnapshot now) {
+  private void updateMasters(RegistrySnapshot snapshot) {
     Optional<Masters> planned =
-        MasterPlan.masters(seeds, now, peers).filter(masters -> group.mayAct(now));
-    planned.ifPresent(registry::saveWith);
+        MasterPlan.masters(seeds, snapshot, peers).filter(masters -> group.mayAct(snapshot));
+    planned.ifPresent(registry::saveWithMasters);
     planned
         .filter(masters -> masters.group() == null && masters.urls().size() > 1)
         .flatMap(masters -> MasterPlan.groupForRegistry(master.facts()))
-        .filter(keeper -> registry.fitsInGroup())
+        .filter(keeper -> registry.fitsInRegistryGroup())
         .ifPresent(
             keeper -> {
-              RegistryGroup.Grant grant = group.lease(now, keeper);
+              RegistryGroup.LeaseGrant grant = group.acquireLease(snapshot, keeper);
               group.markLeaseRenewed();
               registry.forceMasters(planned.get().withGroup(keeper.uuid()));
-              registry.takeOver(self(), grant.version());
+              registry.takeOver(ownUrl(), grant.version());
             });
   }
 
-  private void enter(Role next) {
+  private void enterRole(Role next) {
     Role before = role;
     if (next.reachesActing()) {
-      lastReachedActing = scheduler.nanoTime();
+      lastReachedActingNanos = scheduler.nanoTime();
     }
     if (next.answersItself() && !before.answersItself()) {
       master.forgetHeartbeats();

@@ -20,8 +20,8 @@ public record JoinSettings(Optional<NodeUrl> advertise, List<NodeUrl> seeds) {
   public static final JoinSettings NONE = new JoinSettings(Optional.empty(), List.of());
 
   /** The addresses of a master that listens at this URL. */
-  public Seeds at(NodeUrl listening) throws UnknownHostException {
-    NodeUrl self = advertise.orElse(listening);
+  public Seeds seedsFor(NodeUrl listenUrl) throws UnknownHostException {
+    NodeUrl self = advertise.orElse(listenUrl);
     if (advertise.isEmpty() && InetAddress.getByName(self.host()).isAnyLocalAddress()) {
       self =
           new NodeUrl(

@@ -26,7 +26,7 @@ import org.eclipse.jetty.client.Request;
 
 /**
  * Exchanges reports with the other masters, and knows which of them answer. A standby asks only the
- * acting master while that answers. Never waits, except in {@link #fetch}. Thread-safe.
+ * acting master while that answers. Never waits, except in {@link #fetchRegistry}. Thread-safe.
  */
 public final class MasterPeers implements AutoCloseable {
   /** The route for reports. */
@@ -57,7 +57,7 @@ public final class MasterPeers implements AutoCloseable {
   private final Registry registry;
   private final NodeHttp http;
   private final Supplier<MasterReport> ownReport;
-  private final Runnable changed;
+  private final Runnable onChange;
   private final Job job;
 
   /** The other masters, by the URL at which they are asked. Guarded by this. */
@@ -81,20 +81,20 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /**
-   * @param changed called after each answer and each failure; must not wait
+   * @param onChange called after each answer and each failure; must not wait
    */
   MasterPeers(
       Seeds seeds,
       Registry registry,
       NodeHttp http,
       Supplier<MasterReport> ownReport,
-      Runnable changed) {
+      Runnable onChange) {
     this.seeds = seeds;
     this.registry = registry;
     this.http = http;
     this.ownReport = ownReport;
-    this.changed = changed;
-    this.job = new TaskQueue(http.scheduler(), "master-peers").job(INTERVAL, this::ask);
+    this.onChange = onChange;
+    this.job = new TaskQueue(http.scheduler(), "master-peers").newJob(INTERVAL, this::ask);
     noteHostsOfWorkers();
   }
 
@@ -116,16 +116,16 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** Notes a master that has sent its report. It is treated as live only once it also answers. */
-  synchronized void recordIncomingReport(MasterReport caller) {
-    if (caller.url().equals(seeds.self())) {
+  synchronized void recordIncomingReport(MasterReport callerReport) {
+    if (callerReport.url().equals(seeds.self())) {
       return;
     }
-    Contact contact = contacts.computeIfAbsent(caller.url(), url -> new Contact());
-    contact.calledAt = now();
+    Contact contact = contacts.computeIfAbsent(callerReport.url(), url -> new Contact());
+    contact.calledAt = nowNanos();
     if (!hasAnsweredOrFailed(contact)
-        || caller.decided() > registry.snapshot().lastDecisionVersion()
-        || (contact.report != null && caller.role() != contact.report.role())) {
-      ask(caller.url(), contact);
+        || callerReport.decided() > registry.snapshot().lastDecisionVersion()
+        || (contact.report != null && callerReport.role() != contact.report.role())) {
+      ask(callerReport.url(), contact);
       job.wakeWithin(INTERVAL);
     }
   }
@@ -134,7 +134,7 @@ public final class MasterPeers implements AutoCloseable {
     noteHostsOfWorkers();
     updateContacts();
     Optional<String> acting =
-        acting()
+        actingPeer()
             .map(Peer::url)
             .filter(url -> isWithin(contacts.get(url).answeredAt, SILENT_AFTER.dividedBy(2)));
     contacts.forEach(
@@ -155,10 +155,10 @@ public final class MasterPeers implements AutoCloseable {
     known.forEach(url -> contacts.computeIfAbsent(url, first -> new Contact()));
     contacts
         .entrySet()
-        .removeIf(entry -> !known.contains(entry.getKey()) && !isCalling(entry.getValue()));
+        .removeIf(entry -> !known.contains(entry.getKey()) && !isSendingReports(entry.getValue()));
   }
 
-  private boolean isCalling(Contact contact) {
+  private boolean isSendingReports(Contact contact) {
     return contact.calledAt != null && isWithin(contact.calledAt, SILENT_AFTER.multipliedBy(2));
   }
 
@@ -167,16 +167,16 @@ public final class MasterPeers implements AutoCloseable {
       contact.isBeingAsked = true;
       Future<?> unused =
           http.ask(address(url), EXCHANGE_REPORTS.sending(ownReport.get()), DEADLINE)
-              .whenComplete((report, failure) -> answered(contact, report, failure));
+              .whenComplete((report, failure) -> recordAnswer(contact, report, failure));
     }
   }
 
-  private synchronized void answered(Contact contact, MasterReport report, Throwable failure) {
+  private synchronized void recordAnswer(Contact contact, MasterReport report, Throwable failure) {
     contact.isBeingAsked = false;
     contact.failures = failure == null ? 0 : contact.failures + 1;
     if (failure == null) {
       contact.report = report;
-      contact.answeredAt = now();
+      contact.answeredAt = nowNanos();
       contact.failure = null;
     } else if (failure instanceof NodeRefusedException refusal
         && refusal.code() == ErrorCode.NOT_FOUND) {
@@ -184,7 +184,7 @@ public final class MasterPeers implements AutoCloseable {
     } else {
       contact.failure = String.valueOf(failure.getMessage());
     }
-    changed.run();
+    onChange.run();
   }
 
   private static NodeAddress address(String url) {
@@ -192,13 +192,13 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** The registry of another master. */
-  RegistrySnapshot fetch(Peer peer) {
+  RegistrySnapshot fetchRegistry(Peer peer) {
     Request request = http.request(address(peer.url()), "GET", RequestTarget.of(REGISTRY_PATH));
     return RegistryCodec.decode(http.call(request, DEADLINE));
   }
 
   /** The other masters that have answered in the last seconds, sorted by URL. */
-  public synchronized List<Peer> live() {
+  public synchronized List<Peer> livePeers() {
     return contacts.entrySet().stream()
         .filter(entry -> isLive(entry.getValue()))
         .map(entry -> new Peer(entry.getKey(), entry.getValue().report))
@@ -216,9 +216,9 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** The other master that acts, unless the registry names a later one. */
-  Optional<Peer> acting() {
+  Optional<Peer> actingPeer() {
     RegistrySnapshot now = registry.snapshot();
-    return live().stream()
+    return livePeers().stream()
         .filter(peer -> peer.report().role() == Role.Kind.ACTING && !seeds.isActingAccordingTo(now))
         .filter(
             peer -> now.masters().map(it -> it.acting().equals(peer.report().url())).orElse(true))
@@ -226,7 +226,7 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** Why masters do not answer, by their URLs. */
-  public synchronized NavigableMap<String, String> failures() {
+  public synchronized NavigableMap<String, String> failuresByUrl() {
     NavigableMap<String, String> failures = new TreeMap<>();
     contacts.forEach(
         (url, contact) -> {
@@ -238,8 +238,8 @@ public final class MasterPeers implements AutoCloseable {
   }
 
   /** Whether the master at this URL sends reports, whether or not it answers. */
-  public synchronized boolean isCalling(String url) {
-    return contacts.containsKey(url) && isCalling(contacts.get(url));
+  public synchronized boolean isSendingReports(String url) {
+    return contacts.containsKey(url) && isSendingReports(contacts.get(url));
   }
 
   /**
@@ -248,7 +248,7 @@ public final class MasterPeers implements AutoCloseable {
    * answered for a long time.
    */
   synchronized boolean isGone(String url) {
-    return failures().containsKey(url)
+    return failuresByUrl().containsKey(url)
         && (hostsOfWorkers.contains(MasterPlan.host(url))
             || contacts.get(url).failures > FAILURES_UNTIL_FORGOTTEN);
   }
@@ -263,11 +263,11 @@ public final class MasterPeers implements AutoCloseable {
     return contact.report != null || contact.failure != null;
   }
 
-  private boolean isWithin(long time, Duration limit) {
-    return now() - time < limit.toNanos();
+  private boolean isWithin(long sinceNanos, Duration limit) {
+    return nowNanos() - sinceNanos < limit.toNanos();
   }
 
-  private long now() {
+  private long nowNanos() {
     return http.scheduler().nanoTime();
   }
 

@@ -22,18 +22,19 @@ final class MasterPlan {
    * The masters that the acting one should save; empty as long as no other master has appeared. A
    * silent master is forgotten with the last worker on its host, and listed again when it answers.
    */
-  static Optional<Masters> masters(Seeds seeds, RegistrySnapshot now, MasterPeers peers) {
-    List<String> live = peers.live().stream().map(peer -> peer.report().url()).toList();
-    if (now.masters().isEmpty()) {
+  static Optional<Masters> masters(Seeds seeds, RegistrySnapshot snapshot, MasterPeers peers) {
+    List<String> live = peers.livePeers().stream().map(peer -> peer.report().url()).toList();
+    if (snapshot.masters().isEmpty()) {
       boolean hasCompany =
-          !live.isEmpty() || peers.failures().keySet().stream().anyMatch(peers::isCalling);
-      return hasCompany && !now.isEmpty()
+          !live.isEmpty()
+              || peers.failuresByUrl().keySet().stream().anyMatch(peers::isSendingReports);
+      return hasCompany && !snapshot.isEmpty()
           ? Optional.of(new Masters(live, seeds.self(), null, false))
           : Optional.empty();
     }
-    Masters before = now.masters().get();
+    Masters before = snapshot.masters().get();
     Set<String> hosts =
-        now.workers().stream().map(worker -> host(worker.url())).collect(Collectors.toSet());
+        snapshot.workers().stream().map(worker -> host(worker.url())).collect(Collectors.toSet());
     Stream<String> kept =
         before.urls().stream().filter(url -> hosts.contains(host(url)) || !peers.isGone(url));
     boolean elected = before.group() != null || (before.elected() && !seeds.urls().isEmpty());

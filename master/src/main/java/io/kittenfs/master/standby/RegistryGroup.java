@@ -27,7 +27,7 @@ public final class RegistryGroup implements SharedRegistry {
    * A master stops acting when it could not renew its lease for this long. The time is longer than
    * the group needs to elect a leader, so an election there causes no takeover.
    */
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration LEASE_DURATION = Duration.ofSeconds(5);
 
   private static final Duration DEADLINE = Duration.ofMillis(1500);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
@@ -35,38 +35,38 @@ public final class RegistryGroup implements SharedRegistry {
   private final Seeds seeds;
   private final NodeHttp http;
   private final Scheduler scheduler;
-  private volatile long leaseEnd;
+  private volatile long leaseEndNanos;
 
   /** The answer of the group's leader: who has the lease, and the version of the registry. */
-  record Grant(NodeAddress leader, String holder, long version) {}
+  record LeaseGrant(NodeAddress leader, String holder, long version) {}
 
   /** Begins without the lease. */
   public RegistryGroup(Seeds seeds, NodeHttp http) {
     this.seeds = seeds;
     this.http = http;
     this.scheduler = http.scheduler();
-    this.leaseEnd = scheduler.nanoTime();
+    this.leaseEndNanos = scheduler.nanoTime();
   }
 
   /** Whether this master may decide, as far as it knows. */
-  boolean mayAct(RegistrySnapshot now) {
-    return seeds.isActingAccordingTo(now)
-        && (now.registryGroup().isEmpty() || scheduler.nanoTime() - leaseEnd < 0);
+  boolean mayAct(RegistrySnapshot snapshot) {
+    return seeds.isActingAccordingTo(snapshot)
+        && (snapshot.registryGroup().isEmpty() || scheduler.nanoTime() - leaseEndNanos < 0);
   }
 
   /** Notes that this master has the lease and the latest registry. */
   void markLeaseRenewed() {
-    leaseEnd = scheduler.nanoTime() + TIMEOUT.toNanos();
+    leaseEndNanos = scheduler.nanoTime() + LEASE_DURATION.toNanos();
   }
 
   /** Ends this master's lease now, because another master may have become the acting one. */
   void markLeaseLost() {
-    leaseEnd = scheduler.nanoTime();
+    leaseEndNanos = scheduler.nanoTime();
   }
 
-  /** Like {@link #tryLease}, but throws CONFLICT while another master has the lease. */
-  Grant lease(RegistrySnapshot now, Group group) {
-    Grant grant = tryLease(now, group);
+  /** Like {@link #requestLease}, but throws CONFLICT while another master has the lease. */
+  LeaseGrant acquireLease(RegistrySnapshot snapshot, Group group) {
+    LeaseGrant grant = requestLease(snapshot, group);
     if (!grant.holder().equals(seeds.self())) {
       throw new KittenException(ErrorCode.CONFLICT, "The master at " + grant.holder() + " acts.");
     }
@@ -78,13 +78,13 @@ public final class RegistryGroup implements SharedRegistry {
    *
    * @throws KittenException UNAVAILABLE without a leader
    */
-  Grant tryLease(RegistrySnapshot now, Group group) {
+  LeaseGrant requestLease(RegistrySnapshot snapshot, Group group) {
     Endpoint.Call<RegistryLease> call =
         Endpoints.LEASE_REGISTRY.with(group.id(), group.uuid(), seeds.self());
-    CompletableFuture<Grant> granted = new CompletableFuture<>();
+    CompletableFuture<LeaseGrant> granted = new CompletableFuture<>();
     CompletableFuture<?>[] answers =
         group.members().stream()
-            .flatMap(member -> now.worker(member).stream())
+            .flatMap(member -> snapshot.worker(member).stream())
             .map(member -> ask(member.address(), call).thenApply(granted::complete))
             .toArray(CompletableFuture<?>[]::new);
     Future<?> unused =
@@ -96,23 +96,23 @@ public final class RegistryGroup implements SharedRegistry {
                             ErrorCode.UNAVAILABLE,
                             "Group %d on the workers %s, which keeps the registry, has no leader that answers."
                                 .formatted(group.id(), group.members()))));
-    Grant grant = CommandLog.await(scheduler, granted);
+    LeaseGrant grant = CommandLog.await(scheduler, granted);
     // A new leader of the group may grant the lease to a delayed request of a master that no
     // longer wants it. So this master ignores another lease holder and keeps acting until that one
     // has written a newer registry.
-    return mayAct(now) && grant.version() == now.lastDecisionVersion()
-        ? new Grant(grant.leader(), seeds.self(), grant.version())
+    return mayAct(snapshot) && grant.version() == snapshot.lastDecisionVersion()
+        ? new LeaseGrant(grant.leader(), seeds.self(), grant.version())
         : grant;
   }
 
-  private CompletableFuture<Grant> ask(NodeAddress member, Endpoint.Call<RegistryLease> call) {
+  private CompletableFuture<LeaseGrant> ask(NodeAddress member, Endpoint.Call<RegistryLease> call) {
     return http.ask(member, call, DEADLINE)
-        .thenApply(lease -> new Grant(member, lease.holder(), lease.version()));
+        .thenApply(lease -> new LeaseGrant(member, lease.holder(), lease.version()));
   }
 
   /** The latest registry. */
-  SavedRegistry read(RegistrySnapshot now, Grant grant) {
-    Group group = now.registryGroup().orElseThrow();
+  SavedRegistry read(RegistrySnapshot snapshot, LeaseGrant grant) {
+    Group group = snapshot.registryGroup().orElseThrow();
     return http.call(
         grant.leader(),
         Endpoints.READ_REGISTRY.with(group.id(), group.uuid()),
@@ -120,20 +120,20 @@ public final class RegistryGroup implements SharedRegistry {
   }
 
   @Override
-  public void requireActing(RegistrySnapshot now) {
-    if (!mayAct(now)) {
-      throw unchanged("No master acts at the moment; kittenfs status shows why.");
+  public void requireActingMaster(RegistrySnapshot snapshot) {
+    if (!mayAct(snapshot)) {
+      throw nothingChangedError("No master acts at the moment; kittenfs status shows why.");
     }
   }
 
   @Override
-  public void requireLatest(RegistrySnapshot now) {
-    if (now.registryGroup().isPresent()) {
+  public void requireLatestDecision(RegistrySnapshot snapshot) {
+    if (snapshot.registryGroup().isPresent()) {
       retryWithLease(
-          now,
+          snapshot,
           false,
           grant -> {
-            if (read(now, grant).version() != now.lastDecisionVersion()) {
+            if (read(snapshot, grant).version() != snapshot.lastDecisionVersion()) {
               throw new KittenException(
                   ErrorCode.PRECONDITION_FAILED, "Another master has taken over.");
             }
@@ -142,41 +142,43 @@ public final class RegistryGroup implements SharedRegistry {
   }
 
   @Override
-  public void replace(RegistrySnapshot now, long expected, SavedRegistry next) {
-    Group group = now.registryGroup().orElseThrow();
+  public void replace(RegistrySnapshot snapshot, long expectedVersion, SavedRegistry next) {
+    Group group = snapshot.registryGroup().orElseThrow();
     Endpoint.Call<Void> call =
-        Endpoints.REPLACE_REGISTRY.sending(next, group.id(), group.uuid(), expected);
-    retryWithLease(now, true, grant -> http.call(grant.leader(), call, DEADLINE.multipliedBy(2)));
+        Endpoints.REPLACE_REGISTRY.sending(next, group.id(), group.uuid(), expectedVersion);
+    retryWithLease(
+        snapshot, true, grant -> http.call(grant.leader(), call, DEADLINE.multipliedBy(2)));
   }
 
   /** Repeats a request while the group elects a leader. If it fails, this master stops acting. */
-  private void retryWithLease(RegistrySnapshot now, boolean writes, Consumer<Grant> request) {
-    long end = scheduler.nanoTime() + TIMEOUT.toNanos();
+  private void retryWithLease(
+      RegistrySnapshot snapshot, boolean isWrite, Consumer<LeaseGrant> request) {
+    long end = scheduler.nanoTime() + LEASE_DURATION.toNanos();
     boolean mayHaveWritten = false;
     while (true) {
       try {
-        request.accept(lease(now, now.registryGroup().orElseThrow()));
+        request.accept(acquireLease(snapshot, snapshot.registryGroup().orElseThrow()));
         markLeaseRenewed();
         return;
       } catch (KittenException e) {
         mayHaveWritten |=
-            writes && (e.code().mayHaveWritten() || e.code() == ErrorCode.BAD_GATEWAY);
+            isWrite && (e.code().mayHaveWritten() || e.code() == ErrorCode.BAD_GATEWAY);
         boolean isDeposed =
             e.code() == ErrorCode.CONFLICT || e.code() == ErrorCode.PRECONDITION_FAILED;
         if (isDeposed || scheduler.nanoTime() - end >= 0) {
           markLeaseLost();
-          throw mayHaveWritten ? unknown() : unchanged(e.getMessage());
+          throw mayHaveWritten ? outcomeUnknownError() : nothingChangedError(e.getMessage());
         }
       }
       scheduler.sleepUninterruptibly(RETRY_PAUSE);
     }
   }
 
-  private static KittenException unchanged(String reason) {
+  private static KittenException nothingChangedError(String reason) {
     return new KittenException(ErrorCode.UNAVAILABLE, reason + " Nothing was changed; try again.");
   }
 
-  private static KittenException unknown() {
+  private static KittenException outcomeUnknownError() {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,
         "The group that keeps the registry did not answer. The change may or may not have been made.");

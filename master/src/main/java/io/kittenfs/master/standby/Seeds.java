@@ -18,14 +18,15 @@ public record Seeds(String self, List<String> urls) {
    * Whether this master should be the acting one when the registry lists no masters: it was started
    * without {@code --join}, or it is in its own list and already knows a cluster.
    */
-  boolean actsAlone(RegistrySnapshot now) {
-    return urls.isEmpty() || (founder() != null && now.view().cluster() != null);
+  boolean actsAlone(RegistrySnapshot snapshot) {
+    return urls.isEmpty() || (founder() != null && snapshot.view().cluster() != null);
   }
 
   /** Whether a registry names this master as the acting one, or belongs to it alone. */
-  boolean isActingAccordingTo(RegistrySnapshot now) {
-    return now.masters()
+  boolean isActingAccordingTo(RegistrySnapshot snapshot) {
+    return snapshot
+        .masters()
         .map(masters -> masters.acting().equals(self))
-        .orElseGet(() -> actsAlone(now));
+        .orElseGet(() -> actsAlone(snapshot));
   }
 }

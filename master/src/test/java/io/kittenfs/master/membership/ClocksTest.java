@@ -56,11 +56,11 @@ class ClocksTest {
   @Test
   void nothingIsDeletedByAClockThatOthersContradict() {
     long day = 86_400_000;
-    assertThat(clocks(3, 0, day, 0).check(70, 50)).isEqualTo(CheckedTime.trusted(70));
-    assertThat(clocks(3, 0, day, 0).check(day, 50)).isEqualTo(CheckedTime.unchecked(50));
-    assertThat(clocks(2, 0, day).check(day, 50)).isEqualTo(CheckedTime.unchecked(day));
-    assertThat(clocks(1, 0).check(day, 50)).isEqualTo(CheckedTime.unchecked(day));
-    assertThat(clocks(3, day).check(day, 0)).isEqualTo(CheckedTime.unchecked(day));
+    assertThat(clocks(3, 0, day, 0).checkMasterClock(70, 50)).isEqualTo(CheckedTime.trusted(70));
+    assertThat(clocks(3, 0, day, 0).checkMasterClock(day, 50)).isEqualTo(CheckedTime.unchecked(50));
+    assertThat(clocks(2, 0, day).checkMasterClock(day, 50)).isEqualTo(CheckedTime.unchecked(day));
+    assertThat(clocks(1, 0).checkMasterClock(day, 50)).isEqualTo(CheckedTime.unchecked(day));
+    assertThat(clocks(3, day).checkMasterClock(day, 0)).isEqualTo(CheckedTime.unchecked(day));
   }
 
   @Test

@@ -228,8 +228,8 @@ public final class ClusterFactsFixture {
     Map<Integer, ReplicaAbsence> absences = new HashMap<>();
     away.getOrDefault(index, Map.of())
         .forEach((group, since) -> absences.put(group, new ReplicaAbsence(since, null, null)));
-    Liveness.Heard last =
-        new Liveness.Heard(
+    Liveness.LastReport last =
+        new Liveness.LastReport(
             moving(workers.get(index).heartbeat(), progress.get(index), disks.get(index)),
             closed.contains(index) ? null : Samples.slotReport(List.of()),
             FIGURES,

@@ -46,8 +46,8 @@ class ClusterFactsTest {
   void whoTakesSlotsAndHadNoOrdersMovedNothing() {
     cluster.sending(1, 5, 0);
     cluster.down(2);
-    assertThat(cluster.facts().progress()).containsOnlyKeys(0, 1, 3);
-    assertThat(cluster.facts().progress().get(0)).isEqualTo(MoveProgress.NONE);
-    assertThat(cluster.facts().progress().get(1).moving()).hasSize(1);
+    assertThat(cluster.facts().moveProgressByWorker()).containsOnlyKeys(0, 1, 3);
+    assertThat(cluster.facts().moveProgressByWorker().get(0)).isEqualTo(MoveProgress.NONE);
+    assertThat(cluster.facts().moveProgressByWorker().get(1).moving()).hasSize(1);
   }
 }

@@ -33,7 +33,7 @@ class AdaptiveIntervalTest {
 
   private long shortPauses(int looks, Object now, boolean busy) {
     return IntStream.range(0, looks)
-        .filter(poll -> rhythm.pause(now, seen -> busy).equals(LIVELY))
+        .filter(poll -> rhythm.nextPause(now, seen -> busy).equals(LIVELY))
         .count();
   }
 }

@@ -66,7 +66,8 @@ final class BestLayout {
       double[] one = new double[variables];
       one[possible.size() + i] = 1;
       staying[possible.size() + i] = 1;
-      limits.add(new LinearConstraint(one, Relationship.LEQ, table.count(present.get(i).getKey())));
+      limits.add(
+          new LinearConstraint(one, Relationship.LEQ, table.slotCountOf(present.get(i).getKey())));
     }
     limits.add(new LinearConstraint(ones(present.size()), Relationship.EQ, SlotTable.SLOTS));
     return SlotTable.SLOTS - maximum(staying, limits);

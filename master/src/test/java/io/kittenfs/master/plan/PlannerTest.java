@@ -32,7 +32,7 @@ class PlannerTest {
     while (active.size() < workers) {
       active.add(choices.nextInt(60));
     }
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
       int owner =
           switch (kind) {
@@ -41,19 +41,19 @@ class PlannerTest {
             case 2 -> slot * owners / SlotTable.SLOTS;
             default -> choices.nextInt(owners) - 1;
           };
-      table.set(slot, owner, owner == SlotTable.NOBODY ? 0 : 1);
+      table.set(slot, owner, owner == SlotTable.NO_OWNER ? 0 : 1);
     }
     return new Situation(table.build(), active);
   }
 
   private static SlotTable after(SlotTable table, Collection<Move> moves) {
-    SlotTable.Builder after = table.change();
+    SlotTable.Builder after = table.toBuilder();
     moves.forEach(move -> after.set(move.slot(), move.to(), table.epoch(move.slot()) + 1));
     return after.build();
   }
 
   private static int owned(SlotTable table) {
-    return SlotTable.SLOTS - table.count(SlotTable.NOBODY);
+    return SlotTable.SLOTS - table.slotCountOf(SlotTable.NO_OWNER);
   }
 
   @Test
@@ -62,14 +62,14 @@ class PlannerTest {
   }
 
   private static void checkEven(Situation situation) {
-    List<Move> plan = Planner.plan(situation.table(), Layout.even(situation.active()));
+    List<Move> plan = Planner.plan(situation.table(), Layout.withEqualShares(situation.active()));
     SlotTable after = after(situation.table(), plan);
 
     int share = owned(after) / situation.active().size();
     int total = 0;
     for (int worker : situation.active()) {
-      assertThat(after.count(worker)).isBetween(share, share + 1);
-      total += after.count(worker);
+      assertThat(after.slotCountOf(worker)).isBetween(share, share + 1);
+      total += after.slotCountOf(worker);
     }
     assertThat(total).isEqualTo(owned(situation.table()));
   }
@@ -80,7 +80,7 @@ class PlannerTest {
   }
 
   private static void checkMoves(Situation situation) {
-    List<Move> plan = Planner.plan(situation.table(), Layout.even(situation.active()));
+    List<Move> plan = Planner.plan(situation.table(), Layout.withEqualShares(situation.active()));
 
     assertThat(plan.stream().map(Move::slot)).doesNotHaveDuplicates();
     for (Move move : plan) {
@@ -105,15 +105,15 @@ class PlannerTest {
     int withOneMore = owned(situation.table()) % workers;
     int keptByShare =
         situation.active().stream()
-            .mapToInt(worker -> Math.min(share, situation.table().count(worker)))
+            .mapToInt(worker -> Math.min(share, situation.table().slotCountOf(worker)))
             .sum();
     long mayKeepOneMore =
         situation.active().stream()
-            .filter(worker -> situation.table().count(worker) > share)
+            .filter(worker -> situation.table().slotCountOf(worker) > share)
             .count();
     long kept = keptByShare + Math.min(withOneMore, mayKeepOneMore);
 
-    assertThat(Planner.plan(situation.table(), Layout.even(situation.active())))
+    assertThat(Planner.plan(situation.table(), Layout.withEqualShares(situation.active())))
         .hasSize((int) (owned(situation.table()) - kept));
   }
 
@@ -123,11 +123,11 @@ class PlannerTest {
   }
 
   private static void checkHalfWay(Situation situation, Choices choices) {
-    List<Move> plan = Planner.plan(situation.table(), Layout.even(situation.active()));
+    List<Move> plan = Planner.plan(situation.table(), Layout.withEqualShares(situation.active()));
     int done = choices.between(0, plan.size());
     SlotTable halfWay = after(situation.table(), plan.subList(0, done));
 
-    assertThat(Planner.plan(halfWay, Layout.even(situation.active())).size())
+    assertThat(Planner.plan(halfWay, Layout.withEqualShares(situation.active())).size())
         .isLessThanOrEqualTo(plan.size() - done);
   }
 
@@ -137,7 +137,7 @@ class PlannerTest {
   }
 
   private static void checkRising(Situation situation) {
-    Planner.plan(situation.table(), Layout.even(situation.active())).stream()
+    Planner.plan(situation.table(), Layout.withEqualShares(situation.active())).stream()
         .collect(Collectors.groupingBy(Move::from))
         .forEach((source, moves) -> assertThat(moves.stream().map(Move::slot)).isSorted());
   }
@@ -148,8 +148,8 @@ class PlannerTest {
   }
 
   private static void checkSame(Situation situation) {
-    assertThat(Planner.plan(situation.table(), Layout.even(situation.active())))
-        .isEqualTo(Planner.plan(situation.table(), Layout.even(situation.active())));
+    assertThat(Planner.plan(situation.table(), Layout.withEqualShares(situation.active())))
+        .isEqualTo(Planner.plan(situation.table(), Layout.withEqualShares(situation.active())));
   }
 
   @Test
@@ -164,17 +164,18 @@ class PlannerTest {
     if (successors.isEmpty()) {
       return;
     }
-    SortedMap<Integer, Integer> owners = Planner.spread(situation.table(), given, successors);
+    SortedMap<Integer, Integer> owners =
+        Planner.assignSlotsEvenly(situation.table(), given, successors);
 
     assertThat(owners.keySet()).containsExactlyElementsOf(given);
     assertThat(successors).containsAll(owners.values());
-    SlotTable.Builder then = situation.table().change();
+    SlotTable.Builder then = situation.table().toBuilder();
     owners.forEach((slot, owner) -> then.set(slot, owner, 2));
     SlotTable after = then.build();
-    int least = successors.stream().mapToInt(after::count).min().orElseThrow();
+    int least = successors.stream().mapToInt(after::slotCountOf).min().orElseThrow();
     for (int heir : Set.copyOf(owners.values())) {
       // No group got a slot while another one had fewer.
-      assertThat(after.count(heir)).isLessThanOrEqualTo(least + 1);
+      assertThat(after.slotCountOf(heir)).isLessThanOrEqualTo(least + 1);
     }
   }
 
@@ -182,19 +183,21 @@ class PlannerTest {
   void aThousandWorkersGetOneOrTwoEach() {
     SortedSet<Integer> workers =
         IntStream.range(0, 1000).boxed().collect(Collectors.toCollection(TreeSet::new));
-    SlotTable.Builder table = SlotTable.EMPTY.change();
-    Planner.spreadAll(new TreeSet<>(List.of(3, 5))).forEach((slot, to) -> table.set(slot, to, 1));
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
+    Planner.assignAllSlotsEvenly(new TreeSet<>(List.of(3, 5)))
+        .forEach((slot, to) -> table.set(slot, to, 1));
 
-    List<Move> plan = Planner.plan(table.build(), Layout.even(workers));
+    List<Move> plan = Planner.plan(table.build(), Layout.withEqualShares(workers));
 
     assertThat(plan).hasSize(1024 - 4);
     SlotTable after = after(table.build(), plan);
-    assertThat(workers).allSatisfy(worker -> assertThat(after.count(worker)).isBetween(1, 2));
+    assertThat(workers).allSatisfy(worker -> assertThat(after.slotCountOf(worker)).isBetween(1, 2));
   }
 
   @Test
   void theFirstMapIsInRangesOfEqualLength() {
-    SortedMap<Integer, Integer> owners = Planner.spreadAll(new TreeSet<>(List.of(2, 4, 9)));
+    SortedMap<Integer, Integer> owners =
+        Planner.assignAllSlotsEvenly(new TreeSet<>(List.of(2, 4, 9)));
 
     assertThat(owners).hasSize(1024);
     assertThat(List.copyOf(owners.values())).isSorted();
@@ -205,10 +208,12 @@ class PlannerTest {
 
   @Test
   void sourcesTakeTurnsAndSoDoDestinations() {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
-    Planner.spreadAll(new TreeSet<>(List.of(0, 1))).forEach((slot, to) -> table.set(slot, to, 1));
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
+    Planner.assignAllSlotsEvenly(new TreeSet<>(List.of(0, 1)))
+        .forEach((slot, to) -> table.set(slot, to, 1));
 
-    List<Move> plan = Planner.plan(table.build(), Layout.even(new TreeSet<>(List.of(0, 1, 2, 3))));
+    List<Move> plan =
+        Planner.plan(table.build(), Layout.withEqualShares(new TreeSet<>(List.of(0, 1, 2, 3))));
 
     assertThat(plan.subList(0, 4).stream().map(Move::from)).containsExactly(0, 1, 0, 1);
     assertThat(plan.subList(0, 4).stream().map(Move::to)).contains(2, 3);
@@ -218,7 +223,8 @@ class PlannerTest {
   void withoutWorkersNothingMoves() {
     assertThat(
             Planner.plan(
-                SlotTable.EMPTY.change().set(1, 1, 1).build(), Layout.even(new TreeSet<>())))
+                SlotTable.EMPTY.toBuilder().set(1, 1, 1).build(),
+                Layout.withEqualShares(new TreeSet<>())))
         .isEmpty();
   }
 }

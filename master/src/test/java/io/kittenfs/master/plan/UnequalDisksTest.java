@@ -35,7 +35,7 @@ class UnequalDisksTest {
     void check() {
       IntStream.range(0, copies).forEach(this::addDisk);
       groups.put(0, List.copyOf(disks.keySet()));
-      SlotTable.Builder all = SlotTable.EMPTY.change();
+      SlotTable.Builder all = SlotTable.EMPTY.toBuilder();
       IntStream.range(0, SlotTable.SLOTS).forEach(slot -> all.set(slot, 0, 1));
       table = all.build();
       int machines = choices.between(3, 6);
@@ -69,7 +69,7 @@ class UnequalDisksTest {
       }
       List<Move> moves = Planner.plan(table, layout());
       SlotTable before = table;
-      SlotTable.Builder after = table.change();
+      SlotTable.Builder after = table.toBuilder();
       moves.forEach(move -> after.set(move.slot(), move.to(), 1));
       table = after.build();
 
@@ -101,7 +101,7 @@ class UnequalDisksTest {
                       * SlotTable.SLOTS
                       / groups.keySet().stream()
                           .filter(group -> groups.get(group).contains(worker))
-                          .mapToInt(table::count)
+                          .mapToInt(table::slotCountOf)
                           .sum())
           .min()
           .orElseThrow();

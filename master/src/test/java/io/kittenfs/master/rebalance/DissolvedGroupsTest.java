@@ -87,7 +87,7 @@ class DissolvedGroupsTest {
         cluster.apply(
             new ChangeRebalance(
                 before,
-                before.planned(
+                before.withNewPlan(
                     cluster.facts().activeGroups(),
                     List.of(moves),
                     cluster.facts().table(),

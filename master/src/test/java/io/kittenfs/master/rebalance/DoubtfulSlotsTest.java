@@ -26,8 +26,8 @@ class DoubtfulSlotsTest {
     int missing = own.remove(0);
     int elsewhere = cluster.facts().table().slotsOf(FIRST_GROUP + 1).findFirst().orElseThrow();
     own.add(elsewhere);
-    ReplicaContents.Stored copy =
-        new ReplicaContents.Stored(
+    ReplicaContents.StoredDataSummary copy =
+        new ReplicaContents.StoredDataSummary(
             1,
             1,
             Instant.EPOCH,

@@ -38,7 +38,7 @@ class LeaderPlacementTest {
   }
 
   private Optional<Integer> successorOf(int leader) {
-    return LeaderPlacement.successor(
+    return LeaderPlacement.nextLeader(
         group,
         leader,
         worker -> Optional.ofNullable(reports.get(worker)),

@@ -32,8 +32,8 @@ class MaxGroupsTest {
   }
 
   private static List<Integer> leaders(NextStep step) {
-    assertThat(step).isInstanceOf(NextStep.Found.class);
-    return ((NextStep.Found) step).leaders();
+    assertThat(step).isInstanceOf(NextStep.CreateReplicatedGroups.class);
+    return ((NextStep.CreateReplicatedGroups) step).leaders();
   }
 
   @Test
@@ -48,7 +48,7 @@ class MaxGroupsTest {
   void twoGroupsUseAllOfSixWorkers() {
     ClusterFactsFixture cluster = voters(6);
     cluster.apply(new ChangeReplicas(3, Instant.EPOCH));
-    NextStep.Found found = (NextStep.Found) next(cluster, 2);
+    NextStep.CreateReplicatedGroups found = (NextStep.CreateReplicatedGroups) next(cluster, 2);
     List<UUID> names = Stream.generate(UUID::randomUUID).limit(2).toList();
     assertThat(cluster.apply(new CreateGroups(0, found.leaders(), found.workers(), names)))
         .isTrue();

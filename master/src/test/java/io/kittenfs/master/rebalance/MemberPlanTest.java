@@ -48,7 +48,7 @@ class MemberPlanTest {
     return new MemberPlan(() -> now, TIMEOUT, automatic);
   }
 
-  private List<MemberPlan.Step> steps() {
+  private List<MemberPlan.GroupChangeUpdate> steps() {
     return plan().steps(cluster.facts());
   }
 
@@ -59,8 +59,8 @@ class MemberPlanTest {
   }
 
   private void take() {
-    for (List<MemberPlan.Step> due = steps(); !due.isEmpty(); due = steps()) {
-      for (MemberPlan.Step step : due) {
+    for (List<MemberPlan.GroupChangeUpdate> due = steps(); !due.isEmpty(); due = steps()) {
+      for (MemberPlan.GroupChangeUpdate step : due) {
         assertThat(cluster.apply(new ChangeMembers(step.group(), step.before(), step.after())))
             .isTrue();
       }
@@ -184,7 +184,8 @@ class MemberPlanTest {
     Rebalance before = cluster.snapshot().rebalance();
     boolean running =
         cluster.apply(
-            new ChangeRebalance(before, before.requested(cluster.facts().table(), Instant.EPOCH)));
+            new ChangeRebalance(
+                before, before.withNewPlanRequested(cluster.facts().table(), Instant.EPOCH)));
     assertThat(running).isTrue();
     assertThat(steps()).isEmpty();
   }
@@ -213,7 +214,7 @@ class MemberPlanTest {
     spare();
     spare();
     cluster.down(0);
-    assertThat(steps()).containsExactly(new MemberPlan.Step(SECOND, null, adding(3)));
+    assertThat(steps()).containsExactly(new MemberPlan.GroupChangeUpdate(SECOND, null, adding(3)));
     take();
     assertThat(change(2)).isEqualTo(adding(4));
   }

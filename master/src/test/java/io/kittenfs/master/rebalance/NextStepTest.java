@@ -57,7 +57,7 @@ class NextStepTest {
     boolean changed =
         cluster.apply(
             new ChangeRebalance(
-                before, before.planned(new TreeSet<>(List.of(groups)), moves, table, NOW)));
+                before, before.withNewPlan(new TreeSet<>(List.of(groups)), moves, table, NOW)));
     assertThat(changed).isTrue();
   }
 

@@ -103,7 +103,7 @@ class HeartbeatWithoutNewsTest {
   @Test
   void aSnapshotStaysTheSameObjectUntilSomethingChanges() {
     RegistrySnapshot before = registry.snapshot();
-    registry.save(Map.of(0, new SavedFigures(UsageStats.NONE, Instant.EPOCH)));
+    registry.saveFigures(Map.of(0, new SavedFigures(UsageStats.NONE, Instant.EPOCH)));
     assertThat(registry.change(worker.registration(null, true))).isEqualTo(FIRST);
     assertThat(registry.snapshot()).isSameAs(before);
 

@@ -53,7 +53,7 @@ class MembersOfGroupsStayTest {
     cluster.master.loseDisk();
     cluster.workers.get(1).register(cluster.master);
     assertThat(cluster.master.apply(new AcceptLoss(lost, OTHERS))).isEqualTo(342);
-    assertThat(cluster.master.view().slots().count(GROUP)).isZero();
-    assertThat(cluster.master.view().slots().count(GROUP + 1)).isEqualTo(512);
+    assertThat(cluster.master.view().slots().slotCountOf(GROUP)).isZero();
+    assertThat(cluster.master.view().slots().slotCountOf(GROUP + 1)).isEqualTo(512);
   }
 }

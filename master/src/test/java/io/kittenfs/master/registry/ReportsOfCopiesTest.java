@@ -33,10 +33,10 @@ class ReportsOfCopiesTest {
 
   @Test
   void aLeaderClaimsTheSlotsOfItsGroup() {
-    assertThat(cluster.master.view().slots().count(GROUP)).isEqualTo(342);
+    assertThat(cluster.master.view().slots().slotCountOf(GROUP)).isEqualTo(342);
     assertThat(cluster.master.snapshot().leader(GROUP)).map(Member::index).contains(0);
     cluster.lead(0, GROUP, 1, EVERYTHING);
-    assertThat(cluster.master.view().slots().count(GROUP)).isEqualTo(1024);
+    assertThat(cluster.master.view().slots().slotCountOf(GROUP)).isEqualTo(1024);
   }
 
   @Test
@@ -126,7 +126,7 @@ class ReportsOfCopiesTest {
     cluster.lead(0, GROUP, 2, cluster.assigned(GROUP));
     cluster.lead(1, GROUP, 2, EVERYTHING);
     assertThat(cluster.group(GROUP).led()).isEqualTo(new Group.Leader(1, 2));
-    assertThat(cluster.master.view().slots().count(GROUP)).isEqualTo(1024);
+    assertThat(cluster.master.view().slots().slotCountOf(GROUP)).isEqualTo(1024);
     assertThat(version()).isGreaterThan(before + 1);
     follows(0, 2);
     assertThat(cluster.group(GROUP).led()).isEqualTo(new Group.Leader(1, 2));
@@ -200,6 +200,6 @@ class ReportsOfCopiesTest {
             1,
             0,
             null));
-    assertThat(cluster.master.slots().unclaimed()).hasSize(342);
+    assertThat(cluster.master.slots().unclaimedSlots()).hasSize(342);
   }
 }

@@ -78,7 +78,7 @@ class ReportsOfOthersTest {
     // The leader of the group does lose the slots.
     zero.report = new SlotReport(List.of(), ofZero, List.of(), Set.of(), 0);
     zero.register(master);
-    assertThat(master.slots().unclaimed()).hasSize(512);
+    assertThat(master.slots().unclaimedSlots()).hasSize(512);
   }
 
   @Test
@@ -103,7 +103,7 @@ class ReportsOfOthersTest {
     one.report = claims(1);
     one.register(master);
 
-    assertThat(master.view().slots().count(1)).isEqualTo(1024);
+    assertThat(master.view().slots().slotCountOf(1)).isEqualTo(1024);
     assertThat(master.view().slots().epoch(0)).isEqualTo(40);
   }
 

@@ -63,7 +63,7 @@ class RoomForPeopleTest {
             registry
                 .tokens()
                 .mergedWith(all)
-                .usedOn(Map.of(active.id(), today.minusDays(7)), today));
+                .withLastUses(Map.of(active.id(), today.minusDays(7)), today));
 
     assertThatThrownBy(() -> signOn("early", NOW)).hasMessageContaining("too many");
     signOn("new", LATER);

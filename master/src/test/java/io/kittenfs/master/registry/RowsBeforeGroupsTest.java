@@ -35,7 +35,7 @@ class RowsBeforeGroupsTest {
 
   @Test
   void theSlotsAndHowTheRegistryKnowsOfThem() throws IOException {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     for (int slot = 0; slot < 12; slot++) {
       table.set(slot, slot < 4 ? 0 : 3, slot < 8 ? 1 : 17);
     }

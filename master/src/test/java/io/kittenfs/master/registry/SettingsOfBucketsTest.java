@@ -61,7 +61,7 @@ class SettingsOfBucketsTest {
         .set(Setting.TAGS, Map.of("team", name))
         .versionDays(30)
         .set(Setting.PUBLIC_ACCESS_BLOCK, new PublicAccessBlock(Map.of("BlockPublicAcls", true)))
-        .lock(LockRule.renewing(30));
+        .lock(LockRule.withRenewingRetention(30));
   }
 
   private static RegistrySnapshot with(RegistrySnapshot now, SettingsChange change) {
@@ -127,7 +127,10 @@ class SettingsOfBucketsTest {
         WireJson.read(
             WireJson.write(
                 new SavedSettings(
-                    null, rules.publicPrefixes(), rules.expiries(), rules.newerSettings())),
+                    null,
+                    rules.publicPrefixes(),
+                    rules.expiries(),
+                    rules.settingsUnknownToEarlierReleases())),
             SavedSettings.class);
 
     RestoreSettings restore =
@@ -171,7 +174,7 @@ class SettingsOfBucketsTest {
     RegistrySnapshot full =
         with(EMPTY.with(ClusterSettings.NONE.with(all, NOW)), everything("box"));
 
-    assertThat(Decisions.fitsInGroup(full)).isTrue();
+    assertThat(Decisions.fitsInRegistryGroup(full)).isTrue();
     assertThat(RegistryCodec.decode(RegistryCodec.encode(full)).rules()).isEqualTo(full.rules());
   }
 

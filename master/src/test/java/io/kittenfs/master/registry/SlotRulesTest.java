@@ -64,12 +64,12 @@ class SlotRulesTest {
   @Test
   void theFirstMapIsGivenOnce() {
     assertThat(bootstrapMap(0, 1)).isTrue();
-    assertThat(master.view().slots().count(0)).isEqualTo(512);
-    assertThat(master.view().slots().count(1)).isEqualTo(512);
+    assertThat(master.view().slots().slotCountOf(0)).isEqualTo(512);
+    assertThat(master.view().slots().slotCountOf(1)).isEqualTo(512);
     assertThat(master.view().slots().epoch(1023)).isEqualTo(1);
 
     assertThat(bootstrapMap(0)).isFalse();
-    assertThat(master.view().slots().count(1)).isEqualTo(512);
+    assertThat(master.view().slots().slotCountOf(1)).isEqualTo(512);
   }
 
   @Test
@@ -160,7 +160,7 @@ class SlotRulesTest {
     assertThat(master.slots().assignmentsOf(0)).isEmpty();
 
     one.register(master, false);
-    assertThat(master.slots().unclaimed()).hasSize(512);
+    assertThat(master.slots().unclaimedSlots()).hasSize(512);
     claimAll(zero);
     assertThat(master.slots().isComplete()).isTrue();
     assertThat(master.view().slots()).isEqualTo(before);
@@ -194,7 +194,7 @@ class SlotRulesTest {
     zero.register(master);
     one.register(master);
     assertThat(master.slots().isComplete()).isTrue();
-    assertThat(master.view().slots().count(0)).isEqualTo(512);
+    assertThat(master.view().slots().slotCountOf(0)).isEqualTo(512);
     assertThat(bootstrapMap(0, 1, two.index)).isFalse();
   }
 
@@ -227,13 +227,13 @@ class SlotRulesTest {
 
     assertThat(master.apply(new AcceptLoss(all, workers(0)))).isZero();
     assertThat(master.apply(new AcceptLoss(lost, workers(0)))).isEqualTo(512);
-    assertThat(master.view().slots().count(0)).isEqualTo(1024);
+    assertThat(master.view().slots().slotCountOf(0)).isEqualTo(1024);
     assertThat(master.slots().assignmentsOf(0)).hasSize(512);
 
     // The lost worker comes back. Its claims are void, whatever it did meanwhile.
     one.claims = List.of(new SlotRange(512, 1022, 1), new SlotRange(1023, 1023, 3));
     one.register(master);
-    assertThat(master.view().slots().count(0)).isEqualTo(1024);
+    assertThat(master.view().slots().slotCountOf(0)).isEqualTo(1024);
     assertThat(master.slots().revokedClaims(1, one.claims))
         .containsExactly(new SlotRange(512, 1023, master.slots().highestEpoch()));
   }
@@ -245,12 +245,12 @@ class SlotRulesTest {
     one.register(master);
     master.apply(new Clear());
     two.register(master);
-    List<Integer> all = master.slots().unclaimed().boxed().toList();
+    List<Integer> all = master.slots().unclaimedSlots().boxed().toList();
     master.apply(new AcceptLoss(all, workers(two.index)));
 
     one.register(master);
     zero.register(master);
-    assertThat(master.view().slots().count(two.index)).isEqualTo(1024);
+    assertThat(master.view().slots().slotCountOf(two.index)).isEqualTo(1024);
   }
 
   @Test
@@ -318,8 +318,8 @@ class SlotRulesTest {
     master.apply(new Remove(1, true, workers(0, 1, 2)));
 
     assertThat(master.view().member(1).orElseThrow().removed()).isTrue();
-    assertThat(master.view().slots().count(0)).isEqualTo(512);
-    assertThat(master.view().slots().count(2)).isEqualTo(512);
+    assertThat(master.view().slots().slotCountOf(0)).isEqualTo(512);
+    assertThat(master.view().slots().slotCountOf(2)).isEqualTo(512);
     assertThat(master.slots().assignmentsOf(2)).hasSize(512);
     assertThat(master.view().slots().epoch(1023)).isGreaterThan(2);
   }
@@ -354,7 +354,9 @@ class SlotRulesTest {
   void aJoinWakesARebalanceThatWasStopped() {
     bootstrapAndClaim();
     Rebalance stopped =
-        Rebalance.NONE.requested(SlotTable.EMPTY, NOW).ended(RebalanceStatus.State.STOPPED, NOW);
+        Rebalance.NONE
+            .withNewPlanRequested(SlotTable.EMPTY, NOW)
+            .ended(RebalanceStatus.State.STOPPED, NOW);
     master.apply(new ChangeRebalance(Rebalance.NONE, stopped));
     zero.restart();
     zero.register(master);
@@ -366,7 +368,7 @@ class SlotRulesTest {
 
   @Test
   void aRebalanceThatChangedMeanwhileIsNotReplaced() {
-    Rebalance other = Rebalance.NONE.requested(SlotTable.EMPTY, NOW);
+    Rebalance other = Rebalance.NONE.withNewPlanRequested(SlotTable.EMPTY, NOW);
     assertThat(master.apply(new ChangeRebalance(Rebalance.NONE, other))).isTrue();
     assertThat(master.apply(new ChangeRebalance(Rebalance.NONE, Rebalance.NONE))).isFalse();
     assertThat(master.rebalance()).isEqualTo(other);
@@ -377,15 +379,16 @@ class SlotRulesTest {
     bootstrapAndClaim();
     SlotTable before = master.view().slots();
     Rebalance rebalance =
-        Rebalance.NONE.planned(
+        Rebalance.NONE.withNewPlan(
             workers(0, 1), List.of(new Move(1, 0, 1), new Move(2, 0, 1)), before, NOW);
-    SlotTable after = before.change().set(1, 1, 2).build();
+    SlotTable after = before.toBuilder().set(1, 1, 2).build();
 
     assertThat(rebalance.remainingMoves(after)).containsExactly(new Move(2, 0, 1));
     assertThat(rebalance.doneMoveCount(after)).isEqualTo(1);
-    Rebalance again = rebalance.planned(workers(0, 1, 2), List.of(new Move(3, 0, 2)), after, NOW);
+    Rebalance again =
+        rebalance.withNewPlan(workers(0, 1, 2), List.of(new Move(3, 0, 2)), after, NOW);
     assertThat(again.doneMoveCount(after)).isEqualTo(1);
-    assertThat(again.planned()).isEqualTo(2);
+    assertThat(again.plannedMoveCount()).isEqualTo(2);
   }
 
   @Test

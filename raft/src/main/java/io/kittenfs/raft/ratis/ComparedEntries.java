@@ -31,8 +31,10 @@ final class ComparedEntries implements RequestFilter {
   private static void compare(AppendEntriesRequestProto request, RatisGroup group) {
     long term = request.getLeaderTerm();
     if (request.hasPreviousLog()) {
-      group.compare(term, TermIndex.valueOf(request.getPreviousLog()));
+      group.checkForDivergence(term, TermIndex.valueOf(request.getPreviousLog()));
     }
-    request.getEntriesList().forEach(entry -> group.compare(term, TermIndex.valueOf(entry)));
+    request
+        .getEntriesList()
+        .forEach(entry -> group.checkForDivergence(term, TermIndex.valueOf(entry)));
   }
 }

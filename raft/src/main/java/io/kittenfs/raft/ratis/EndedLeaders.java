@@ -46,7 +46,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     this.groups = groups;
     this.ports = ports;
     this.queue = new TaskQueue(scheduler, "ended-leaders");
-    this.polls = queue.job(PAUSE, this::poll);
+    this.polls = queue.newJob(PAUSE, this::poll);
     polls.start(Job.UNTIL_WOKEN);
   }
 
@@ -83,7 +83,7 @@ final class EndedLeaders extends ServerTransportFilter implements Closeable {
     for (GroupElection group : groups) {
       try {
         if (group.leader().equals(Optional.of(leader))) {
-          group.replace(leader);
+          group.replaceLeader(leader);
         }
       } catch (RuntimeException e) {
         // The election will begin after the usual time.

@@ -64,28 +64,31 @@ final class GroupElection {
    * Stands for election, unless another member should. Waits for the responses of the others, at
    * most a few seconds each.
    *
-   * @param ended the leader that has ended; nothing happens if this member follows another one
+   * @param endedLeader the leader that has ended; nothing happens if this member follows another
+   *     one
    */
-  void replace(PeerId ended) {
-    division.get().ifPresent(present -> replace(present, RaftPeerId.valueOf(ended.toString())));
+  void replaceLeader(PeerId endedLeader) {
+    division
+        .get()
+        .ifPresent(present -> replaceLeader(present, RaftPeerId.valueOf(endedLeader.toString())));
   }
 
-  private void replace(RaftServer.Division present, RaftPeerId ended) {
-    DivisionInfo info = present.getInfo();
+  private void replaceLeader(RaftServer.Division ownDivision, RaftPeerId endedLeader) {
+    DivisionInfo info = ownDivision.getInfo();
     long term = info.getCurrentTerm();
-    TermIndex last = present.getRaftLog().getLastEntryTermIndex();
+    TermIndex last = ownDivision.getRaftLog().getLastEntryTermIndex();
     // A member without an entry of the current term lacks what the leader appended.
     if (!info.isFollower() || last == null || last.getTerm() != term) {
       return;
     }
-    if (others(present).stream()
-        .allMatch(other -> other.equals(ended) || isBetterCandidateThan(last, term, other))) {
-      standForElection(last, ended);
+    if (otherMembers(ownDivision).stream()
+        .allMatch(other -> other.equals(endedLeader) || isBetterCandidateThan(last, term, other))) {
+      standForElection(last, endedLeader);
     }
   }
 
-  private List<RaftPeerId> others(RaftServer.Division present) {
-    return present.getRaftConf().getCurrentPeers().stream()
+  private List<RaftPeerId> otherMembers(RaftServer.Division ownDivision) {
+    return ownDivision.getRaftConf().getCurrentPeers().stream()
         .map(RaftPeer::getId)
         .filter(peer -> !peer.equals(server.getId()))
         .toList();
@@ -94,9 +97,9 @@ final class GroupElection {
   /**
    * Whether this member should stand instead of the other one, or the other one does not respond.
    */
-  private boolean isBetterCandidateThan(TermIndex last, long term, RaftPeerId other) {
-    return preVote(last, term, other)
-        .map(reply -> last.compareTo(TermIndex.valueOf(reply.getLastEntry())))
+  private boolean isBetterCandidateThan(TermIndex lastEntry, long term, RaftPeerId other) {
+    return preVote(lastEntry, term, other)
+        .map(reply -> lastEntry.compareTo(TermIndex.valueOf(reply.getLastEntry())))
         .map(byLog -> byLog > 0 || (byLog == 0 && BY_NAME.compare(server.getId(), other) < 0))
         .orElse(true);
   }
@@ -106,9 +109,9 @@ final class GroupElection {
     return division.get().filter(present -> reachesAMember(present, threads)).isPresent();
   }
 
-  private boolean reachesAMember(RaftServer.Division present, Executor threads) {
-    long term = present.getInfo().getCurrentTerm();
-    List<RaftPeerId> others = others(present);
+  private boolean reachesAMember(RaftServer.Division ownDivision, Executor threads) {
+    long term = ownDivision.getInfo().getCurrentTerm();
+    List<RaftPeerId> others = otherMembers(ownDivision);
     CompletionService<Boolean> answers = new ExecutorCompletionService<>(threads);
     for (RaftPeerId other : others) {
       Future<Boolean> unused =
@@ -133,7 +136,8 @@ final class GroupElection {
    * Asks for a pre-vote, which changes no term or vote, though members that have not heard from a
    * leader restart their wait. Empty without a response.
    */
-  private Optional<RequestVoteReplyProto> preVote(TermIndex last, long term, RaftPeerId other) {
+  private Optional<RequestVoteReplyProto> preVote(
+      TermIndex lastEntry, long term, RaftPeerId other) {
     try {
       return Optional.of(
           server
@@ -142,7 +146,7 @@ final class GroupElection {
                   RequestVoteRequestProto.newBuilder()
                       .setServerRequest(requestHeader(server.getId(), other))
                       .setCandidateTerm(term)
-                      .setCandidateLastEntry(last.toProto())
+                      .setCandidateLastEntry(lastEntry.toProto())
                       .setPreVote(true)
                       .build()));
     } catch (IOException | StatusRuntimeException e) {
@@ -155,14 +159,17 @@ final class GroupElection {
    * Starts the election as if the leader had requested it, which Ratis supports for transfers of
    * leadership. Refused if this member follows another leader by now.
    */
-  private void standForElection(TermIndex last, RaftPeerId ended) {
+  private void standForElection(TermIndex lastEntry, RaftPeerId endedLeader) {
     LOG.info(
-        "Leader {} has ended; {} stands for election in group {}.", ended, server.getId(), group);
+        "Leader {} has ended; {} stands for election in group {}.",
+        endedLeader,
+        server.getId(),
+        group);
     try {
       server.startLeaderElection(
           StartLeaderElectionRequestProto.newBuilder()
-              .setServerRequest(requestHeader(ended, server.getId()))
-              .setLeaderLastEntry(last.toProto())
+              .setServerRequest(requestHeader(endedLeader, server.getId()))
+              .setLeaderLastEntry(lastEntry.toProto())
               .build());
     } catch (IOException e) {
       LOG.debug("The election could not be started: {}", e.toString());

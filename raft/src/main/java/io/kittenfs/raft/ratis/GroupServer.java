@@ -45,7 +45,7 @@ final class GroupServer {
    * After this time, an election ends a transfer that is still pending. Longer than a successful
    * transfer takes.
    */
-  private static final Duration MAX_TRANSFER = Duration.ofSeconds(3);
+  private static final Duration MAX_LEADERSHIP_TRANSFER_TIME = Duration.ofSeconds(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(GroupServer.class);
 
@@ -129,9 +129,9 @@ final class GroupServer {
   /**
    * Proposes an entry.
    *
-   * @param failed called when the entry was not committed, or is not known to be
+   * @param onFailure called when the entry was not committed, or is not known to be
    */
-  void propose(Proposal proposal, Runnable failed) {
+  void propose(Proposal proposal, Runnable onFailure) {
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
             .setClientId(client)
@@ -146,7 +146,7 @@ final class GroupServer {
             .whenComplete(
                 (reply, failure) -> {
                   if (failure != null || !reply.isSuccess()) {
-                    failed.run();
+                    onFailure.run();
                   }
                 });
   }
@@ -174,7 +174,7 @@ final class GroupServer {
 
   /** Begins to transfer the leadership, if this member leads and the other one is a member. */
   void transferLeadership(int worker) {
-    ledDivision().stream()
+    divisionIfLeader().stream()
         .flatMap(division -> division.getRaftConf().getCurrentPeers().stream())
         .map(RaftPeer::getId)
         .filter(peer -> PeerId.parse(peer.toString()).worker() == worker)
@@ -210,7 +210,7 @@ final class GroupServer {
    */
   private void endTransfer(CompletableFuture<RaftClientReply> reply) {
     try {
-      boolean unused = scheduler.awaitUninterruptibly(reply, MAX_TRANSFER);
+      boolean unused = scheduler.awaitUninterruptibly(reply, MAX_LEADERSHIP_TRANSFER_TIME);
       if (isTransferPending()) {
         LOG.warn("Group {} holds an election, to end a hand-over that failed", group);
         stepDown();
@@ -245,21 +245,21 @@ final class GroupServer {
    * <p>A member does not remove itself; it must first transfer the leadership. A leader that Ratis
    * removes closes while it holds its lock, and waits forever for a request that needs this lock.
    *
-   * @param present the current voting members; if they differ, nothing changes
-   * @param peers the future members, as the log will name them
+   * @param currentMembers the current voting members; if they differ, nothing changes
+   * @param newMembers the future members, as the log will name them
    */
-  void changeMembers(List<RaftPeer> present, List<RaftPeer> peers) {
-    if (ledDivision().isEmpty()) {
+  void changeMembers(List<RaftPeer> currentMembers, List<RaftPeer> newMembers) {
+    if (divisionIfLeader().isEmpty()) {
       return;
     }
-    if (peers.stream().noneMatch(peer -> peer.getId().equals(server.getId()))) {
+    if (newMembers.stream().noneMatch(peer -> peer.getId().equals(server.getId()))) {
       Optional.ofNullable(pendingMembers.get()).ifPresent(this::cancelChange);
       return;
     }
-    Set<RaftPeer> wanted = Set.copyOf(peers);
+    Set<RaftPeer> wanted = Set.copyOf(newMembers);
     boolean isFirst = pendingMembers.compareAndSet(null, wanted);
     CompletableFuture<?> unused =
-        setConfiguration(present, peers)
+        setConfiguration(currentMembers, newMembers)
             .whenComplete(
                 (reply, failure) -> {
                   if (isFirst) {
@@ -273,18 +273,21 @@ final class GroupServer {
    * Cancels a pending change of members by giving up the leadership, which makes Ratis drop the
    * change.
    */
-  private void cancelChange(Set<RaftPeer> to) {
-    LOG.info("Group {} holds an election, to cancel the change of its members to {}", group, to);
+  private void cancelChange(Set<RaftPeer> targetMembers) {
+    LOG.info(
+        "Group {} holds an election, to cancel the change of its members to {}",
+        group,
+        targetMembers);
     stepDown();
   }
 
   private CompletableFuture<RaftClientReply> setConfiguration(
-      List<RaftPeer> present, List<RaftPeer> peers) {
+      List<RaftPeer> currentMembers, List<RaftPeer> newMembers) {
     SetConfigurationRequest.Arguments members =
         SetConfigurationRequest.Arguments.newBuilder()
             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-            .setServersInCurrentConf(present)
-            .setServersInNewConf(peers)
+            .setServersInCurrentConf(currentMembers)
+            .setServersInNewConf(newMembers)
             .build();
     try {
       return server.setConfigurationAsync(
@@ -299,7 +302,7 @@ final class GroupServer {
     Set<RaftPeer> others = pendingMembers.get();
     if (failure == null && reply.isSuccess()) {
       LOG.info("The members of group {} are now {}", group, peers);
-    } else if (others != null && !others.equals(peers) && isInProgress(reply, failure)) {
+    } else if (others != null && !others.equals(peers) && isOtherChangeInProgress(reply, failure)) {
       cancelChange(others);
     } else {
       // A change is already in progress, or the new member does not respond; the caller will ask
@@ -308,7 +311,7 @@ final class GroupServer {
     }
   }
 
-  private static boolean isInProgress(RaftClientReply reply, Throwable failure) {
+  private static boolean isOtherChangeInProgress(RaftClientReply reply, Throwable failure) {
     Throwable reason = failure == null ? reply.getException() : failure;
     return Throwables.getCausalChain(reason).stream()
         .anyMatch(ReconfigurationInProgressException.class::isInstance);
@@ -358,7 +361,7 @@ final class GroupServer {
   }
 
   /** Removes entries up to this Ratis index, in the background; only whole files are removed. */
-  void purge(long index) {
+  void purgeLogUpTo(long index) {
     division()
         .ifPresent(
             division -> {
@@ -376,7 +379,7 @@ final class GroupServer {
     }
   }
 
-  private Optional<RaftServer.Division> ledDivision() {
+  private Optional<RaftServer.Division> divisionIfLeader() {
     return division().filter(division -> division.getInfo().isLeaderReady());
   }
 }

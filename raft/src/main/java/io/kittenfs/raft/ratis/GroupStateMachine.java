@@ -35,8 +35,8 @@ final class GroupStateMachine extends BaseStateMachine {
 
   private final Events events;
   private final LogCompaction compaction;
-  private final Runnable leadershipChanged;
-  private final Runnable failed;
+  private final Runnable onLeadershipChange;
+  private final Runnable onFailure;
   private volatile String failure;
   private volatile boolean logFailed;
   private volatile boolean stopped;
@@ -48,21 +48,21 @@ final class GroupStateMachine extends BaseStateMachine {
   private volatile RaftServer.Division division;
 
   /** The last position that was delivered; changed only by the thread that applies. */
-  private volatile LogPosition delivered;
+  private volatile LogPosition lastDelivered;
 
   /**
-   * @param leadershipChanged called when this member may have begun or stopped to lead; returns at
+   * @param onLeadershipChange called when this member may have begun or stopped to lead; returns at
    *     once
-   * @param failed called once, when nothing more can be applied; returns at once
+   * @param onFailure called once, when nothing more can be applied; returns at once
    */
   GroupStateMachine(
-      Events events, LogCompaction compaction, Runnable leadershipChanged, Runnable failed) {
+      Events events, LogCompaction compaction, Runnable onLeadershipChange, Runnable onFailure) {
     this.events = events;
     this.compaction = compaction;
-    this.leadershipChanged = leadershipChanged;
-    this.failed = failed;
-    delivered = events.position();
-    setLastAppliedTermIndex(Positions.termIndex(delivered));
+    this.onLeadershipChange = onLeadershipChange;
+    this.onFailure = onFailure;
+    lastDelivered = events.position();
+    setLastAppliedTermIndex(Positions.termIndex(lastDelivered));
   }
 
   /** Why nothing more is applied; null while entries are applied. */
@@ -72,14 +72,14 @@ final class GroupStateMachine extends BaseStateMachine {
 
   /** Whether all entries up to this one were applied. */
   boolean hasApplied(long index) {
-    return delivered.index() >= index;
+    return lastDelivered.index() >= index;
   }
 
   /**
    * Has the local copy compare the position of a leader's entry with what it has applied, to detect
    * that it has diverged. Entries from the leader of an outdated term are ignored.
    */
-  void compare(long leaderTerm, TermIndex entry) {
+  void checkForDivergence(long leaderTerm, TermIndex entry) {
     RaftServer.Division part = division;
     if (part != null && !stopped && leaderTerm >= part.getInfo().getCurrentTerm()) {
       boolean unused =
@@ -97,14 +97,14 @@ final class GroupStateMachine extends BaseStateMachine {
       throws IOException {
     division = server.getDivision(group);
     super.initialize(server, group, storage);
-    getLifeCycle().startAndTransition(this::checkPosition);
+    getLifeCycle().startAndTransition(this::reloadPosition);
   }
 
   /**
    * Closes a division that Ratis began to start, but could not. Ratis forgets it without closing
    * it, and the log would stay locked as long as this process runs.
    */
-  void abandon() {
+  void closeUnstartedDivision() {
     if (division != null) {
       division.close();
     }
@@ -119,9 +119,9 @@ final class GroupStateMachine extends BaseStateMachine {
     LogCache.stopCleaning(division.getRaftLog());
   }
 
-  private void checkPosition() {
-    delivered = events.position();
-    setLastAppliedTermIndex(Positions.termIndex(delivered));
+  private void reloadPosition() {
+    lastDelivered = events.position();
+    setLastAppliedTermIndex(Positions.termIndex(lastDelivered));
   }
 
   /** Applies nothing from now on until {@link #reinitialize}. */
@@ -134,7 +134,7 @@ final class GroupStateMachine extends BaseStateMachine {
   /** Continues after the database was replaced. */
   @Override
   public void reinitialize() throws IOException {
-    getLifeCycle().startAndTransition(this::checkPosition);
+    getLifeCycle().startAndTransition(this::reloadPosition);
   }
 
   @Override
@@ -142,7 +142,7 @@ final class GroupStateMachine extends BaseStateMachine {
     // Uses the last delivered position instead of the database's. Right after the database was
     // replaced with a full copy, it is ahead of the log, which Ratis has not yet moved to that
     // position.
-    LogPosition position = delivered;
+    LogPosition position = lastDelivered;
     return position.equals(LogPosition.NONE) ? null : new Snapshot(Positions.termIndex(position));
   }
 
@@ -196,12 +196,12 @@ final class GroupStateMachine extends BaseStateMachine {
       return CompletableFuture.completedFuture(null);
     }
     if (division != null) {
-      compare(division.getInfo().getCurrentTerm(), first);
+      checkForDivergence(division.getInfo().getCurrentTerm(), first);
     }
-    if (next <= delivered.index()) {
+    if (next <= lastDelivered.index()) {
       // This member already has the entry. Record the applied index as the snapshot index: Ratis
       // then answers the next such request with it, and the leader continues after that index.
-      division.getRaftLog().updateSnapshotIndex(Positions.termIndex(delivered).getIndex());
+      division.getRaftLog().updateSnapshotIndex(Positions.termIndex(lastDelivered).getIndex());
       return CompletableFuture.completedFuture(null);
     }
     LogPosition position = events.position();
@@ -223,24 +223,24 @@ final class GroupStateMachine extends BaseStateMachine {
   /** Shortens the log, if that is possible. Any one thread may call this. */
   void compactLog() {
     if (!stopped) {
-      compaction.compact(delivered);
+      compaction.compact(lastDelivered);
     }
   }
 
-  private void apply(LogPosition position, int bytes, Runnable delivery) {
-    if (stopped || position.index() <= delivered.index()) {
+  private void apply(LogPosition position, int entryBytes, Runnable delivery) {
+    if (stopped || position.index() <= lastDelivered.index()) {
       return;
     }
-    if (position.index() > delivered.index() + 1) {
-      LOG.error("Entry {} does not follow {}; this copy stops.", position, delivered);
-      fail("Entry " + position.index() + " does not follow " + delivered.index());
+    if (position.index() > lastDelivered.index() + 1) {
+      LOG.error("Entry {} does not follow {}; this copy stops.", position, lastDelivered);
+      fail("Entry " + position.index() + " does not follow " + lastDelivered.index());
       return;
     }
     try {
       delivery.run();
-      delivered = position;
+      lastDelivered = position;
       updateLastAppliedTermIndex(Positions.termIndex(position));
-      compaction.applied(position, bytes);
+      compaction.onEntryApplied(position, entryBytes);
     } catch (RuntimeException | Error e) {
       // The exception must not reach Ratis, whose thread would loop forever if the group is being
       // closed.
@@ -252,15 +252,15 @@ final class GroupStateMachine extends BaseStateMachine {
   /**
    * Stops delivering entries, and records the reason; returns whether this is the first failure.
    */
-  private boolean fail(String why) {
+  private boolean fail(String reason) {
     stop();
     synchronized (this) {
       if (failure != null) {
         return false;
       }
-      failure = why;
+      failure = reason;
     }
-    failed.run();
+    onFailure.run();
     return true;
   }
 
@@ -272,17 +272,17 @@ final class GroupStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderReady() {
-    leadershipChanged.run();
+    onLeadershipChange.run();
   }
 
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
-    leadershipChanged.run();
+    onLeadershipChange.run();
   }
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-    leadershipChanged.run();
+    onLeadershipChange.run();
   }
 
   /** The current position of the database as a snapshot. */

@@ -64,7 +64,7 @@ final class GuardedAppends implements ServerInterceptor {
           super.onMessage(message);
           return;
         }
-        AppendEntriesRequestProto request = withSafeCommit(sent);
+        AppendEntriesRequestProto request = withLimitedCommitIndex(sent);
         if (request.getEntriesCount() == 0) {
           super.onMessage((Q) request);
           return;
@@ -77,7 +77,8 @@ final class GuardedAppends implements ServerInterceptor {
     };
   }
 
-  private static AppendEntriesRequestProto withSafeCommit(AppendEntriesRequestProto request) {
+  private static AppendEntriesRequestProto withLimitedCommitIndex(
+      AppendEntriesRequestProto request) {
     long matched = request.getEntriesCount() - 1L;
     return request.hasPreviousLog() || request.getLeaderCommit() <= matched
         ? request
@@ -88,7 +89,7 @@ final class GuardedAppends implements ServerInterceptor {
     return logs.apply(RaftGroupId.valueOf(group.getId()));
   }
 
-  private static TermIndex last(AppendEntriesRequestProto request) {
+  private static TermIndex lastEntryOf(AppendEntriesRequestProto request) {
     return TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
   }
 
@@ -97,7 +98,7 @@ final class GuardedAppends implements ServerInterceptor {
    * all before it, and has further entries after it.
    */
   private boolean isRepeated(AppendEntriesRequestProto request) {
-    TermIndex last = last(request);
+    TermIndex last = lastEntryOf(request);
     try {
       return log(request.getServerRequest().getRaftGroupId())
           .filter(log -> last.getIndex() < log.getNextIndex() - 1)
@@ -117,9 +118,9 @@ final class GuardedAppends implements ServerInterceptor {
      * The requests whose entries were left out: the index of the last entry, by the number of the
      * request.
      */
-    private final Map<Long, Long> repeated = new ConcurrentHashMap<>();
+    private final Map<Long, Long> lastIndexByRepeatedCall = new ConcurrentHashMap<>();
 
-    private boolean isOver;
+    private boolean isClosed;
 
     Answers(ServerCall<Q, A> call) {
       super(call);
@@ -130,15 +131,16 @@ final class GuardedAppends implements ServerInterceptor {
      * that Ratis treats it as a heartbeat. The index of that entry is remembered for the response.
      */
     AppendEntriesRequestProto withoutEntries(AppendEntriesRequestProto request) {
-      TermIndex last = last(request);
-      repeated.put(request.getServerRequest().getCallId(), last.getIndex());
+      TermIndex last = lastEntryOf(request);
+      lastIndexByRepeatedCall.put(request.getServerRequest().getCallId(), last.getIndex());
       return request.toBuilder().clearEntries().setPreviousLog(last.toProto()).build();
     }
 
     @Override
     public void sendMessage(A answer) {
       if (answer instanceof AppendEntriesReplyProto reply) {
-        sendOnceOnDisk(withEntries(reply), log(reply.getServerReply().getRaftGroupId()));
+        sendOnceOnDisk(
+            withRepeatedEntriesAcknowledged(reply), log(reply.getServerReply().getRaftGroupId()));
       } else {
         send(answer);
       }
@@ -161,8 +163,8 @@ final class GuardedAppends implements ServerInterceptor {
       }
     }
 
-    private AppendEntriesReplyProto withEntries(AppendEntriesReplyProto reply) {
-      Long last = repeated.remove(reply.getServerReply().getCallId());
+    private AppendEntriesReplyProto withRepeatedEntriesAcknowledged(AppendEntriesReplyProto reply) {
+      Long last = lastIndexByRepeatedCall.remove(reply.getServerReply().getCallId());
       if (last == null) {
         return reply;
       }
@@ -173,7 +175,7 @@ final class GuardedAppends implements ServerInterceptor {
     }
 
     private synchronized void send(A answer) {
-      if (!isOver) {
+      if (!isClosed) {
         super.sendMessage(answer);
       }
     }
@@ -187,15 +189,15 @@ final class GuardedAppends implements ServerInterceptor {
 
     @Override
     public synchronized void sendHeaders(Metadata headers) {
-      if (!isOver) {
+      if (!isClosed) {
         super.sendHeaders(headers);
       }
     }
 
     @Override
     public synchronized void close(Status status, Metadata trailers) {
-      if (!isOver) {
-        isOver = true;
+      if (!isClosed) {
+        isClosed = true;
         super.close(status, trailers);
       }
     }

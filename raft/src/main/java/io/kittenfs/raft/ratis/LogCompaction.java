@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * Decides when entries are removed from the log of a group, and which. Ratis would decide by their
  * number ({@code log.purge.preservation.log.num}), which does not reflect their size. One thread
- * calls {@link #applied}, another one {@link #compact}.
+ * calls {@link #onEntryApplied}, another one {@link #compact}.
  */
 final class LogCompaction {
   /** On a full disk, this many files are kept for members that lack entries. */
@@ -23,15 +23,15 @@ final class LogCompaction {
   private final BooleanSupplier isDiskFull;
   private final SegmentFiles files;
   private final Events events;
-  private final Supplier<Map<String, Long>> commits;
-  private final LongConsumer purge;
-  private long bytes;
-  private volatile long purged = -1;
+  private final Supplier<Map<String, Long>> commitIndexByMember;
+  private final LongConsumer purgeUpToIndex;
+  private long bytesSinceCompaction;
+  private volatile long lastPurgedIndex = -1;
 
   /**
-   * @param commits the index that each other member is known to have committed, by its name;
-   *     negative if it is unknown
-   * @param purge removes entries up to this Ratis index
+   * @param commitIndexByMember the index that each other member is known to have committed, by its
+   *     name; negative if it is unknown
+   * @param purgeUpToIndex removes entries up to this Ratis index
    * @throws IOException when the files cannot be listed
    */
   LogCompaction(
@@ -39,23 +39,23 @@ final class LogCompaction {
       BooleanSupplier isDiskFull,
       SegmentFiles files,
       Events events,
-      Supplier<Map<String, Long>> commits,
-      LongConsumer purge)
+      Supplier<Map<String, Long>> commitIndexByMember,
+      LongConsumer purgeUpToIndex)
       throws IOException {
     this.settings = settings;
     this.isDiskFull = isDiskFull;
     this.files = files;
     this.events = events;
-    this.commits = commits;
-    this.purge = purge;
-    this.bytes = files.bytes();
+    this.commitIndexByMember = commitIndexByMember;
+    this.purgeUpToIndex = purgeUpToIndex;
+    this.bytesSinceCompaction = files.bytes();
   }
 
   /** Records that the entry at this position was applied, and compacts the log if that is due. */
-  void applied(LogPosition position, int entryBytes) {
-    bytes += entryBytes;
-    if (bytes >= settings.everyBytes()) {
-      bytes = 0;
+  void onEntryApplied(LogPosition position, int entryBytes) {
+    bytesSinceCompaction += entryBytes;
+    if (bytesSinceCompaction >= settings.everyBytes()) {
+      bytesSinceCompaction = 0;
       compact(position);
     }
   }
@@ -64,17 +64,17 @@ final class LogCompaction {
    * Removes the log files that are no longer needed. Does nothing while these files are small, like
    * those that elections leave, because a removal first has to sync the database.
    */
-  void compact(LogPosition applied) {
+  void compact(LogPosition appliedPosition) {
     try {
       List<SegmentFiles.Segment> segments = files.segments();
-      long wanted = lastRemovableIndex(segments, Positions.ratisIndex(applied));
-      if (wanted > purged && bytesUpTo(segments, wanted) >= settings.segmentBytes() / 2) {
+      long wanted = lastRemovableIndex(segments, Positions.ratisIndex(appliedPosition));
+      if (wanted > lastPurgedIndex && bytesUpTo(segments, wanted) >= settings.segmentBytes() / 2) {
         // Only entries that are durable in the database may be removed. The durable position may
         // be above or below the wanted one, because a full copy may have replaced the database
         // while Ratis still applies older entries.
         long upTo = Math.min(wanted, Positions.ratisIndex(events.makeDurable()) - 1);
-        purge.accept(upTo);
-        purged = upTo;
+        purgeUpToIndex.accept(upTo);
+        lastPurgedIndex = upTo;
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -92,12 +92,12 @@ final class LogCompaction {
    * The Ratis index up to which entries may be removed. One more entry than needed is kept, because
    * a request of a leader begins with the position before its entries.
    */
-  private long lastRemovableIndex(List<SegmentFiles.Segment> segments, long applied) {
-    long needed = applied;
-    for (long commit : commits.get().values()) {
+  private long lastRemovableIndex(List<SegmentFiles.Segment> segments, long appliedIndex) {
+    long needed = appliedIndex;
+    for (long commit : commitIndexByMember.get().values()) {
       needed = Math.min(needed, commit);
     }
-    return Math.min(applied - 1, Math.max(needed - 1, lastIndexBeyondSizeLimit(segments)));
+    return Math.min(appliedIndex - 1, Math.max(needed - 1, lastIndexBeyondSizeLimit(segments)));
   }
 
   /**

@@ -17,21 +17,21 @@ import org.apache.ratis.server.protocol.TermIndex;
  * threads.
  */
 final class LoggedMembers {
-  private final Function<RaftServer.Division, OptionalLong> ledTerm;
-  private volatile Configuration last = new Configuration(0, List.of());
+  private final Function<RaftServer.Division, OptionalLong> termIfLeader;
+  private volatile Configuration lastConfiguration = new Configuration(0, List.of());
 
   /**
-   * @param ledTerm the term in which this member leads and has applied all earlier entries
+   * @param termIfLeader the term in which this member leads and has applied all earlier entries
    */
-  LoggedMembers(Function<RaftServer.Division, OptionalLong> ledTerm) {
-    this.ledTerm = ledTerm;
+  LoggedMembers(Function<RaftServer.Division, OptionalLong> termIfLeader) {
+    this.termIfLeader = termIfLeader;
   }
 
   /** Converts the members that Ratis reports, and adds the term of their entry. */
   Configuration of(RaftConfiguration members, RaftServer.Division division) {
     long index = Positions.fromRatisIndex(members.getLogEntryIndex());
     long term = term(members, division);
-    Configuration before = last;
+    Configuration before = lastConfiguration;
     Configuration present =
         new Configuration(
             index,
@@ -41,7 +41,7 @@ final class LoggedMembers {
                 .map(peer -> PeerId.parse(peer.getId().toString()))
                 .distinct()
                 .toList());
-    last = present;
+    lastConfiguration = present;
     return present;
   }
 
@@ -55,7 +55,7 @@ final class LoggedMembers {
       return 0;
     }
     // The log was shortened. Every leader begins its term with an entry that names the members.
-    long led = ledTerm.apply(division).orElse(0);
+    long led = termIfLeader.apply(division).orElse(0);
     return members.equals(division.getRaftConf()) ? led : 0;
   }
 }

@@ -81,7 +81,7 @@ final class PeerNames extends NameResolverProvider {
     private final Args args;
     private Optional<InetSocketAddress> publishedAddress = Optional.empty();
     private Listener2 listener;
-    private ScheduledHandle next;
+    private ScheduledHandle nextPoll;
     private int pollsLeft;
 
     Resolver(PeerId peer, Args args) {
@@ -111,10 +111,10 @@ final class PeerNames extends NameResolverProvider {
 
     /** Also checks while the address is unknown, because there is no connection that could fail. */
     private void schedulePoll() {
-      boolean isPending = next != null && next.isPending();
+      boolean isPending = nextPoll != null && nextPoll.isPending();
       if (!isPending && (pollsLeft > 0 || publishedAddress.isEmpty())) {
         pollsLeft = Math.max(0, pollsLeft - 1);
-        next =
+        nextPoll =
             args.getSynchronizationContext()
                 .schedule(
                     this::poll,
@@ -159,8 +159,8 @@ final class PeerNames extends NameResolverProvider {
     /** May be called before the start, for a connection that was never used. */
     @Override
     public void shutdown() {
-      if (next != null) {
-        next.cancel();
+      if (nextPoll != null) {
+        nextPoll.cancel();
       }
     }
   }

@@ -27,9 +27,9 @@ final class RatisConfiguration {
 
   static RaftProperties settings(RatisSettings settings) {
     RaftProperties properties = new RaftProperties();
-    network(properties, settings);
-    elections(properties, settings);
-    log(properties, settings.compaction());
+    configureNetwork(properties, settings);
+    configureElections(properties, settings);
+    configureLog(properties, settings.compaction());
     return properties;
   }
 
@@ -38,44 +38,45 @@ final class RatisConfiguration {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
   }
 
-  private static void network(RaftProperties properties, RatisSettings settings) {
+  private static void configureNetwork(RaftProperties properties, RatisSettings settings) {
     GrpcConfigKeys.Server.setHost(properties, settings.host());
     GrpcConfigKeys.Server.setPort(properties, settings.port());
     // Must exceed the buffer of an appender by one mebibyte.
     GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(8L << 20));
-    Rpc.setRequestTimeout(properties, time(Duration.ofSeconds(3)));
-    Rpc.setSlownessTimeout(properties, time(Duration.ofSeconds(60)));
+    Rpc.setRequestTimeout(properties, toRatisDuration(Duration.ofSeconds(3)));
+    Rpc.setSlownessTimeout(properties, toRatisDuration(Duration.ofSeconds(60)));
   }
 
-  private static void elections(RaftProperties properties, RatisSettings settings) {
-    Rpc.setTimeoutMin(properties, time(settings.electionMin()));
-    Rpc.setTimeoutMax(properties, time(settings.electionMax()));
+  private static void configureElections(RaftProperties properties, RatisSettings settings) {
+    Rpc.setTimeoutMin(properties, toRatisDuration(settings.electionMin()));
+    Rpc.setTimeoutMax(properties, toRatisDuration(settings.electionMax()));
     // The first election after a start has shorter timeouts, because this member has no known
     // leader to wait for.
-    Rpc.setFirstElectionTimeoutMin(properties, time(settings.electionMin().dividedBy(2)));
+    Rpc.setFirstElectionTimeoutMin(
+        properties, toRatisDuration(settings.electionMin().dividedBy(2)));
     Rpc.setFirstElectionTimeoutMax(
-        properties, time(settings.electionMax().multipliedBy(3).dividedBy(4)));
+        properties, toRatisDuration(settings.electionMax().multipliedBy(3).dividedBy(4)));
     LeaderElection.setPreVote(properties, true);
     LeaderElection.setMemberMajorityAdd(properties, false);
     // A process that was suspended for a long time should return, not give up.
-    RaftServerConfigKeys.setCloseThreshold(properties, time(Duration.ofDays(1)));
+    RaftServerConfigKeys.setCloseThreshold(properties, toRatisDuration(Duration.ofDays(1)));
     // A follower that wakes up later than this restarts its wait for the leader, which happens
     // often on a busy machine. The pre-vote before each election shows whether the leader is alive.
     RaftServerConfigKeys.setSleepDeviationThreshold(
-        properties, time(settings.electionMin().multipliedBy(2).dividedBy(3)));
+        properties, toRatisDuration(settings.electionMin().multipliedBy(2).dividedBy(3)));
     // How long a leader that lost its majority does not stand for election again. With the default
     // of ten seconds there would be no leader if the others cannot lead.
     LeaderElection.setLeaderStepDownWaitTime(
-        properties, time(settings.electionMax().multipliedBy(3).dividedBy(2)));
-    RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(60)));
+        properties, toRatisDuration(settings.electionMax().multipliedBy(3).dividedBy(2)));
+    RaftServerConfigKeys.setStagingTimeout(properties, toRatisDuration(Duration.ofSeconds(60)));
     // How many entries a new member may lag and still count as caught up. A member that lags by
     // this much still has the entry that names the current members.
     RaftServerConfigKeys.setStagingCatchupGap(properties, 1000);
     // The cache of retries can be short, because an entry is never proposed twice.
-    RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(1)));
+    RetryCache.setExpiryTime(properties, toRatisDuration(Duration.ofSeconds(1)));
   }
 
-  private static void log(RaftProperties properties, RatisSettings.Compaction compaction) {
+  private static void configureLog(RaftProperties properties, RatisSettings.Compaction compaction) {
     Log.setUseMemory(properties, false);
     Log.setUnsafeFlushEnabled(properties, false);
     Log.setAsyncFlushEnabled(properties, false);
@@ -104,7 +105,7 @@ final class RatisConfiguration {
     RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf("16MB"));
   }
 
-  private static TimeDuration time(Duration duration) {
+  private static TimeDuration toRatisDuration(Duration duration) {
     return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -29,12 +29,12 @@ final class RatisGroup implements Consensus {
 
   private final RatisNode node;
   private final Group group;
-  private final boolean create;
+  private final boolean mayCreateLog;
   private final GroupServer server;
   private final Path directory;
   private final Runnable onBecomingLeader;
   private final SegmentFiles files;
-  private final RunningFile running;
+  private final RunningFile runningFile;
   private final TaskQueue compactions;
   private final LoggedMembers members = new LoggedMembers(RatisGroup::ledTerm);
   private volatile GroupStateMachine machine;
@@ -46,20 +46,24 @@ final class RatisGroup implements Consensus {
   private boolean closed;
 
   /**
-   * @param create whether the log may be missing; otherwise that is a failure
+   * @param mayCreateLog whether the log may be missing; otherwise that is a failure
    * @param onBecomingLeader called whenever this member begins to lead
    */
   RatisGroup(
-      RatisNode node, Group group, boolean create, GroupServer server, Runnable onBecomingLeader) {
+      RatisNode node,
+      Group group,
+      boolean mayCreateLog,
+      GroupServer server,
+      Runnable onBecomingLeader) {
     this.node = node;
     this.group = group;
-    this.create = create;
+    this.mayCreateLog = mayCreateLog;
     this.server = server;
     this.directory = node.directoryOf(group.uuid());
     this.onBecomingLeader = onBecomingLeader;
     this.compactions = node.queue("log-compaction-" + group.id());
     this.files = new SegmentFiles(directory);
-    this.running = new RunningFile(directory, BootId.read());
+    this.runningFile = new RunningFile(directory, BootId.read());
   }
 
   @Override
@@ -67,7 +71,7 @@ final class RatisGroup implements Consensus {
     if (machine != null || closed) {
       throw new IllegalStateException("started or closed before");
     }
-    if (!create && !files.exists()) {
+    if (!mayCreateLog && !files.exists()) {
       throw new IOException(
           "The log of group "
               + group.id()
@@ -77,17 +81,17 @@ final class RatisGroup implements Consensus {
               + " group.");
     }
     node.registerGroup(group.uuid(), this);
-    boolean afterPowerLoss = running.indicatesPowerLoss();
+    boolean afterPowerLoss = runningFile.indicatesPowerLoss();
     try {
       long next = new TornTail(files).repair(afterPowerLoss);
       requireNoGapBehind(events.position());
       removeOutdatedLog(next, events);
       if (afterPowerLoss && files.exists()) {
-        files.renewOpenSegment();
+        files.rewriteOpenSegment();
       }
       forgetUncertainVotes(afterPowerLoss, events.position());
       Directories.create(directory);
-      running.markOpen();
+      runningFile.markOpen();
       open(events);
     } catch (IOException | RuntimeException e) {
       abandonStart(afterPowerLoss);
@@ -101,9 +105,9 @@ final class RatisGroup implements Consensus {
    */
   private void forgetUncertainVotes(boolean afterPowerLoss, LogPosition applied)
       throws IOException {
-    VoteFile vote = new VoteFile(files.metadata());
+    VoteFile vote = new VoteFile(files.voteFile());
     if (vote.isEmptied()) {
-      vote.beginAfter(applied.term());
+      vote.writeTermAfter(applied.term());
       LOG.warn(
           "The disk was full when group {} last elected a leader; this is repaired", group.id());
     } else if (afterPowerLoss && files.exists()) {
@@ -133,13 +137,15 @@ final class RatisGroup implements Consensus {
    * old log in which the member had a vote. Ratis would let it vote after the next start; without
    * that beginning, it waits for the rest.
    *
-   * @param next the Ratis index after the last entry of the log; negative if there is none
+   * @param nextRatisIndex the Ratis index after the last entry of the log; negative if there is
+   *     none
    */
-  private void removeOutdatedLog(long next, Events events) throws IOException {
+  private void removeOutdatedLog(long nextRatisIndex, Events events) throws IOException {
     long position = events.position().index();
     boolean isOnItsWay =
-        !group.peers().contains(node.self()) && Math.max(next, position) < group.configuration();
-    boolean isBehind = next >= 0 && Positions.fromRatisIndex(next) <= position;
+        !group.peers().contains(node.self())
+            && Math.max(nextRatisIndex, position) < group.configuration();
+    boolean isBehind = nextRatisIndex >= 0 && Positions.fromRatisIndex(nextRatisIndex) <= position;
     if (!isOnItsWay && !isBehind) {
       return;
     }
@@ -165,7 +171,7 @@ final class RatisGroup implements Consensus {
     // Remembers the members now, because Ratis closes the log as soon as the others report that
     // this node is no longer a member.
     server.division().ifPresent(part -> members.of(part.getRaftConf(), part));
-    compactions.every(node.compactionInterval(), machine::compactLog);
+    compactions.runEvery(node.compactionInterval(), machine::compactLog);
   }
 
   /** This member's part in the elections of the group. */
@@ -175,12 +181,12 @@ final class RatisGroup implements Consensus {
 
   /**
    * Checks whether an entry of a leader shows that this copy has diverged ({@link
-   * GroupStateMachine#compare}). Does nothing before the start.
+   * GroupStateMachine#checkForDivergence}). Does nothing before the start.
    */
-  void compare(long leaderTerm, TermIndex entry) {
+  void checkForDivergence(long leaderTerm, TermIndex entry) {
     GroupStateMachine present = machine;
     if (present != null) {
-      present.compare(leaderTerm, entry);
+      present.checkForDivergence(leaderTerm, entry);
     }
   }
 
@@ -199,19 +205,19 @@ final class RatisGroup implements Consensus {
   private void abandonStart(boolean afterPowerLoss) throws IOException {
     closed = true;
     if (machine != null) {
-      machine.abandon();
+      machine.closeUnstartedDivision();
     }
     node.unregisterGroup(group.uuid());
     if (notices != null) {
       notices.close();
     }
     if (afterPowerLoss) {
-      running.markDiskFailed();
+      runningFile.markDiskFailed();
     }
   }
 
   @Override
-  public void propose(byte[] entry, Runnable rejected) {
+  public void propose(byte[] entry, Runnable onRejected) {
     if (entry.length > MAX_ENTRY_BYTES) {
       throw new IllegalArgumentException("the entry is too long: " + entry.length + " bytes");
     }
@@ -222,7 +228,7 @@ final class RatisGroup implements Consensus {
           // Ratis calls preAppendTransaction under the lock of the log right before it appends, and
           // responds only after that. So a request that failed without this call was not appended.
           if (!proposal.maybeAppended()) {
-            rejected.run();
+            onRejected.run();
           }
         });
   }
@@ -274,7 +280,7 @@ final class RatisGroup implements Consensus {
   }
 
   @Override
-  public OptionalLong firstUnsynced() {
+  public OptionalLong firstUnsyncedIndex() {
     try {
       return server.division().stream()
           .map(RaftServer.Division::getRaftLog)
@@ -320,11 +326,12 @@ final class RatisGroup implements Consensus {
   }
 
   @Override
-  public void changeMembers(List<PeerId> present, List<PeerId> members) {
+  public void changeMembers(List<PeerId> currentMembers, List<PeerId> members) {
     runInBackground(
         () ->
             server.changeMembers(
-                node.registerAndConvertPeers(present), node.registerAndConvertPeers(members)));
+                node.registerAndConvertPeers(currentMembers),
+                node.registerAndConvertPeers(members)));
   }
 
   @Override
@@ -372,9 +379,9 @@ final class RatisGroup implements Consensus {
       notices.close();
       node.unregisterGroup(group.uuid());
       if (isClean) {
-        running.markClosed();
+        runningFile.markClosed();
       } else {
-        running.markDiskFailed();
+        runningFile.markDiskFailed();
       }
     }
   }

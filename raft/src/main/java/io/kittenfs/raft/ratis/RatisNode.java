@@ -52,15 +52,15 @@ public final class RatisNode implements ConsensusNode {
   private final Map<UUID, StateMachine> machines = new ConcurrentHashMap<>();
   private final Map<UUID, RatisGroup> open = new ConcurrentHashMap<>();
   private final ClientId client = ClientId.randomId();
-  private final AtomicLong calls = new AtomicLong();
+  private final AtomicLong lastCallId = new AtomicLong();
   private final PeerPorts ports;
   private final EndedLeaders endedLeaders;
-  private final StartingGroups starting = new StartingGroups();
+  private final StartingGroups startingGroups = new StartingGroups();
   private final RaftServer server;
   private final int port;
   private final SilentPeers silentPeers;
-  private final PeerNames names;
-  private final PeerNames ownNames;
+  private final PeerNames loggedPeerNames;
+  private final PeerNames nodeSpecificPeerNames;
 
   /**
    * Listens for the other members; takes part in no group yet.
@@ -91,10 +91,10 @@ public final class RatisNode implements ConsensusNode {
                 .intercept(new LateConfigurations(this::division))
                 .intercept(new GuardedTransfers(this::reachesAMember))
                 .intercept(new ComparedEntries(group -> Optional.ofNullable(open.get(group))))
-                .intercept(starting)
+                .intercept(startingGroups)
                 .intercept(new MembersOnly())
                 .addTransportFilter(endedLeaders));
-    if (settings.tls().isServed()) {
+    if (settings.tls().servesTls()) {
       GrpcConfigKeys.TLS.setConf(parameters, mutualTlsConfig(settings.tls()));
     }
     RaftProperties properties = RatisConfiguration.settings(settings);
@@ -112,11 +112,11 @@ public final class RatisNode implements ConsensusNode {
     startServer();
     silentPeers = new SilentPeers(server, scheduler);
     port = server.getServerRpc().getInetSocketAddress().getPort();
-    names = new PeerNames(SCHEME, addresses);
+    loggedPeerNames = new PeerNames(SCHEME, addresses);
     // Several nodes in one process resolve names differently, but each has its own port.
-    ownNames = new PeerNames(SCHEME + "-" + settings.self() + "-" + port, addresses);
-    NameResolverRegistry.getDefaultRegistry().register(names);
-    NameResolverRegistry.getDefaultRegistry().register(ownNames);
+    nodeSpecificPeerNames = new PeerNames(SCHEME + "-" + settings.self() + "-" + port, addresses);
+    NameResolverRegistry.getDefaultRegistry().register(loggedPeerNames);
+    NameResolverRegistry.getDefaultRegistry().register(nodeSpecificPeerNames);
   }
 
   /** Checks the port first, because Ratis would end this process if another one uses it. */
@@ -135,8 +135,8 @@ public final class RatisNode implements ConsensusNode {
    */
   private static GrpcTlsConfig mutualTlsConfig(NodeTls tls) {
     return GrpcTlsConfig.newBuilder()
-        .setKeyManager(tls.keys())
-        .setTrustManager(tls.trusted())
+        .setKeyManager(tls.keyManager())
+        .setTrustManager(tls.trustManager())
         .setMutualTls(true)
         // Uses the JDK's TLS, because the native library would have to be unpacked.
         .setSslProvider(SslProvider.JDK)
@@ -175,11 +175,15 @@ public final class RatisNode implements ConsensusNode {
   }
 
   @Override
-  public Consensus group(Group group, boolean create, Runnable led) {
+  public Consensus group(Group group, boolean mayCreateLog, Runnable onBecomingLeader) {
     GroupServer part =
         new GroupServer(
-            server, client, calls::incrementAndGet, RaftGroupId.valueOf(group.uuid()), scheduler);
-    return new RatisGroup(this, group, create, part, led);
+            server,
+            client,
+            lastCallId::incrementAndGet,
+            RaftGroupId.valueOf(group.uuid()),
+            scheduler);
+    return new RatisGroup(this, group, mayCreateLog, part, onBecomingLeader);
   }
 
   @Override
@@ -192,9 +196,9 @@ public final class RatisNode implements ConsensusNode {
 
   @Override
   public void beginVoting(UUID group, long term) throws IOException {
-    Path vote = logOf(group).metadata();
+    Path vote = logOf(group).voteFile();
     Directories.create(vote.getParent());
-    new VoteFile(vote).begin(term);
+    new VoteFile(vote).writeTerm(term);
   }
 
   @Override
@@ -210,7 +214,7 @@ public final class RatisNode implements ConsensusNode {
    */
   public static boolean hasDamagedVote(Path directory, UUID group) {
     SegmentFiles log = new SegmentFiles(directory.resolve(group.toString()));
-    VoteFile vote = new VoteFile(log.metadata());
+    VoteFile vote = new VoteFile(log.voteFile());
     return log.exists() && !vote.isValid() && !vote.isEmptied();
   }
 
@@ -226,15 +230,15 @@ public final class RatisNode implements ConsensusNode {
     return settings.compaction().every();
   }
 
-  LogCompaction compaction(SegmentFiles files, Consensus.Events events, GroupServer part)
+  LogCompaction compaction(SegmentFiles files, Consensus.Events events, GroupServer groupServer)
       throws IOException {
     return new LogCompaction(
         settings.compaction(),
         settings.isDiskFull(),
         files,
         events,
-        part::commitIndices,
-        part::purge);
+        groupServer::commitIndices,
+        groupServer::purgeLogUpTo);
   }
 
   /**
@@ -242,8 +246,8 @@ public final class RatisNode implements ConsensusNode {
    *
    * @throws IOException when there already is one
    */
-  void registerGroup(UUID group, RatisGroup part) throws IOException {
-    if (open.putIfAbsent(group, part) != null) {
+  void registerGroup(UUID group, RatisGroup member) throws IOException {
+    if (open.putIfAbsent(group, member) != null) {
       throw new IOException("The log " + group + " is already open.");
     }
   }
@@ -253,10 +257,10 @@ public final class RatisNode implements ConsensusNode {
     open.remove(group);
   }
 
-  void open(Group group, StateMachine machine, GroupServer part) throws IOException {
+  void open(Group group, StateMachine machine, GroupServer groupServer) throws IOException {
     machines.put(group.uuid(), machine);
     List<RaftPeer> peers = registerAndConvertPeers(group.peers());
-    starting.start(group.uuid(), () -> part.open(peers));
+    startingGroups.start(group.uuid(), () -> groupServer.open(peers));
   }
 
   /** The id under which this node votes. */
@@ -269,8 +273,10 @@ public final class RatisNode implements ConsensusNode {
    * names that are stored in logs.
    */
   List<RaftPeer> registerAndConvertPeers(List<PeerId> peers) {
-    introduce(peers);
-    return peers.stream().map(peer -> GroupServer.peer(peer, names.nameOf(peer))).toList();
+    registerPeers(peers);
+    return peers.stream()
+        .map(peer -> GroupServer.peer(peer, loggedPeerNames.nameOf(peer)))
+        .toList();
   }
 
   /**
@@ -278,24 +284,24 @@ public final class RatisNode implements ConsensusNode {
    * the peer.
    */
   @Override
-  public void introduce(Collection<PeerId> peers) {
+  public void registerPeers(Collection<PeerId> peers) {
     server
         .getServerRpc()
         .addRaftPeers(
             peers.stream()
                 .filter(peer -> !peer.equals(settings.self()))
-                .map(peer -> GroupServer.peer(peer, ownNames.nameOf(peer)))
+                .map(peer -> GroupServer.peer(peer, nodeSpecificPeerNames.nameOf(peer)))
                 .toList());
   }
 
   @Override
-  public void probe(PeerId peer, Runnable connected) {
+  public void probe(PeerId peer, Runnable onConnected) {
     scheduler
         .threads("raft-port-probe")
         .execute(
             () -> {
               if (ports.probe(peer, PROBE_TIMEOUT) == PeerPorts.Result.CONNECTED) {
-                connected.run();
+                onConnected.run();
               }
             });
   }
@@ -306,8 +312,9 @@ public final class RatisNode implements ConsensusNode {
     silentPeers.close();
     // Closes in reverse order.
     try (Closer parts = Closer.create()) {
-      parts.register(() -> NameResolverRegistry.getDefaultRegistry().deregister(names));
-      parts.register(() -> NameResolverRegistry.getDefaultRegistry().deregister(ownNames));
+      parts.register(() -> NameResolverRegistry.getDefaultRegistry().deregister(loggedPeerNames));
+      parts.register(
+          () -> NameResolverRegistry.getDefaultRegistry().deregister(nodeSpecificPeerNames));
       parts.register(server);
       open.values().forEach(parts::register);
     }

@@ -21,7 +21,7 @@ final class SegmentFiles {
   private static final Pattern SEGMENT =
       Pattern.compile("log_(?:([0-9]+)-([0-9]+)|inprogress_([0-9]+))");
 
-  private static final String MEMBERS = "raft-meta.conf";
+  private static final String MEMBERS_FILE_NAME = "raft-meta.conf";
 
   private final Path directory;
 
@@ -46,11 +46,11 @@ final class SegmentFiles {
 
   /** Whether Ratis has created a log here; it writes the metadata file last. */
   boolean exists() {
-    return Files.exists(metadata());
+    return Files.exists(voteFile());
   }
 
   /** The file with the term and the vote. */
-  Path metadata() {
+  Path voteFile() {
     return directory.resolve("raft-meta");
   }
 
@@ -73,7 +73,7 @@ final class SegmentFiles {
    * Rewrites the open file durably. After a failed sync, reading a file may return data that is not
    * on the disk, and another sync may succeed without writing it.
    */
-  void renewOpenSegment() throws IOException {
+  void rewriteOpenSegment() throws IOException {
     for (Segment segment : segments()) {
       if (segment.isOpen()) {
         SyncedFile.replace(segment.file(), Files.readAllBytes(segment.file()));
@@ -95,7 +95,7 @@ final class SegmentFiles {
   /** Removes all files of the log, and the list of members; the term and the vote stay. */
   void removeAllButVote() throws IOException {
     if (Files.isDirectory(directory)) {
-      Files.deleteIfExists(directory.resolve(MEMBERS));
+      Files.deleteIfExists(directory.resolve(MEMBERS_FILE_NAME));
       removeSegments();
     }
   }

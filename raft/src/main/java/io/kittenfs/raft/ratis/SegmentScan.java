@@ -23,7 +23,7 @@ final class SegmentScan {
   private final byte[] bytes;
   private final CRC32C checksum = new CRC32C();
   private int validEnd;
-  private long next;
+  private long nextEntryIndex;
 
   /** A complete entry. */
   private record Entry(int end, long index) {}
@@ -31,7 +31,7 @@ final class SegmentScan {
   /** Reads this file. */
   SegmentScan(SegmentFiles.Segment segment) throws IOException {
     this.bytes = Files.readAllBytes(segment.file());
-    this.next = segment.start();
+    this.nextEntryIndex = segment.start();
     read();
   }
 
@@ -41,11 +41,11 @@ final class SegmentScan {
     }
     validEnd = HEADER.length;
     for (Entry entry = entryAt(validEnd); entry != null; entry = entryAt(validEnd)) {
-      if (entry.index() != next) {
+      if (entry.index() != nextEntryIndex) {
         return;
       }
       validEnd = entry.end();
-      next++;
+      nextEntryIndex++;
     }
   }
 
@@ -57,11 +57,11 @@ final class SegmentScan {
    * The complete entry that begins at this offset of the file; null if there is none with a valid
    * checksum.
    */
-  private Entry entryAt(int at) {
+  private Entry entryAt(int offset) {
     try {
-      CodedInputStream in = CodedInputStream.newInstance(bytes, at, bytes.length - at);
+      CodedInputStream in = CodedInputStream.newInstance(bytes, offset, bytes.length - offset);
       int length = in.readRawVarint32();
-      int begin = at + in.getTotalBytesRead();
+      int begin = offset + in.getTotalBytesRead();
       if (length <= 0 || length > bytes.length - begin - CHECKSUM_BYTES) {
         return null;
       }
@@ -72,7 +72,7 @@ final class SegmentScan {
       // Protobuf omits the index 0.
       long index = in.readTag() == INDEX_TAG ? in.readUInt64() : 0;
       int end = begin + length;
-      boolean whole = checksum(at, end) == ByteBuffer.wrap(bytes).getInt(end);
+      boolean whole = checksum(offset, end) == ByteBuffer.wrap(bytes).getInt(end);
       return whole ? new Entry(end + CHECKSUM_BYTES, index) : null;
     } catch (IOException e) {
       return null;
@@ -86,7 +86,7 @@ final class SegmentScan {
 
   /** The index after the last valid entry. */
   long nextIndex() {
-    return next;
+    return nextEntryIndex;
   }
 
   /** Whether anything other than zeros follows the valid part. */
@@ -179,7 +179,9 @@ final class SegmentScan {
   boolean hasEntryAfterDamage() {
     for (int at = validEnd + 1, end = endOfData(); at < end; at++) {
       Entry entry = entryAt(at);
-      if (entry != null && entry.index() > next && entry.index() - next < bytes.length) {
+      if (entry != null
+          && entry.index() > nextEntryIndex
+          && entry.index() - nextEntryIndex < bytes.length) {
         return true;
       }
     }
@@ -191,20 +193,22 @@ final class SegmentScan {
    * only zeros. Later damage of the disk looks different. A damaged length may reach into the zeros
    * that are allocated ahead, so the length is checked, as far as it precedes that page.
    *
-   * @param page the size of a page
+   * @param pageBytes the size of a page
    */
-  boolean isMissingPage(int page) {
+  boolean isMissingPage(int pageBytes) {
     long end = Math.max(endOfDamagedEntry(), validEnd + 1L);
-    for (int from = validEnd; from < Math.min(end, bytes.length); from = nextPage(from, page)) {
-      if (isZero(from, Math.min(nextPage(from, page), bytes.length))) {
+    for (int from = validEnd;
+        from < Math.min(end, bytes.length);
+        from = nextPageOffset(from, pageBytes)) {
+      if (isZero(from, Math.min(nextPageOffset(from, pageBytes), bytes.length))) {
         return lengthsAgree(from);
       }
     }
     return false;
   }
 
-  private static int nextPage(int at, int page) {
-    return (at / page + 1) * page;
+  private static int nextPageOffset(int offset, int pageBytes) {
+    return (offset / pageBytes + 1) * pageBytes;
   }
 
   private boolean isZero(int from, int to) {

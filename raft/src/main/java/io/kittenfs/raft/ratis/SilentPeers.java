@@ -31,23 +31,23 @@ final class SilentPeers implements Closeable {
   private final TaskQueue queue;
 
   /** The groups without a leader at the last check. Used only by the queue. */
-  private final Set<RaftGroupId> leaderless = new HashSet<>();
+  private final Set<RaftGroupId> leaderlessGroups = new HashSet<>();
 
   /** Begins to check the peers of this server. */
   SilentPeers(RaftServer server, Scheduler scheduler) {
     this.server = server;
     this.queue = new TaskQueue(scheduler, "silent-peers");
-    queue.every(CHECK_INTERVAL, this::reconnect);
+    queue.runEvery(CHECK_INTERVAL, this::reconnect);
   }
 
   private void reconnect() {
     try {
       Set<RaftPeerId> silent = new HashSet<>();
       Set<RaftPeerId> heard = new HashSet<>(Set.of(server.getId()));
-      Set<RaftGroupId> before = Set.copyOf(leaderless);
-      leaderless.clear();
+      Set<RaftGroupId> before = Set.copyOf(leaderlessGroups);
+      leaderlessGroups.clear();
       for (RaftGroupId group : server.getGroupIds()) {
-        poll(server.getDivision(group), before, silent, heard);
+        classifyPeers(server.getDivision(group), before, silent, heard);
       }
       silent.removeAll(heard);
       silent.forEach(peer -> server.getServerRpc().handleException(peer, null, true));
@@ -57,26 +57,28 @@ final class SilentPeers implements Closeable {
     }
   }
 
-  private void poll(
+  private void classifyPeers(
       RaftServer.Division group,
       Set<RaftGroupId> leaderlessBefore,
-      Set<RaftPeerId> silent,
-      Set<RaftPeerId> heard) {
+      Set<RaftPeerId> silentPeers,
+      Set<RaftPeerId> respondingPeers) {
     DivisionInfo info = group.getInfo();
     if (info.isLeader()) {
       for (ServerRpcProto member : info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
         boolean isSilent = member.getLastRpcElapsedTimeMs() > SILENT_MILLIS;
-        (isSilent ? silent : heard).add(RaftPeerId.valueOf(member.getId().getId()));
+        (isSilent ? silentPeers : respondingPeers).add(RaftPeerId.valueOf(member.getId().getId()));
       }
     } else if (info.getLeaderId() != null) {
-      heard.add(info.getLeaderId());
+      respondingPeers.add(info.getLeaderId());
     } else {
       RaftGroupId id = group.getGroup().getGroupId();
-      leaderless.add(id);
+      leaderlessGroups.add(id);
       // Reconnect only if the previous check found no leader either, because reconnecting during
       // an election would lose votes.
       if (leaderlessBefore.contains(id)) {
-        group.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).forEach(silent::add);
+        group.getRaftConf().getCurrentPeers().stream()
+            .map(RaftPeer::getId)
+            .forEach(silentPeers::add);
       }
     }
   }

@@ -14,8 +14,8 @@ import java.util.Properties;
  * the member could vote twice in one term.
  */
 final class VoteFile {
-  private static final String TERM = "term";
-  private static final String VOTE = "votedFor";
+  private static final String TERM_PROPERTY = "term";
+  private static final String VOTE_PROPERTY = "votedFor";
 
   /**
    * The number of terms that are skipped after a power loss. It is more than can pass between a
@@ -37,7 +37,7 @@ final class VoteFile {
 
   /** Durably raises the stored term so far that this member cannot have voted in the new term. */
   void raiseTerm() throws IOException {
-    begin(term(read()) + TERMS_SKIPPED_AFTER_POWER_LOSS);
+    writeTerm(term(read()) + TERMS_SKIPPED_AFTER_POWER_LOSS);
   }
 
   /**
@@ -53,22 +53,22 @@ final class VoteFile {
    * a file that was found empty. The file may become empty again before this member applies another
    * entry, so the new term is also kept in a second file.
    *
-   * @param applied the term of the last entry that this member has applied
+   * @param lastAppliedTerm the term of the last entry that this member has applied
    */
-  void beginAfter(long applied) throws IOException {
+  void writeTermAfter(long lastAppliedTerm) throws IOException {
     VoteFile last = new VoteFile(file.resolveSibling(file.getFileName() + ".last"));
     long term =
-        Math.max(applied, last.isValid() ? last.term(last.read()) : 0)
+        Math.max(lastAppliedTerm, last.isValid() ? last.term(last.read()) : 0)
             + TERMS_SKIPPED_AFTER_EMPTY_FILE;
-    last.begin(term);
-    begin(term);
+    last.writeTerm(term);
+    writeTerm(term);
   }
 
   /** Durably writes the given term, with no vote. This member must not have voted in that term. */
-  void begin(long term) throws IOException {
+  void writeTerm(long term) throws IOException {
     Properties properties = new Properties();
-    properties.setProperty(TERM, Long.toString(term));
-    properties.setProperty(VOTE, "");
+    properties.setProperty(TERM_PROPERTY, Long.toString(term));
+    properties.setProperty(VOTE_PROPERTY, "");
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     properties.store(out, null);
     SyncedFile.replace(file, out.toByteArray());
@@ -93,7 +93,7 @@ final class VoteFile {
 
   private long term(Properties properties) throws IOException {
     try {
-      return Long.parseLong(properties.getProperty(TERM));
+      return Long.parseLong(properties.getProperty(TERM_PROPERTY));
     } catch (NumberFormatException e) {
       throw new IOException(file + " has no term", e);
     }

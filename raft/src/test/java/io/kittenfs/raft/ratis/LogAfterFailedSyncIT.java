@@ -47,7 +47,7 @@ class LogAfterFailedSyncIT {
   void theSameBytesAreInAnotherFile() throws IOException {
     byte[] bytes = Files.readAllBytes(open());
     Object before = key(open());
-    new SegmentFiles(members.directoryOf(1, GROUP)).renewOpenSegment();
+    new SegmentFiles(members.directoryOf(1, GROUP)).rewriteOpenSegment();
 
     assertThat(Files.readAllBytes(open())).isEqualTo(bytes);
     assertThat(key(open())).isNotEqualTo(before);

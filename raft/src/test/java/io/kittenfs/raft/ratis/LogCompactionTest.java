@@ -48,12 +48,12 @@ class LogCompactionTest {
   @Test
   void itIsDueAfterSoManyBytes() throws IOException {
     LogCompaction compaction = compaction(SETTINGS);
-    compaction.applied(LAST, 949);
+    compaction.onEntryApplied(LAST, 949);
     assertThat(purged).isEmpty();
 
-    compaction.applied(LAST, 1);
+    compaction.onEntryApplied(LAST, 1);
     assertThat(purged).containsExactly(79L);
-    compaction.applied(LAST, 999);
+    compaction.onEntryApplied(LAST, 999);
     assertThat(purged).hasSize(1);
   }
 
@@ -61,7 +61,7 @@ class LogCompactionTest {
   void whatWasThereAtTheStartCounts() throws IOException {
     segment("log_0-19", 600);
     segment("log_inprogress_20", 399);
-    compaction(SETTINGS).applied(LAST, 1);
+    compaction(SETTINGS).onEntryApplied(LAST, 1);
 
     assertThat(purged).hasSize(1);
   }
@@ -71,11 +71,11 @@ class LogCompactionTest {
     LogCompaction compaction = compaction(SETTINGS);
     commits.put("a", 70L);
     commits.put("b", 90L);
-    compaction.applied(LAST, 1000);
+    compaction.onEntryApplied(LAST, 1000);
     commits.put("a", 75L);
-    compaction.applied(LAST, 1000);
+    compaction.onEntryApplied(LAST, 1000);
 
-    compaction.applied(LAST, 1000);
+    compaction.onEntryApplied(LAST, 1000);
 
     // One more entry is kept, because the leader names it when it sends the next one.
     assertThat(purged).containsExactly(69L, 74L);
@@ -89,14 +89,14 @@ class LogCompactionTest {
     segment("log_inprogress_60", 400);
     commits.put("a", 5L);
     compaction(new RatisSettings.Compaction(100, 1000, Duration.ofMinutes(10), 1300))
-        .applied(LAST, 1);
+        .onEntryApplied(LAST, 1);
 
     assertThat(purged).containsExactly(19L);
   }
 
   @Test
   void whatRatisHasNotAppliedStaysThoughTheDatabaseHasIt() throws IOException {
-    compaction(SETTINGS).applied(new LogPosition(1, 41), 1000);
+    compaction(SETTINGS).onEntryApplied(new LogPosition(1, 41), 1000);
 
     assertThat(purged).containsExactly(39L);
   }

@@ -73,11 +73,11 @@ class VoteAfterPowerLossIT {
   @Test
   void itNeverBeginsTwiceInOneTermWhenItsVoteIsLostOnAFullDisk() throws IOException {
     VoteFile vote = new VoteFile(Files.createFile(directory.resolve("voted")));
-    vote.beginAfter(7);
+    vote.writeTermAfter(7);
     assertThat(Files.readAllLines(directory.resolve("voted"))).contains("term=1000007");
 
     Files.write(directory.resolve("voted"), new byte[0]);
-    vote.beginAfter(7);
+    vote.writeTermAfter(7);
     assertThat(Files.readAllLines(directory.resolve("voted"))).contains("term=2000007");
   }
 }

@@ -105,13 +105,13 @@ final class AdminCall {
                     "The user "
                         + name
                         + " does not exist."
-                        + (name.startsWith(Person.PREFIX)
+                        + (name.startsWith(Person.TOKEN_NAME_PREFIX)
                             ? " Give the id of a person, which kittenfs user ls shows."
                             : "")));
   }
 
   Map<String, String> policies() {
-    return UserPolicy.all(control.rules());
+    return UserPolicy.documentsByName(control.rules());
   }
 
   Map<String, UserGroup> groups() {
@@ -146,7 +146,7 @@ final class AdminCall {
 
   private void send(AccountChange change) {
     request.notes().markAsAdministrative();
-    changes.accept(change.by(sender()));
+    changes.accept(change.sentBy(sender()));
   }
 
   JsonNode plainBody() throws IOException {
@@ -159,17 +159,19 @@ final class AdminCall {
             Documents.reserveForParsing(request, bodies.open(encrypted, sender().secretKey())));
   }
 
-  private JsonNode body(UnaryOperator<byte[]> opener) throws IOException {
+  private JsonNode body(UnaryOperator<byte[]> decrypt) throws IOException {
     if (body == null) {
       body =
           WireJson.parse(
-              opener.apply(CheckedBody.document(request)), JsonNode.class, "The body is no JSON.");
+              decrypt.apply(CheckedBody.readDocument(request)),
+              JsonNode.class,
+              "The body is no JSON.");
     }
     return body;
   }
 
   /** A member of the encrypted JSON body; empty if it is missing, null or empty text. */
-  Optional<String> field(String name) throws IOException {
+  Optional<String> sealedBodyField(String name) throws IOException {
     return Optional.of(sealedBody().path(name))
         .filter(it -> !it.isNull())
         .map(it -> it.isContainerNode() ? it.toString() : it.asText())

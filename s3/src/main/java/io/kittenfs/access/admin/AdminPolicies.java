@@ -29,7 +29,7 @@ final class AdminPolicies {
   private AdminPolicies() {}
 
   /** Returns the policy document if it is valid and small enough, and throws otherwise. */
-  static String checked(String document, int maxBytes) {
+  static String requireValidDocument(String document, int maxBytes) {
     try {
       if (Utf8.encodedLength(document) > maxBytes) {
         throw KittenException.invalid("This policy has more than " + maxBytes + " bytes.");
@@ -55,7 +55,7 @@ final class AdminPolicies {
     String name = checkedName("policy", call.parameter("name"));
     call.apply(
         AccountChange.ofPolicy(
-            name, checked(call.plainBody().toString(), PolicyStatement.MAX_BYTES)));
+            name, requireValidDocument(call.plainBody().toString(), PolicyStatement.MAX_BYTES)));
     call.answerWithStatus(200);
   }
 
@@ -63,7 +63,7 @@ final class AdminPolicies {
     String name = call.parameter("name");
     if (!usersOf(call, name).isEmpty()
         || !groupsOf(call, name).isEmpty()
-        || UserPolicy.all(ClusterSettings.NONE).containsKey(name)) {
+        || UserPolicy.documentsByName(ClusterSettings.NONE).containsKey(name)) {
       throw new S3Error(
           400,
           "XMinioIAMPolicyInUse",
@@ -107,13 +107,15 @@ final class AdminPolicies {
   }
 
   /** Attaches or detaches policies. */
-  static void change(AdminCall call, boolean attaches) throws IOException {
-    Optional<String> group = call.field("group");
-    if (group.isPresent() == call.field("user").isPresent()) {
+  static void attachOrDetach(AdminCall call, boolean attaches) throws IOException {
+    Optional<String> group = call.sealedBodyField("group");
+    if (group.isPresent() == call.sealedBodyField("user").isPresent()) {
       throw AdminCall.invalid("Name either a user or a group.");
     }
-    Holder holder =
-        group.isPresent() ? group(call, group.get()) : user(call, call.field("user").orElseThrow());
+    PolicyHolder holder =
+        group.isPresent()
+            ? group(call, group.get())
+            : user(call, call.sealedBodyField("user").orElseThrow());
     Set<String> named =
         call.sealedBody()
             .path("policies")
@@ -135,7 +137,7 @@ final class AdminPolicies {
   }
 
   /** Replaces the policies of a user or a group, as {@code mc} did before 2023. */
-  static void set(AdminCall call) {
+  static void replacePolicies(AdminCall call) {
     String name = call.parameter("userOrGroup");
     store(
         call,
@@ -148,19 +150,19 @@ final class AdminPolicies {
   }
 
   /** The policies of a user or a group, and a function that replaces them. */
-  private record Holder(List<String> policies, Consumer<List<String>> replace) {}
+  private record PolicyHolder(List<String> policies, Consumer<List<String>> replace) {}
 
-  private static Holder group(AdminCall call, String name) {
+  private static PolicyHolder group(AdminCall call, String name) {
     UserGroup group = call.group(name);
-    return new Holder(
+    return new PolicyHolder(
         group.policies(),
         next -> AdminGroups.store(call, name, group, new UserGroup(next, group.disabled())));
   }
 
-  private static Holder user(AdminCall call, String name) {
+  private static PolicyHolder user(AdminCall call, String name) {
     Credential user = call.user(name);
     Account account = user.account();
-    return new Holder(
+    return new PolicyHolder(
         account.policies(),
         next -> {
           if (account.person().isPresent() && !account.policies().containsAll(next)) {
@@ -171,14 +173,14 @@ final class AdminPolicies {
         });
   }
 
-  private static void store(AdminCall call, Holder holder, Collection<String> policies) {
+  private static void store(AdminCall call, PolicyHolder holder, Collection<String> policies) {
     for (String name : policies) {
       JsonNode unused = document(call, name);
     }
     holder.replace().accept(List.copyOf(policies));
   }
 
-  static void entities(AdminCall call) throws IOException {
+  static void listPolicyEntities(AdminCall call) throws IOException {
     List<String> groups = call.parameters("group");
     List<String> users = call.parameters("user");
     List<String> named = call.parameters("policy");

@@ -25,9 +25,9 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
   void add(AdminCall call) throws IOException {
     String name = call.parameter("accessKey");
     call.requireAdminOrUser(name);
-    ChosenKeys keys = keys(name, call.field("secretKey").orElse(""));
+    ChosenKeys keys = keys(name, call.sealedBodyField("secretKey").orElse(""));
     Credential user = call.token(name).orElseGet(() -> newToken(keys));
-    if (!user.belongsToUser() || call.field("policy").isPresent()) {
+    if (!user.belongsToUser() || call.sealedBodyField("policy").isPresent()) {
       throw new S3Error(
           403,
           "XMinioInvalidIAMCredentials",
@@ -38,7 +38,7 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
         AccountChange.of(
             user.id().equals(call.sender().id())
                 ? changed
-                : withStatus(call, changed, call.field("status").orElse("enabled"))));
+                : withStatus(call, changed, call.sealedBodyField("status").orElse("enabled"))));
     call.answerWithStatus(200);
   }
 

@@ -86,11 +86,12 @@ public final class MinioAdmin {
     addAdminOnlyHandler("GET info-canned-policy", AdminPolicies::info);
     addAdminOnlyHandler("GET list-canned-policies", AdminPolicies::list);
     addAdminOnlyHandler("DELETE remove-canned-policy", AdminPolicies::remove);
-    addAdminOnlyHandler("POST idp/builtin/policy/attach", call -> AdminPolicies.change(call, true));
     addAdminOnlyHandler(
-        "POST idp/builtin/policy/detach", call -> AdminPolicies.change(call, false));
-    addAdminOnlyHandler("PUT set-user-or-group-policy", AdminPolicies::set);
-    addAdminOnlyHandler("GET idp/builtin/policy-entities", AdminPolicies::entities);
+        "POST idp/builtin/policy/attach", call -> AdminPolicies.attachOrDetach(call, true));
+    addAdminOnlyHandler(
+        "POST idp/builtin/policy/detach", call -> AdminPolicies.attachOrDetach(call, false));
+    addAdminOnlyHandler("PUT set-user-or-group-policy", AdminPolicies::replacePolicies);
+    addAdminOnlyHandler("GET idp/builtin/policy-entities", AdminPolicies::listPolicyEntities);
     addAdminOnlyHandler("PUT set-bucket-quota", buckets::setQuota);
     addAdminOnlyHandler("GET get-bucket-quota", buckets::quota);
     addAdminOnlyHandler("GET info", buckets::info);
@@ -111,7 +112,7 @@ public final class MinioAdmin {
    * minio.
    */
   public Optional<String> callNameOf(S3Request request, Target target) {
-    return nameIn(target)
+    return callNameInPath(target)
         .filter(
             name ->
                 handlers.containsKey(request.method() + " " + name)
@@ -119,11 +120,11 @@ public final class MinioAdmin {
   }
 
   /** Whether a GET of this object is an admin call, whichever client sends it. */
-  public boolean hides(Target target) {
-    return nameIn(target).filter(name -> handlers.containsKey("GET " + name)).isPresent();
+  public boolean isShadowedByAdminCall(Target target) {
+    return callNameInPath(target).filter(name -> handlers.containsKey("GET " + name)).isPresent();
   }
 
-  private static Optional<String> nameIn(Target target) {
+  private static Optional<String> callNameInPath(Target target) {
     return Optional.of(target)
         .filter(it -> it.bucket().equals("minio") && !it.isInHost())
         .map(it -> PATH.matcher(it.object()))
@@ -144,13 +145,13 @@ public final class MinioAdmin {
             "mc admin needs a signature of version 4, which covers its parameters.");
       }
       Handler handler = handlers.get(request.method() + " " + name);
-      if (handler == null || control.isOpen() || changes.isEmpty()) {
+      if (handler == null || control.allowsAllRequests() || changes.isEmpty()) {
         throw S3Error.notImplemented(
             handler == null
                 ? "the call "
                     + name
                     + " of mc admin, only those for users, groups, policies, access keys, quotas and info"
-                : control.isOpen()
+                : control.allowsAllRequests()
                     ? "mc admin in a store without tokens. Start it with --minio or --plain-http"
                     : "mc admin at a worker. Use the address of its master");
       }
@@ -159,7 +160,7 @@ public final class MinioAdmin {
       S3Error refusal =
           e instanceof KittenException own && own.code() == ErrorCode.NOT_IMPLEMENTED
               ? AdminCall.invalid(e.getMessage())
-              : S3Error.ofEither(e);
+              : S3Error.ofS3OrKittenException(e);
       request.reset();
       Json.write(
           request,

@@ -40,73 +40,76 @@ final class SealedBodies {
   private static final long MIN_HEAP_BYTES = 110 << 20;
 
   /** The cipher suites, in the order of their numbers on the wire. */
-  private enum Suite {
+  private enum CipherSuite {
     ARGON_AES,
     ARGON_CHACHA,
     PBKDF2_AES
   }
 
   private final RandomGenerator random;
-  private final long heap;
-  private final Bulkhead argon;
+  private final long maxHeapBytes;
+  private final Bulkhead argon2Limit;
 
-  SealedBodies(RandomGenerator random, long heap, Scheduler scheduler) {
+  SealedBodies(RandomGenerator random, long maxHeapBytes, Scheduler scheduler) {
     this.random = random;
-    this.heap = heap;
-    this.argon = Bulkhead.forPasswordHashes(scheduler);
+    this.maxHeapBytes = maxHeapBytes;
+    this.argon2Limit = Bulkhead.forPasswordHashes(scheduler);
   }
 
   /**
    * Encrypts a body. PBKDF2 avoids the 64 MiB of memory that Argon2 needs, but only MinIO's library
    * for Go can read it.
    */
-  byte[] seal(byte[] plain, String secret, boolean isForGo) {
+  byte[] seal(byte[] plain, String secret, boolean isForGoClient) {
     byte[] head = new byte[HEAD_BYTES];
     random.nextBytes(head);
     head[SALT_BYTES] =
-        (byte) List.of(Suite.values()).indexOf(isForGo ? Suite.PBKDF2_AES : Suite.ARGON_AES);
-    return Bytes.concat(head, convert(Cipher.ENCRYPT_MODE, head, plain, secret));
+        (byte)
+            List.of(CipherSuite.values())
+                .indexOf(isForGoClient ? CipherSuite.PBKDF2_AES : CipherSuite.ARGON_AES);
+    return Bytes.concat(head, encryptOrDecrypt(Cipher.ENCRYPT_MODE, head, plain, secret));
   }
 
   byte[] open(byte[] sealed, String secret) {
     if (sealed.length < HEAD_BYTES + TAG_BYTES
-        || Byte.toUnsignedInt(sealed[SALT_BYTES]) >= Suite.values().length) {
-      throw unreadable();
+        || Byte.toUnsignedInt(sealed[SALT_BYTES]) >= CipherSuite.values().length) {
+      throw undecryptableError();
     }
-    return convert(
+    return encryptOrDecrypt(
         Cipher.DECRYPT_MODE, sealed, Arrays.copyOfRange(sealed, HEAD_BYTES, sealed.length), secret);
   }
 
-  private byte[] convert(int mode, byte[] head, byte[] input, String secret) {
-    Suite suite = Suite.values()[head[SALT_BYTES]];
-    int step = FRAGMENT_BYTES + (mode == Cipher.DECRYPT_MODE ? TAG_BYTES : 0);
+  private byte[] encryptOrDecrypt(int cipherMode, byte[] head, byte[] input, String secret) {
+    CipherSuite suite = CipherSuite.values()[head[SALT_BYTES]];
+    int step = FRAGMENT_BYTES + (cipherMode == Cipher.DECRYPT_MODE ? TAG_BYTES : 0);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
-      byte[] key = key(suite, Arrays.copyOf(head, SALT_BYTES), secret);
+      byte[] key = deriveKey(suite, Arrays.copyOf(head, SALT_BYTES), secret);
       // Each fragment authenticates a flag that marks the last fragment, and the tag of an empty
       // fragment with the number 0.
       byte[] first = cipher(Cipher.ENCRYPT_MODE, suite, key, head, 0).doFinal();
       for (int from = 0; from < input.length; from += step) {
-        Cipher cipher = cipher(mode, suite, key, head, from / step + 1);
+        Cipher cipher = cipher(cipherMode, suite, key, head, from / step + 1);
         cipher.updateAAD(
             Bytes.concat(new byte[] {(byte) (from + step >= input.length ? 0x80 : 0)}, first));
         out.writeBytes(cipher.doFinal(input, from, Math.min(step, input.length - from)));
       }
     } catch (GeneralSecurityException e) {
-      throw unreadable();
+      throw undecryptableError();
     }
     return out.toByteArray();
   }
 
-  private static Cipher cipher(int mode, Suite suite, byte[] key, byte[] head, int number)
+  private static Cipher cipher(
+      int mode, CipherSuite suite, byte[] key, byte[] head, int fragmentNumber)
       throws GeneralSecurityException {
     byte[] nonce =
         ByteBuffer.allocate(NONCE_BYTES + Integer.BYTES)
             .order(ByteOrder.LITTLE_ENDIAN)
             .put(head, SALT_BYTES + 1, NONCE_BYTES)
-            .putInt(number)
+            .putInt(fragmentNumber)
             .array();
-    boolean isChaCha = suite == Suite.ARGON_CHACHA;
+    boolean isChaCha = suite == CipherSuite.ARGON_CHACHA;
     Cipher cipher = Cipher.getInstance(isChaCha ? "ChaCha20-Poly1305" : "AES/GCM/NoPadding");
     cipher.init(
         mode,
@@ -115,16 +118,17 @@ final class SealedBodies {
     return cipher;
   }
 
-  private byte[] key(Suite suite, byte[] salt, String secret) throws GeneralSecurityException {
-    if (suite == Suite.PBKDF2_AES) {
+  private byte[] deriveKey(CipherSuite suite, byte[] salt, String secret)
+      throws GeneralSecurityException {
+    if (suite == CipherSuite.PBKDF2_AES) {
       return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
           .generateSecret(new PBEKeySpec(secret.toCharArray(), salt, PBKDF2_ROUNDS, 8 * KEY_BYTES))
           .getEncoded();
     }
-    if (heap < MIN_HEAP_BYTES) {
+    if (maxHeapBytes < MIN_HEAP_BYTES) {
       throw S3Error.notImplemented("this command of mc admin with a heap of less than 128 MB");
     }
-    try (Bulkhead.Place turn = argon.place()) {
+    try (Bulkhead.Place turn = argon2Limit.place()) {
       turn.take();
       return argon2(salt, secret);
     }
@@ -144,7 +148,7 @@ final class SealedBodies {
     return key;
   }
 
-  private static S3Error unreadable() {
+  private static S3Error undecryptableError() {
     return new S3Error(
         400,
         "XMinioAdminConfigBadJSON",

@@ -29,16 +29,16 @@ import java.util.function.UnaryOperator;
 record ServiceAccounts(AdminUsers users) {
   private static final int MAX_POLICY_BYTES = 4 << 10;
   private static final int MAX_NOTE_LENGTH = 256;
-  private static final List<String> NOTES = List.of("name", "description", "comment");
+  private static final List<String> NOTE_FIELDS = List.of("name", "description", "comment");
 
   void add(AdminCall call) throws IOException {
     // The sender is checked before the body is read, because decrypting the body is costly.
     call.requireAdminOrUser(call.sender().accessKey());
-    Credential parent = owner(call, call.field("targetUser").orElse(""));
+    Credential parent = owner(call, call.sealedBodyField("targetUser").orElse(""));
     ChosenKeys keys =
         AdminUsers.keys(
-            call.field("accessKey").orElseGet(() -> randomText(20)),
-            call.field("secretKey").orElseGet(() -> randomText(40)));
+            call.sealedBodyField("accessKey").orElseGet(() -> randomText(20)),
+            call.sealedBodyField("secretKey").orElseGet(() -> randomText(40)));
     if (call.token(keys.accessKey()).isPresent()) {
       throw new S3Error(
           400,
@@ -46,7 +46,7 @@ record ServiceAccounts(AdminUsers users) {
           "The access key " + keys.accessKey() + " is already taken.");
     }
     Credential made =
-        edited(
+        withRequestedEdits(
             call,
             users.newToken(keys).with(Account.NONE.withParent(parent.id()).withPolicy(null)),
             UnaryOperator.identity());
@@ -94,21 +94,27 @@ record ServiceAccounts(AdminUsers users) {
   }
 
   /**
-   * @param field maps the name of a field to its name in this request, such as policy to newPolicy
+   * @param fieldNameInRequest maps the name of a field to its name in this request, such as policy
+   *     to newPolicy
    */
-  private Credential edited(AdminCall call, Credential token, UnaryOperator<String> field)
+  private Credential withRequestedEdits(
+      AdminCall call, Credential token, UnaryOperator<String> fieldNameInRequest)
       throws IOException {
     Map<String, String> notes = new TreeMap<>(token.account().notes());
-    for (String note : NOTES) {
-      call.field(field.apply(note)).ifPresent(text -> notes.put(note, text));
+    for (String note : NOTE_FIELDS) {
+      call.sealedBodyField(fieldNameInRequest.apply(note)).ifPresent(text -> notes.put(note, text));
     }
     if (notes.values().stream().anyMatch(text -> text.length() > MAX_NOTE_LENGTH)) {
       throw AdminCall.invalid(
           "A name or a description has at most " + MAX_NOTE_LENGTH + " characters.");
     }
     Account account =
-        call.field(field.apply("policy"))
-            .map(text -> token.account().withPolicy(AdminPolicies.checked(text, MAX_POLICY_BYTES)))
+        call.sealedBodyField(fieldNameInRequest.apply("policy"))
+            .map(
+                text ->
+                    token
+                        .account()
+                        .withPolicy(AdminPolicies.requireValidDocument(text, MAX_POLICY_BYTES)))
             .orElse(token.account());
     if (account.policy() != null
         && (!token.followsPolicies()
@@ -118,13 +124,14 @@ record ServiceAccounts(AdminUsers users) {
           "This token has rights of its own, so a policy would only add to them.");
     }
     Credential edited = token.with(account.withNotes(notes));
-    Optional<Instant> end = call.field(field.apply("expiration")).map(this::parseEnd);
+    Optional<Instant> end =
+        call.sealedBodyField(fieldNameInRequest.apply("expiration")).map(this::parseExpiry);
     return end.isEmpty()
         ? edited
         : edited.expiringAt(end.filter(Instant.EPOCH::isBefore).orElse(null));
   }
 
-  private Instant parseEnd(String text) {
+  private Instant parseExpiry(String text) {
     try {
       Instant end = OffsetDateTime.parse(text).toInstant();
       if (!end.isAfter(Instant.EPOCH) || end.isAfter(users.clock().instant())) {
@@ -162,18 +169,18 @@ record ServiceAccounts(AdminUsers users) {
 
   void update(AdminCall call) throws IOException {
     Credential edited =
-        edited(
+        withRequestedEdits(
             call,
             requireChangeableKey(call),
             name -> "new" + CaseFormat.LOWER_CAMEL.to(CaseFormat.UPPER_CAMEL, name));
     Credential withSecret =
-        call.field("newSecretKey")
+        call.sealedBodyField("newSecretKey")
             .map(secret -> edited.withPassword(secret, users.random()))
             .orElse(edited);
     call.applyToKey(
         edited,
         AccountChange.of(
-            call.field("newStatus")
+            call.sealedBodyField("newStatus")
                 .map(status -> AdminUsers.withStatus(call, withSecret, status))
                 .orElse(withSecret)));
     call.answerWithStatus(204);
@@ -230,7 +237,7 @@ record ServiceAccounts(AdminUsers users) {
   private static Map<String, Object> describe(Credential token, String parent) {
     Account account = token.account();
     return ImmutableMap.<String, Object>builder()
-        .putAll(Maps.filterKeys(account.notes(), NOTES::contains))
+        .putAll(Maps.filterKeys(account.notes(), NOTE_FIELDS::contains))
         .put("accessKey", token.accessKey())
         .put("parentUser", parent)
         .put("accountStatus", account.is(Account.Flag.DISABLED) ? "off" : "on")

@@ -27,10 +27,12 @@ record Claims(Map<String, Object> all, Instant issuedAt) {
         .orElseGet(this::subject);
   }
 
-  /** The values of {@link PolicyVariables#CLAIMS}, as far as the provider has sent them. */
-  Map<String, String> variables() {
+  /**
+   * The values of {@link PolicyVariables#OPENID_CLAIM_NAMES}, as far as the provider has sent them.
+   */
+  Map<String, String> policyVariables() {
     Map<String, String> found = new TreeMap<>();
-    for (String variable : PolicyVariables.CLAIMS) {
+    for (String variable : PolicyVariables.OPENID_CLAIM_NAMES) {
       if (all.get(variable.substring("jwt:".length())) instanceof String text
           && !text.isEmpty()
           && text.length() <= MAX_LENGTH) {
@@ -44,7 +46,7 @@ record Claims(Map<String, Object> all, Instant issuedAt) {
    * The groups or policies in the claim. Commas separate policies, as in MinIO. They never separate
    * groups, because a user might name a group "mine,admins".
    */
-  List<String> values(OpenIdSettings settings) {
+  List<String> groupClaimValues(OpenIdSettings settings) {
     Object claim = all.get(settings.claim());
     return (claim instanceof List<?> list ? list.stream() : Stream.ofNullable(claim))
         .filter(it -> it instanceof String || it instanceof Number)

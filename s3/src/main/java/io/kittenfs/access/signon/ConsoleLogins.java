@@ -42,7 +42,7 @@ record ConsoleLogins(
   private static final Duration PASSWORD_PROOF_LIFETIME = Duration.ofMinutes(1);
 
   /** The name and password that a user has typed. */
-  record Typed(String name, String password) {}
+  record TypedCredentials(String name, String password) {}
 
   /**
    * A login through the provider. The request that begins it has only {@code back}.
@@ -50,7 +50,7 @@ record ConsoleLogins(
    * @param back the address of the console
    * @param answer the query with which the provider has sent the browser back
    */
-  record Login(String back, String verifier, String answer) {}
+  record ProviderLogin(String back, String verifier, String answer) {}
 
   void addTo(Routes routes) {
     routes
@@ -58,10 +58,10 @@ record ConsoleLogins(
         .post(
             PATH + "session",
             exchange ->
-                answer(
+                answerWithSession(
                     exchange,
                     control.tokenOf(exchange).map(Session.Owner::of).orElse(Session.Owner.SECRET),
-                    Session.MAX_LENGTH));
+                    Session.MAX_DURATION));
     routes
         .openTo(Access.EVERYBODY)
         .get(
@@ -91,9 +91,10 @@ record ConsoleLogins(
    * sends it as ordinary credentials.
    */
   private void checkPassword(Exchange exchange) throws IOException {
-    Typed typed = JsonBodies.read(exchange, Typed.class, MAX_BODY_BYTES, ONLY_CONSOLE_MESSAGE);
+    TypedCredentials typed =
+        JsonBodies.read(exchange, TypedCredentials.class, MAX_BODY_BYTES, ONLY_CONSOLE_MESSAGE);
     Optional<Credential> user =
-        control.isOpen()
+        control.allowsAllRequests()
             ? Optional.empty()
             : control
                 .signer(Strings.nullToEmpty(typed.name()))
@@ -101,12 +102,12 @@ record ConsoleLogins(
     if (user.isPresent()) {
       try (Bulkhead.Place place = hashes.place()) {
         user =
-            control.verify(
+            control.verifyLimitingGuesses(
                 exchange, user.get(), passwordCheck(user.get(), typed.password(), place));
       }
     }
     if (user.isPresent()) {
-      answer(
+      answerWithSession(
           exchange,
           new Session.Owner(Session.Kind.PASSWORD, user.get().id()),
           PASSWORD_PROOF_LIFETIME);
@@ -127,21 +128,24 @@ record ConsoleLogins(
     };
   }
 
-  private void logIn(Exchange exchange, IdentityProvider known) throws IOException {
-    Login login = JsonBodies.read(exchange, Login.class, MAX_BODY_BYTES, ONLY_CONSOLE_MESSAGE);
+  private void logIn(Exchange exchange, IdentityProvider identityProvider) throws IOException {
+    ProviderLogin login =
+        JsonBodies.read(exchange, ProviderLogin.class, MAX_BODY_BYTES, ONLY_CONSOLE_MESSAGE);
     URI back = requireConsoleAddress(exchange, Strings.nullToEmpty(login.back()));
     if (login.verifier() == null) {
       String verifier = Credential.newTokenText(random);
       Json.write(
           exchange,
           200,
-          Map.of("url", known.begin(back, verifier).toString(), "verifier", verifier));
+          Map.of(
+              "url", identityProvider.beginLogin(back, verifier).toString(), "verifier", verifier));
     } else if (login.verifier().matches("[\\w-]{43,128}")) {
-      answer(
+      answerWithSession(
           exchange,
           signOns.signOn(
-              known.finish(back, login.verifier(), new Query(login.answer())), known.settings()),
-          Session.MAX_LENGTH);
+              identityProvider.finishLogin(back, login.verifier(), new Query(login.answer())),
+              identityProvider.settings()),
+          Session.MAX_DURATION);
     } else {
       throw KittenException.invalid("This is not the verifier of a login.");
     }
@@ -151,13 +155,14 @@ record ConsoleLogins(
    * Parses the address to which a login returns, and requires it to be the console at the request's
    * Origin. The server has already refused the Origin of any other site.
    */
-  private static URI requireConsoleAddress(Exchange exchange, String back) {
+  private static URI requireConsoleAddress(Exchange exchange, String returnUrl) {
     if (exchange
         .header("Origin")
-        .filter(origin -> back.matches(Pattern.quote(origin) + "(/[\\w~-][\\w.~-]*){0,16}/ui/"))
+        .filter(
+            origin -> returnUrl.matches(Pattern.quote(origin) + "(/[\\w~-][\\w.~-]*){0,16}/ui/"))
         .isPresent()) {
       try {
-        return new URI(back);
+        return new URI(returnUrl);
       } catch (URISyntaxException e) {
         // A malformed address is refused below.
       }
@@ -166,8 +171,10 @@ record ConsoleLogins(
         ErrorCode.FORBIDDEN, "A login returns only to the console that began it.");
   }
 
-  private void answer(Exchange exchange, Session.Owner owner, Duration length) throws IOException {
-    Session.Keys keys = control.beginSession(exchange, owner, null, length, random).session();
+  private void answerWithSession(Exchange exchange, Session.Owner owner, Duration sessionLength)
+      throws IOException {
+    Session.Keys keys =
+        control.beginSession(exchange, owner, null, sessionLength, random).session();
     Json.write(exchange, 201, Map.of("token", keys.token() + ":" + keys.secretKey()));
   }
 }

@@ -1,6 +1,6 @@
 package io.kittenfs.access.signon;
 
-import static io.kittenfs.access.http.OpenIdSettings.DISCOVERY;
+import static io.kittenfs.access.http.OpenIdSettings.DISCOVERY_PATH;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
@@ -80,7 +80,7 @@ final class IdentityProvider {
    * A token that is signed with an unknown key makes this node fetch the provider's keys again, at
    * most twice in this time.
    */
-  private static final int KEYS_INTERVAL_MILLIS = 1_000;
+  private static final int KEY_FETCH_INTERVAL_MILLIS = 1_000;
 
   private static final ImmutableSet<JWSAlgorithm> ALGORITHMS =
       Sets.union(JWSAlgorithm.Family.RSA, JWSAlgorithm.Family.EC).immutableCopy();
@@ -92,9 +92,9 @@ final class IdentityProvider {
   private final OpenIdSettings settings;
   private final InstantSource clock;
   private final ClientID client;
-  private volatile Optional<Discovered> discovered = Optional.empty();
+  private volatile Optional<DiscoveryResult> discovered = Optional.empty();
 
-  private record Discovered(
+  private record DiscoveryResult(
       OIDCProviderMetadata metadata, DefaultJWTProcessor<SecurityContext> tokens) {}
 
   IdentityProvider(OpenIdSettings settings, InstantSource clock) {
@@ -107,9 +107,9 @@ final class IdentityProvider {
     return settings;
   }
 
-  private Discovered discover() {
+  private DiscoveryResult discover() {
     if (discovered.isEmpty()) {
-      String issuer = withoutSlash(settings.issuer());
+      String issuer = withoutTrailingSlash(settings.issuer());
       DefaultResourceRetriever documents =
           new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES);
       try {
@@ -117,11 +117,12 @@ final class IdentityProvider {
             OIDCProviderMetadata.parse(
                 documents
                     .retrieveResource(
-                        URI.create(issuer.endsWith(DISCOVERY) ? issuer : issuer + DISCOVERY)
+                        URI.create(
+                                issuer.endsWith(DISCOVERY_PATH) ? issuer : issuer + DISCOVERY_PATH)
                             .toURL())
                     .getContent());
-        if (!issuer.endsWith(DISCOVERY)
-            && !withoutSlash(metadata.getIssuer().getValue()).equals(issuer)) {
+        if (!issuer.endsWith(DISCOVERY_PATH)
+            && !withoutTrailingSlash(metadata.getIssuer().getValue()).equals(issuer)) {
           throw refused(
               "The provider calls itself " + metadata.getIssuer() + ". Correct --oidc-issuer.",
               null);
@@ -129,7 +130,7 @@ final class IdentityProvider {
         if (metadata.getJWKSetURI() == null) {
           throw new IOException("its discovery document has no jwks_uri");
         }
-        discovered = Optional.of(new Discovered(metadata, processor(metadata, documents)));
+        discovered = Optional.of(new DiscoveryResult(metadata, processor(metadata, documents)));
       } catch (IOException | ParseException | IllegalArgumentException e) {
         throw unavailable(e);
       }
@@ -149,7 +150,7 @@ final class IdentityProvider {
             ALGORITHMS,
             JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), documents)
                 .refreshAheadCache(false)
-                .rateLimited(KEYS_INTERVAL_MILLIS)
+                .rateLimited(KEY_FETCH_INTERVAL_MILLIS)
                 .build()));
     tokens.setJWSTypeVerifier(
         new DefaultJOSEObjectTypeVerifier<>(
@@ -189,7 +190,7 @@ final class IdentityProvider {
     return metadata;
   }
 
-  private static String withoutSlash(String url) {
+  private static String withoutTrailingSlash(String url) {
     return CharMatcher.is('/').trimTrailingFrom(url);
   }
 
@@ -198,7 +199,7 @@ final class IdentityProvider {
   }
 
   /** Where the browser goes to log in. */
-  URI begin(URI back, String verifier) {
+  URI beginLogin(URI returnUrl, String verifier) {
     OIDCProviderMetadata metadata = metadataForBrowserLogin();
     Scope scope = new Scope("openid");
     (settings.scopes().isEmpty()
@@ -206,7 +207,7 @@ final class IdentityProvider {
                 .filter(name -> metadata.getScopes() != null && metadata.getScopes().contains(name))
             : settings.scopes().stream())
         .forEach(scope::add);
-    return new AuthenticationRequest.Builder(ResponseType.CODE, scope, client, back)
+    return new AuthenticationRequest.Builder(ResponseType.CODE, scope, client, returnUrl)
         .endpointURI(metadata.getAuthorizationEndpointURI())
         .state(new State(deriveFromVerifier("state", verifier)))
         .nonce(new Nonce(deriveFromVerifier("nonce", verifier)))
@@ -216,10 +217,10 @@ final class IdentityProvider {
   }
 
   /** Redeems the code in the query with which the browser has come back. */
-  Claims finish(URI back, String verifier, Query answer) {
+  Claims finishLogin(URI returnUrl, String verifier, Query callbackQuery) {
     OIDCProviderMetadata metadata = metadataForBrowserLogin();
-    if (!answer.get("state").equals(Optional.of(deriveFromVerifier("state", verifier)))
-        || answer
+    if (!callbackQuery.get("state").equals(Optional.of(deriveFromVerifier("state", verifier)))
+        || callbackQuery
             .get("iss")
             .filter(issuer -> !issuer.equals(metadata.getIssuer().getValue()))
             .isPresent()) {
@@ -228,17 +229,17 @@ final class IdentityProvider {
     AuthorizationCodeGrant grant =
         new AuthorizationCodeGrant(
             new AuthorizationCode(
-                answer
+                callbackQuery
                     .get("code")
                     .filter(code -> !code.isBlank())
                     .orElseThrow(
                         () ->
                             refused(
                                 "The provider has refused the login: "
-                                    + answer.get("error").orElse("no code")
+                                    + callbackQuery.get("error").orElse("no code")
                                     + ".",
                                 null))),
-            back,
+            returnUrl,
             new CodeVerifier(verifier));
     URI endpoint = metadata.getTokenEndpointURI();
     try {
@@ -331,10 +332,10 @@ final class IdentityProvider {
     return new Claims(claims, identity.getIssueTime().toInstant());
   }
 
-  private JWTClaimsSet validate(String text) {
+  private JWTClaimsSet validate(String jwt) {
     DefaultJWTProcessor<SecurityContext> tokens = discover().tokens();
     try {
-      JWT token = JWTParser.parse(text);
+      JWT token = JWTParser.parse(jwt);
       if (!(token instanceof SignedJWT signed)
           || !ALGORITHMS.contains(signed.getHeader().getAlgorithm())) {
         throw new BadJOSEException(
@@ -386,8 +387,8 @@ final class IdentityProvider {
     return request.send();
   }
 
-  private static KittenException refused(String why, Exception cause) {
-    return new KittenException(ErrorCode.FORBIDDEN, why, cause);
+  private static KittenException refused(String message, Exception cause) {
+    return new KittenException(ErrorCode.FORBIDDEN, message, cause);
   }
 
   private static KittenException unavailable(Exception cause) {

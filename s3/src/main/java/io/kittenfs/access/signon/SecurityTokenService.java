@@ -58,7 +58,7 @@ public final class SecurityTokenService {
   private final SignOns signOns;
   private final Scheduler scheduler;
   private final RandomGenerator random;
-  private final Bulkhead unknownSenders = Bulkhead.forUnknownSenders();
+  private final Bulkhead unauthenticatedRequestLimit = Bulkhead.forUnknownSenders();
 
   /** The source of randomness must be unpredictable. */
   public SecurityTokenService(
@@ -83,12 +83,17 @@ public final class SecurityTokenService {
    */
   public void addLoginsTo(Routes routes) {
     new ConsoleLogins(
-            control, provider, signOns, unknownSenders, Bulkhead.forLogins(scheduler), random)
+            control,
+            provider,
+            signOns,
+            unauthenticatedRequestLimit,
+            Bulkhead.forLogins(scheduler),
+            random)
         .addTo(routes);
     provider
         .map(IdentityProvider::settings)
         .filter(it -> it.groups().isEmpty())
-        .ifPresent(SecurityTokenService::warnOfGroups);
+        .ifPresent(SecurityTokenService::warnAboutGroupSettings);
   }
 
   /**
@@ -96,7 +101,7 @@ public final class SecurityTokenService {
    * no rights or are read as names of policies. Operators may expect the latter, which was the
    * default up to version 1.2.0.
    */
-  private static void warnOfGroups(OpenIdSettings settings) {
+  private static void warnAboutGroupSettings(OpenIdSettings settings) {
     if (settings.chosenClaim().isEmpty() || settings.claim().equals("groups")) {
       LoggerFactory.getLogger(SecurityTokenService.class)
           .warn(
@@ -107,7 +112,7 @@ public final class SecurityTokenService {
     }
   }
 
-  public static boolean isCall(S3Request request, Target target) {
+  public static boolean isStsCall(S3Request request, Target target) {
     return request.method().equals("POST")
         && target.bucket().isEmpty()
         && (request.parameters().has("Action")
@@ -120,9 +125,9 @@ public final class SecurityTokenService {
   /** Answers a call of STS. Errors are sent in the format of STS, too. */
   public void answer(S3Request request) throws IOException {
     try {
-      unknownSenders.run(() -> assumeRole(request));
+      unauthenticatedRequestLimit.run(() -> assumeRole(request));
     } catch (S3Error | KittenException e) {
-      S3Error refusal = S3Error.ofEither(e);
+      S3Error refusal = S3Error.ofS3OrKittenException(e);
       Xml.of("ErrorResponse", NAMESPACE)
           .begin("Error")
           .add("Type", refusal.status() < 500 ? "Sender" : "Receiver")
@@ -154,7 +159,7 @@ public final class SecurityTokenService {
             throw invalid("KittenFS does not support " + name + ".");
           }
         });
-    if (control.isOpen()) {
+    if (control.allowsAllRequests()) {
       throw S3Error.notImplemented(
           "STS in a store without tokens. Start it with --minio or --plain-http");
     }
@@ -163,12 +168,12 @@ public final class SecurityTokenService {
     // an empty policy.
     String policy =
         fields.containsKey("Policy") && !(isSignOn && fields.get("Policy").isEmpty())
-            ? policy(fields.get("Policy"))
+            ? compactPolicy(fields.get("Policy"))
             : null;
     Duration length =
         sessionDuration(
             fields.getOrDefault("DurationSeconds", "" + DEFAULT_SECONDS),
-            isSignOn ? Session.MAX_LENGTH_FOR_PERSON : Session.MAX_LENGTH);
+            isSignOn ? Session.MAX_DURATION_FOR_PERSON : Session.MAX_DURATION);
     Optional<Claims> person = isSignOn ? Optional.of(identify(fields)) : Optional.empty();
     Session.Owner owner =
         person
@@ -215,7 +220,7 @@ public final class SecurityTokenService {
     }
   }
 
-  private static String policy(String document) {
+  private static String compactPolicy(String document) {
     try {
       String compact = PolicyStatement.read(document.getBytes(StandardCharsets.UTF_8)).toString();
       if (compact.getBytes(StandardCharsets.UTF_8).length > MAX_POLICY_BYTES) {

@@ -48,8 +48,8 @@ record SignOns(
    */
   Session.Owner signOn(Claims claims, OpenIdSettings settings) {
     String name = Person.tokenName(claims.name());
-    List<String> values = claims.values(settings);
-    Set<String> known = UserPolicy.all(control.rules()).keySet();
+    List<String> values = claims.groupClaimValues(settings);
+    Set<String> known = UserPolicy.documentsByName(control.rules()).keySet();
     List<String> groups =
         values.stream()
             .filter(
@@ -62,7 +62,7 @@ record SignOns(
     Optional<String> refusal =
         groups.isEmpty()
             ? Optional.of(noPolicyMessage(name, values, settings))
-            : conflict(name, settings.policiesOf(groups), known);
+            : policyConflict(name, settings.policiesOf(groups), known);
     Person person =
         new Person(
             settings.id(),
@@ -84,12 +84,13 @@ record SignOns(
    * The message for a person without a policy. It does not name the groups that give rights, since
    * a user might be able to create one of them.
    */
-  private static String noPolicyMessage(String name, List<String> values, OpenIdSettings settings) {
+  private static String noPolicyMessage(
+      String name, List<String> claimValues, OpenIdSettings settings) {
     return "%s has no policy here: the claim \"%s\" has %s. %s"
         .formatted(
             name,
             settings.claim(),
-            values.isEmpty() ? "nothing" : String.join(", ", values),
+            claimValues.isEmpty() ? "nothing" : String.join(", ", claimValues),
             settings.groups().isEmpty()
                 ? "An admin can give a group of the provider a policy, as in KITTEN_OIDC_GROUPS='staff=readwrite', or put the name of a policy into that claim."
                 : "An admin can add this person to a group that KITTEN_OIDC_GROUPS names, or add a group there.");
@@ -99,17 +100,18 @@ record SignOns(
    * The reason why these policies cannot be applied together, if any. A missing policy is an error
    * and is not skipped, because it may have a Deny.
    */
-  private Optional<String> conflict(String name, Set<String> policies, Set<String> known) {
-    Set<String> missing = Sets.difference(policies, known);
+  private Optional<String> policyConflict(
+      String personName, Set<String> policies, Set<String> existingPolicies) {
+    Set<String> missing = Sets.difference(policies, existingPolicies);
     if (!missing.isEmpty()) {
       return Optional.of(
           "KITTEN_OIDC_GROUPS gives %s the policy %s, which does not exist. An admin can create it with mc admin policy create."
-              .formatted(name, String.join(", ", missing)));
+              .formatted(personName, String.join(", ", missing)));
     }
     try {
       Grants unused =
           UserPolicy.grantsOf(
-              Credential.withoutRights(name, clock.instant(), random)
+              Credential.withoutRights(personName, clock.instant(), random)
                   .with(Account.NONE.withPolicies(policies)),
               control.rules(),
               PolicyVariables.NONE);
@@ -118,7 +120,7 @@ record SignOns(
       return Optional.of(
           "%s cannot have the policies %s together. %s"
               .formatted(
-                  name,
+                  personName,
                   String.join(", ", policies),
                   e.getMessage().replace(" Nothing was changed.", "")));
     }
@@ -146,8 +148,9 @@ record SignOns(
       if (hasSameRights
           && (isOutdated
               || (before.name().equals(name)
-                  && Maps.filterKeys(before.account().notes(), PolicyVariables.CLAIMS::contains)
-                      .equals(claims.variables())
+                  && Maps.filterKeys(
+                          before.account().notes(), PolicyVariables.OPENID_CLAIM_NAMES::contains)
+                      .equals(claims.policyVariables())
                   && earlier.orElseThrow().groups().equals(person.groups())))) {
         return stored;
       }
@@ -159,13 +162,13 @@ record SignOns(
       }
       // A change of policies ends the earlier sessions, so that no session gets more rights than
       // its own login gave it.
-      send(
-          (hasSameRights ? before : before.renewed(random))
+      sendToMaster(
+          (hasSameRights ? before : before.withNewTokenText(random))
               .named(name)
               .with(
                   before
                       .account()
-                      .withNotes(claims.variables())
+                      .withNotes(claims.policyVariables())
                       .withPerson(person)
                       .withPolicies(policies)));
     }
@@ -173,7 +176,7 @@ record SignOns(
         ErrorCode.UNAVAILABLE, "This machine has not learned of the login yet. Try again.");
   }
 
-  private void send(Credential token) {
+  private void sendToMaster(Credential token) {
     try {
       changes.signOn(AccountChange.of(token).withByUser(true));
     } catch (KittenException e) {
@@ -187,7 +190,7 @@ record SignOns(
     }
   }
 
-  private static KittenException refused(String why) {
-    return new KittenException(ErrorCode.FORBIDDEN, why);
+  private static KittenException refused(String message) {
+    return new KittenException(ErrorCode.FORBIDDEN, message);
   }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * by one thread.
  */
 public final class CheckedBody extends ReplayableBody {
-  private static final String DECODED_LENGTH = "X-Amz-Decoded-Content-Length";
+  private static final String DECODED_LENGTH_HEADER = "X-Amz-Decoded-Content-Length";
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
@@ -58,33 +58,34 @@ public final class CheckedBody extends ReplayableBody {
    *
    * @throws S3Error when it is too long, or damaged
    */
-  public static byte[] document(S3Request request) throws IOException {
-    return document(request, Checks.ofValue(request), XmlBody.MAX_TREE_BYTES);
+  public static byte[] readDocument(S3Request request) throws IOException {
+    return readDocument(request, Checks.ofValue(request), XmlBody.MAX_TREE_BYTES);
   }
 
   /**
    * Reads and checks a body that lists objects or parts, which may be longer than the document of a
    * setting.
    */
-  public static byte[] list(S3Request request, Checks checks) throws IOException {
-    return document(request, checks, MAX_DOCUMENT_BYTES);
+  public static byte[] readListDocument(S3Request request, Checks checks) throws IOException {
+    return readDocument(request, checks, MAX_DOCUMENT_BYTES);
   }
 
-  private static byte[] document(S3Request request, Checks checks, int limit) throws IOException {
+  private static byte[] readDocument(S3Request request, Checks checks, int maxBytes)
+      throws IOException {
     CheckedBody body = new CheckedBody(request, checks);
     return Documents.reserveForParsing(
         request,
-        Documents.read(request, body::open, body.length, limit)
+        Documents.read(request, body::open, body.length, maxBytes)
             .orElseThrow(
                 () ->
                     new S3Error(
                         400,
                         "MalformedXML",
-                        "The body must be a document of at most " + limit + " bytes.")));
+                        "The body must be a document of at most " + maxBytes + " bytes.")));
   }
 
   /** Whether a request has a body. */
-  public static boolean isSent(S3Request request) {
+  public static boolean hasBody(S3Request request) {
     return request.contentLength() > 0 || request.header("Transfer-Encoding").isPresent();
   }
 
@@ -97,7 +98,7 @@ public final class CheckedBody extends ReplayableBody {
   }
 
   private static long length(S3Request request) {
-    Long decoded = Longs.tryParse(request.header(DECODED_LENGTH).orElse(""));
+    Long decoded = Longs.tryParse(request.header(DECODED_LENGTH_HEADER).orElse(""));
     long length = decoded == null ? request.contentLength() : decoded;
     if (length < 0 && request.header("Transfer-Encoding").isEmpty()) {
       throw new S3Error(411, "MissingContentLength", "Send the Content-Length of the value.");
@@ -110,8 +111,11 @@ public final class CheckedBody extends ReplayableBody {
    * HTTP.
    */
   private static boolean isChunked(S3Request request) {
-    return request.header(Checks.SHA256).filter(it -> it.startsWith(Checks.STREAMING)).isPresent()
-        || request.header(DECODED_LENGTH).isPresent();
+    return request
+            .header(Checks.SHA256_HEADER)
+            .filter(it -> it.startsWith(Checks.STREAMING_PAYLOAD_PREFIX))
+            .isPresent()
+        || request.header(DECODED_LENGTH_HEADER).isPresent();
   }
 
   @Override
@@ -121,10 +125,10 @@ public final class CheckedBody extends ReplayableBody {
 
   /**
    * The verified checksums of the {@code x-amz-checksum-…} fields, by algorithm. Call this after
-   * the body was read; see {@link Checks#verified}.
+   * the body was read; see {@link Checks#verifiedChecksums}.
    */
   public Map<String, HashCode> checksums() {
-    return checks.verified();
+    return checks.verifiedChecksums();
   }
 
   /**
@@ -139,7 +143,7 @@ public final class CheckedBody extends ReplayableBody {
    * The checksum that the body must have for this algorithm, if the request has sent it so far; see
    * {@link Checks#expected}.
    */
-  public Optional<HashCode> expected(String algorithm) {
+  public Optional<HashCode> expectedChecksum(String algorithm) {
     return checks.expected(algorithm);
   }
 
@@ -167,8 +171,9 @@ public final class CheckedBody extends ReplayableBody {
   private InputStream open() throws IOException {
     InputStream body = request.body();
     isConsumed = true;
-    boolean isSigned = request.header(Checks.SHA256).filter(it -> it.contains("HMAC")).isPresent();
-    return new Checking(
+    boolean isSigned =
+        request.header(Checks.SHA256_HEADER).filter(it -> it.contains("HMAC")).isPresent();
+    return new VerifyingStream(
         isChunked(request) ? new ChunkedBody(body, request.signer(), isSigned, checks) : body);
   }
 
@@ -196,12 +201,12 @@ public final class CheckedBody extends ReplayableBody {
   }
 
   /** Checks the length and the checksums of what is read. */
-  private final class Checking extends BulkInput {
+  private final class VerifyingStream extends BulkInput {
     private final InputStream value;
-    private long total;
+    private long bytesRead;
     private boolean isVerified;
 
-    Checking(InputStream value) {
+    VerifyingStream(InputStream value) {
       this.value = value;
     }
 
@@ -211,9 +216,9 @@ public final class CheckedBody extends ReplayableBody {
         return most == 0 ? 0 : -1;
       }
       int read = value.read(bytes, offset, most);
-      total += Math.max(0, read);
-      if (length >= 0 && (read < 0 ? total != length : total > length)) {
-        throw incomplete();
+      bytesRead += Math.max(0, read);
+      if (length >= 0 && (read < 0 ? bytesRead != length : bytesRead > length)) {
+        throw incompleteBodyError();
       }
       if (read < 0) {
         checks.verify(request);
@@ -225,7 +230,7 @@ public final class CheckedBody extends ReplayableBody {
     }
   }
 
-  private S3Error incomplete() {
+  private S3Error incompleteBodyError() {
     return new S3Error(
         400, "IncompleteBody", "The value does not have " + length + " bytes. Nothing was stored.");
   }

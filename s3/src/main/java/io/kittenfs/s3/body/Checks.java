@@ -24,11 +24,11 @@ import java.util.TreeSet;
  */
 public final class Checks {
   /** Header field with the SHA-256 of the body in hex, or a word for how the body is signed. */
-  public static final String SHA256 = "X-Amz-Content-Sha256";
+  public static final String SHA256_HEADER = "X-Amz-Content-Sha256";
 
-  public static final String UNSIGNED = "UNSIGNED-PAYLOAD";
-  static final String STREAMING = "STREAMING-";
-  private static final String PREFIX = "x-amz-checksum-";
+  public static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
+  static final String STREAMING_PAYLOAD_PREFIX = "STREAMING-";
+  private static final String CHECKSUM_HEADER_PREFIX = "x-amz-checksum-";
 
   /**
    * The endings of {@code x-amz-checksum-…} headers that contain a setting instead of a checksum.
@@ -36,7 +36,7 @@ public final class Checks {
   private static final Set<String> NON_CHECKSUM_SUFFIXES = Set.of("type", "algorithm", "mode");
 
   /** The running checksums of the body, by algorithm. */
-  private final Map<String, Checksum> sums = new HashMap<>();
+  private final Map<String, Checksum> runningChecksums = new HashMap<>();
 
   /** The expected checksums, by algorithm. Those in trailers are added after the body is read. */
   private final Map<String, byte[]> expected = new HashMap<>();
@@ -57,7 +57,7 @@ public final class Checks {
    */
   public static Checks ofValue(S3Request request) {
     Checks checks = ofBody(request);
-    checks.addOfValue(request);
+    checks.addValueChecksums(request);
     return checks;
   }
 
@@ -70,21 +70,21 @@ public final class Checks {
     RequestFields fields = request.fields();
     String sha256 =
         fields
-            .header(SHA256)
-            .filter(it -> !it.equals(UNSIGNED))
-            .or(() -> request.header(SHA256))
-            .orElse(UNSIGNED);
+            .header(SHA256_HEADER)
+            .filter(it -> !it.equals(UNSIGNED_PAYLOAD))
+            .or(() -> request.header(SHA256_HEADER))
+            .orElse(UNSIGNED_PAYLOAD);
     if (sha256.matches("[0-9a-f]{64}")) {
       checks.expect("sha256", BaseEncoding.base16().lowerCase().decode(sha256));
-    } else if (!sha256.equals(UNSIGNED) && !sha256.startsWith(STREAMING)) {
-      throw S3Error.invalid(SHA256 + " is no SHA-256 in lower-case hex.");
+    } else if (!sha256.equals(UNSIGNED_PAYLOAD) && !sha256.startsWith(STREAMING_PAYLOAD_PREFIX)) {
+      throw S3Error.invalid(SHA256_HEADER + " is no SHA-256 in lower-case hex.");
     }
     fields.header("Content-MD5").ifPresent(checks::expectMd5);
     return checks;
   }
 
   private void expectMd5(String text) {
-    byte[] md5 = base64(text);
+    byte[] md5 = decodeBase64(text);
     if (md5.length != 16) {
       throw new S3Error(400, "InvalidDigest", "The Content-MD5 does not have 16 bytes.");
     }
@@ -95,7 +95,7 @@ public final class Checks {
    * Adds the checksums in headers and announced trailers. Those in the URL are ignored, because the
    * SDKs of AWS put the checksum of an empty body there.
    */
-  private void addOfValue(S3Request request) {
+  private void addValueChecksums(S3Request request) {
     for (String name : request.headerNames()) {
       request.header(name).filter(value -> !value.isBlank()).ifPresent(value -> add(name, value));
     }
@@ -105,7 +105,7 @@ public final class Checks {
   }
 
   private void expect(String algorithm, byte[] value) {
-    sums.computeIfAbsent(algorithm, Checksum::of);
+    runningChecksums.computeIfAbsent(algorithm, Checksum::of);
     byte[] other = expected.put(algorithm, value);
     if (other != null && !Arrays.equals(other, value)) {
       throw new S3Error(400, "BadDigest", "The request has two different " + algorithm + ".");
@@ -116,7 +116,7 @@ public final class Checks {
     algorithm(field)
         .ifPresent(
             algorithm -> {
-              sums.computeIfAbsent(algorithm, Checksum::of);
+              runningChecksums.computeIfAbsent(algorithm, Checksum::of);
               namedAlgorithms.add(algorithm);
             });
   }
@@ -126,21 +126,21 @@ public final class Checks {
     algorithm(field)
         .ifPresent(
             algorithm -> {
-              expect(algorithm, base64(value));
+              expect(algorithm, decodeBase64(value));
               namedAlgorithms.add(algorithm);
-              headersToEcho.put(PREFIX + algorithm, value.strip());
+              headersToEcho.put(CHECKSUM_HEADER_PREFIX + algorithm, value.strip());
             });
   }
 
   /** The algorithm of the checksum in a field with this name; empty if it holds none. */
   public static Optional<String> algorithm(String field) {
     return Optional.of(field.toLowerCase(Locale.ROOT))
-        .filter(name -> name.startsWith(PREFIX))
-        .map(name -> name.substring(PREFIX.length()))
+        .filter(name -> name.startsWith(CHECKSUM_HEADER_PREFIX))
+        .map(name -> name.substring(CHECKSUM_HEADER_PREFIX.length()))
         .filter(rest -> !NON_CHECKSUM_SUFFIXES.contains(rest));
   }
 
-  private static byte[] base64(String text) {
+  private static byte[] decodeBase64(String text) {
     try {
       return BaseEncoding.base64().decode(text.strip());
     } catch (IllegalArgumentException e) {
@@ -149,7 +149,7 @@ public final class Checks {
   }
 
   void update(byte[] bytes, int offset, int length) {
-    sums.values().forEach(sum -> sum.sink().update(bytes, offset, length));
+    runningChecksums.values().forEach(sum -> sum.sink().update(bytes, offset, length));
   }
 
   /**
@@ -158,7 +158,7 @@ public final class Checks {
    * @throws S3Error when a checksum is missing or differs
    */
   void verify(S3Request request) {
-    sums.forEach(
+    runningChecksums.forEach(
         (algorithm, sum) -> {
           if (!Arrays.equals(sum.result().get(), expected.get(algorithm))) {
             throw new S3Error(
@@ -186,9 +186,10 @@ public final class Checks {
    * The checksums of the fields {@code x-amz-checksum-…}, by algorithm. Call this after they are
    * verified.
    */
-  Map<String, HashCode> verified() {
+  Map<String, HashCode> verifiedChecksums() {
     return Maps.transformValues(
-        Maps.filterKeys(expected, algorithm -> headersToEcho.containsKey(PREFIX + algorithm)),
+        Maps.filterKeys(
+            expected, algorithm -> headersToEcho.containsKey(CHECKSUM_HEADER_PREFIX + algorithm)),
         HashCode::fromBytes);
   }
 }

@@ -27,7 +27,7 @@ final class ChunkedBody extends BulkInput {
   private Hasher hasher = Hashing.sha256().newHasher();
   private long bytesLeftInChunk;
   private boolean hasBegun;
-  private boolean isOver;
+  private boolean hasEnded;
 
   /**
    * @param isSigned whether each chunk has a signature
@@ -43,15 +43,15 @@ final class ChunkedBody extends BulkInput {
 
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
-    if (bytesLeftInChunk == 0 && !isOver) {
+    if (bytesLeftInChunk == 0 && !hasEnded) {
       nextChunk();
     }
-    if (isOver) {
+    if (hasEnded) {
       return -1;
     }
     int read = in.read(bytes, offset, (int) Math.min(length, bytesLeftInChunk));
     if (read < 0) {
-      throw incomplete();
+      throw incompleteBodyError();
     }
     if (isSigned) {
       hasher.putBytes(bytes, offset, read);
@@ -63,29 +63,29 @@ final class ChunkedBody extends BulkInput {
   private void nextChunk() throws IOException {
     if (hasBegun) {
       checkChunk();
-      if (!line().isEmpty()) {
-        throw malformed();
+      if (!readLine().isEmpty()) {
+        throw malformedBodyError();
       }
     }
     hasBegun = true;
-    String head = line();
+    String head = readLine();
     int semicolon = head.indexOf(';');
     String size = semicolon < 0 ? head : head.substring(0, semicolon);
     if (!size.matches("[0-9a-fA-F]{1,15}")) {
-      throw malformed();
+      throw malformedBodyError();
     }
     bytesLeftInChunk = Long.parseLong(size, 16);
     claimedSignature = head.substring(semicolon + 1).replaceFirst("^chunk-signature=", "");
     if (bytesLeftInChunk == 0) {
       checkChunk();
       readTrailers();
-      isOver = true;
+      hasEnded = true;
     }
   }
 
   private void checkChunk() {
     if (isSigned) {
-      String expected = signer.ofChunk(signature, hasher.hash().toString());
+      String expected = signer.signChunk(signature, hasher.hash().toString());
       requireSame(expected, claimedSignature);
       signature = expected;
       hasher = Hashing.sha256().newHasher();
@@ -96,37 +96,37 @@ final class ChunkedBody extends BulkInput {
     Hasher fields = Hashing.sha256().newHasher();
     boolean hasFields = false;
     boolean areSigned = false;
-    String field = line();
+    String field = readLine();
     for (int count = 0; !field.isEmpty(); count++) {
       int colon = field.indexOf(':');
       if (colon < 0 || count == MAX_TRAILERS || areSigned) {
-        throw malformed();
+        throw malformedBodyError();
       }
       String name = field.substring(0, colon);
       String value = field.substring(colon + 1).strip();
       if (name.equalsIgnoreCase("x-amz-trailer-signature")) {
         areSigned = true;
         if (isSigned) {
-          requireSame(signer.ofTrailers(signature, fields.hash().toString()), value);
+          requireSame(signer.signTrailers(signature, fields.hash().toString()), value);
         }
       } else {
         checks.add(name, value);
         fields.putString(name + ":" + value + "\n", StandardCharsets.UTF_8);
         hasFields = true;
       }
-      field = line();
+      field = readLine();
       if (field.isEmpty() && isSigned && hasFields && !areSigned) {
         // Clients of MinIO put an empty line before the signature.
-        field = line();
+        field = readLine();
       }
     }
     if (isSigned && hasFields && !areSigned) {
-      throw malformed();
+      throw malformedBodyError();
     }
   }
 
   private static void requireSame(String expected, String claimed) {
-    if (!Signer.isSame(expected, claimed)) {
+    if (!Signer.isSameSignature(expected, claimed)) {
       throw new S3Error(
           403,
           "SignatureDoesNotMatch",
@@ -135,12 +135,12 @@ final class ChunkedBody extends BulkInput {
   }
 
   /** The next line without its end; empty at the end of the body. */
-  private String line() throws IOException {
+  private String readLine() throws IOException {
     StringBuilder line = new StringBuilder();
     int next = in.read();
     while (next >= 0 && next != '\n') {
       if (line.length() == MAX_LINE_BYTES) {
-        throw malformed();
+        throw malformedBodyError();
       }
       line.append((char) next);
       next = in.read();
@@ -149,11 +149,11 @@ final class ChunkedBody extends BulkInput {
     return last >= 0 && line.charAt(last) == '\r' ? line.substring(0, last) : line.toString();
   }
 
-  private static S3Error incomplete() {
+  private static S3Error incompleteBodyError() {
     return new S3Error(400, "IncompleteBody", "The body ended early. Nothing was stored.");
   }
 
-  private static S3Error malformed() {
+  private static S3Error malformedBodyError() {
     return new S3Error(400, "InvalidRequest", "The body has no valid aws-chunked encoding.");
   }
 }

@@ -24,7 +24,7 @@ import org.eclipse.jetty.util.BufferUtil;
  */
 public final class Form {
   /** The field with the conditions that were signed. */
-  public static final String POLICY = "policy";
+  public static final String POLICY_FIELD = "policy";
 
   private static final int BUFFER_BYTES = 32 << 10;
 
@@ -38,13 +38,13 @@ public final class Form {
   private final ByteArrayOutputStream field = new ByteArrayOutputStream();
 
   /** The bytes of the file that were parsed and not yet read. */
-  private final Deque<ByteBuffer> parsed = new ArrayDeque<>();
+  private final Deque<ByteBuffer> unreadFileChunks = new ArrayDeque<>();
 
-  private Place place = Place.BEFORE_FILE;
+  private ParsePosition position = ParsePosition.BEFORE_FILE;
   private String fileName = "";
   private boolean isMalformed;
 
-  private enum Place {
+  private enum ParsePosition {
     BEFORE_FILE,
     IN_FILE,
     AFTER_FILE
@@ -55,7 +55,7 @@ public final class Form {
    */
   public Form(InputStream body, String contentType) {
     this.body = body;
-    this.parser = MultipartValue.parser(contentType, new Parts());
+    this.parser = MultipartValue.parser(contentType, new PartsListener());
   }
 
   /**
@@ -64,7 +64,7 @@ public final class Form {
    * @throws S3Error when it is malformed, or has no file
    */
   public void readFields() throws IOException {
-    for (int bytes = 0; place == Place.BEFORE_FILE; bytes += parseMore()) {
+    for (int bytes = 0; position == ParsePosition.BEFORE_FILE; bytes += parseMore()) {
       if (bytes > MAX_HEAD_BYTES) {
         throw new S3Error(
             400,
@@ -79,7 +79,7 @@ public final class Form {
     int read = body.read(buffer);
     parser.parse(
         read < 0 ? Content.Chunk.EOF : Content.Chunk.from(ByteBuffer.wrap(buffer, 0, read), false));
-    if (place != Place.AFTER_FILE && (isMalformed || read < 0)) {
+    if (position != ParsePosition.AFTER_FILE && (isMalformed || read < 0)) {
       throw new S3Error(
           400,
           "MalformedPOSTRequest",
@@ -102,7 +102,7 @@ public final class Form {
    *
    * @throws S3Error when it is missing
    */
-  public String required(String name) {
+  public String requiredField(String name) {
     return field(name)
         .orElseThrow(
             () -> S3Error.invalid("The form needs a field named " + name + ", before the file."));
@@ -118,27 +118,27 @@ public final class Form {
    *
    * @throws S3Error when the form breaks off
    */
-  public int readFile(byte[] bytes, int offset, int most) throws IOException {
-    while (parsed.isEmpty()) {
-      if (place == Place.AFTER_FILE) {
+  public int readFile(byte[] bytes, int offset, int maxBytes) throws IOException {
+    while (unreadFileChunks.isEmpty()) {
+      if (position == ParsePosition.AFTER_FILE) {
         return -1;
       }
       parseMore();
     }
-    ByteBuffer next = parsed.getFirst();
-    int count = Math.min(most, next.remaining());
+    ByteBuffer next = unreadFileChunks.getFirst();
+    int count = Math.min(maxBytes, next.remaining());
     next.get(bytes, offset, count);
     if (!next.hasRemaining()) {
-      parsed.removeFirst();
+      unreadFileChunks.removeFirst();
     }
     return count;
   }
 
-  private final class Parts extends MultiPart.AbstractPartsListener {
+  private final class PartsListener extends MultiPart.AbstractPartsListener {
     @Override
     public void onPartHeaders() {
-      if (place == Place.BEFORE_FILE && "file".equalsIgnoreCase(getName())) {
-        place = Place.IN_FILE;
+      if (position == ParsePosition.BEFORE_FILE && "file".equalsIgnoreCase(getName())) {
+        position = ParsePosition.IN_FILE;
         fileName = Optional.ofNullable(getFileName()).orElse("");
       }
     }
@@ -146,17 +146,17 @@ public final class Form {
     @Override
     public void onPartContent(Content.Chunk chunk) {
       byte[] bytes = BufferUtil.toArray(chunk.getByteBuffer().duplicate());
-      if (place == Place.BEFORE_FILE) {
+      if (position == ParsePosition.BEFORE_FILE) {
         field.writeBytes(bytes);
-      } else if (place == Place.IN_FILE && bytes.length > 0) {
-        parsed.add(ByteBuffer.wrap(bytes));
+      } else if (position == ParsePosition.IN_FILE && bytes.length > 0) {
+        unreadFileChunks.add(ByteBuffer.wrap(bytes));
       }
     }
 
     @Override
     public void onPart(String name, String unusedFileName, HttpFields headers) {
-      if (place != Place.BEFORE_FILE) {
-        place = Place.AFTER_FILE;
+      if (position != ParsePosition.BEFORE_FILE) {
+        position = ParsePosition.AFTER_FILE;
       } else if (name != null) {
         fields.merge(
             name, field.toString(StandardCharsets.UTF_8), (one, other) -> one + "," + other);

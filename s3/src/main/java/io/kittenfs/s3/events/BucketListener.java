@@ -29,12 +29,12 @@ import java.util.stream.Collectors;
 /** A request for ListenBucketNotification. Used by one thread at a time. */
 public final class BucketListener implements Subscriber {
   /** The query parameter that selects this operation. */
-  public static final String EVENTS = "events";
+  public static final String EVENTS_PARAMETER = "events";
 
-  private static final Pattern QUERY = Pattern.compile("(^|&)" + EVENTS + "(=|&|$)");
+  private static final Pattern QUERY = Pattern.compile("(^|&)" + EVENTS_PARAMETER + "(=|&|$)");
 
   /** The keep-alive line. It is a JSON object, because clients fail on an empty line. */
-  private static final String PING = "{\"Records\":null}\n";
+  private static final String PING_LINE = "{\"Records\":null}\n";
 
   private static final int DEFAULT_PING_SECONDS = 10;
 
@@ -47,8 +47,8 @@ public final class BucketListener implements Subscriber {
   private final AsyncExchange exchange;
   private final AccessControl control;
   private final Target bucket;
-  private final EventFilter wanted;
-  private final Duration ping;
+  private final EventFilter eventFilter;
+  private final Duration pingInterval;
   private Optional<Credential> token;
 
   /** Reads a request that has been admitted. */
@@ -65,7 +65,8 @@ public final class BucketListener implements Subscriber {
             (name, value) -> {
               // mc mirror also asks for events about buckets, but needs them only to mirror a whole
               // server, so they are ignored.
-              if (name.equals(EVENTS) && !value.matches("s3:Bucket(Created|Removed):\\*")) {
+              if (name.equals(EVENTS_PARAMETER)
+                  && !value.matches("s3:Bucket(Created|Removed):\\*")) {
                 events.add(value);
               }
             });
@@ -76,7 +77,7 @@ public final class BucketListener implements Subscriber {
           "listening only to copies or forms. A listener gets them as " + EventType.PUT.s3Name());
     }
     Parameters parameters = request.parameters();
-    this.wanted =
+    this.eventFilter =
         new EventRule(
                 "",
                 EventRule.arnOf("listener"),
@@ -84,7 +85,7 @@ public final class BucketListener implements Subscriber {
                 NotificationConfiguration.withoutWildcard("prefix", parameters.text("prefix")),
                 NotificationConfiguration.withoutWildcard("suffix", parameters.text("suffix")))
             .filter();
-    this.ping =
+    this.pingInterval =
         Duration.ofSeconds(
             Math.min(
                 MAX_PING_SECONDS,
@@ -95,7 +96,9 @@ public final class BucketListener implements Subscriber {
   public static boolean isAskedFor(Exchange exchange) {
     String query = exchange.query().raw();
     // The pattern alone would be slow on the long query of each presigned URL.
-    return query.contains(EVENTS) && exchange.method().equals("GET") && QUERY.matcher(query).find();
+    return query.contains(EVENTS_PARAMETER)
+        && exchange.method().equals("GET")
+        && QUERY.matcher(query).find();
   }
 
   /** Sends events from now on, and completes when the client or the node leaves. */
@@ -105,7 +108,7 @@ public final class BucketListener implements Subscriber {
   }
 
   private String prefix() {
-    return bucket.text() + wanted.prefix();
+    return bucket.text() + eventFilter.prefix();
   }
 
   @Override
@@ -115,12 +118,12 @@ public final class BucketListener implements Subscriber {
 
   @Override
   public Duration heartbeat() {
-    return ping;
+    return pingInterval;
   }
 
   @Override
   public void requireAccess() {
-    token = token.map(control::current);
+    token = token.map(control::refreshedToken);
     token.ifPresent(it -> control.require(it, Action.LISTEN_BUCKET_NOTIFICATION, prefix()));
   }
 
@@ -131,7 +134,7 @@ public final class BucketListener implements Subscriber {
         token.map(it -> it.isAllowedForAllKeys(Action.GET_OBJECT, prefix())).orElse(true);
     String lines =
         S3Event.of(page)
-            .filter(event -> event.mayBeWantedBy(wanted))
+            .filter(event -> event.mayBeWantedBy(eventFilter))
             .map(event -> event.forListener(withAuthor, withMetadata))
             .collect(Collectors.joining());
     if (!exchange.committed()) {
@@ -139,7 +142,8 @@ public final class BucketListener implements Subscriber {
       exchange.header("Cache-Control", "no-cache");
       exchange.header("X-Accel-Buffering", "no");
     }
-    return exchange.sendPiece((lines.isEmpty() ? PING : lines).getBytes(StandardCharsets.UTF_8));
+    return exchange.sendPiece(
+        (lines.isEmpty() ? PING_LINE : lines).getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -149,7 +153,7 @@ public final class BucketListener implements Subscriber {
   @Override
   public CompletableFuture<?> fail(Throwable failure) {
     return !exchange.committed() && failure instanceof KittenException refusal
-        ? S3Error.of(refusal).about(bucket).answerNow(exchange)
+        ? S3Error.of(refusal).withBucketAndKeyOf(bucket).answerNow(exchange)
         : CompletableFuture.failedFuture(failure);
   }
 }

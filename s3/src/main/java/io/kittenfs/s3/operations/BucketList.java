@@ -18,7 +18,7 @@ import java.util.Optional;
 public record BucketList(BucketDirectory buckets) {
   private static final int MAX_BUCKETS = 10_000;
 
-  public void list(S3Request request, Target all) throws IOException {
+  public void list(S3Request request, Target serviceTarget) throws IOException {
     Parameters parameters = request.parameters();
     int most = parameters.number("max-buckets", MAX_BUCKETS, 1, MAX_BUCKETS);
     NavigableMap<String, Instant> dates =

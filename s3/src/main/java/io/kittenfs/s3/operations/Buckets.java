@@ -33,7 +33,8 @@ public final class Buckets {
       ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
 
   /** Matches the User-Agent of programs that provision buckets. */
-  private static final Pattern PROVISIONER = Pattern.compile("terraform-provider-aws/|Ansible/");
+  private static final Pattern PROVISIONER_USER_AGENT =
+      Pattern.compile("terraform-provider-aws/|Ansible/");
 
   private static final String OBJECT_LOCK_HEADER = "x-amz-bucket-object-lock-enabled";
 
@@ -56,15 +57,15 @@ public final class Buckets {
    * the first folder in the path would then be mistaken for the bucket.
    */
   public boolean mustExist(S3Request request) {
-    return settings.strictBuckets() || mayBeInHost(request);
+    return settings.strictBuckets() || mayNameBucketInHost(request);
   }
 
-  private boolean mayBeInHost(S3Request request) {
+  private boolean mayNameBucketInHost(S3Request request) {
     return request.header("Host").filter(names::looksLikeBucketHost).isPresent();
   }
 
   /** Refuses a request whose bucket must exist, and does not. */
-  public void require(S3Request request, Target target) {
+  public void requireExists(S3Request request, Target target) {
     if (mustExist(request) && !directory.exists(target.bucket())) {
       throw noSuchBucket(request);
     }
@@ -72,7 +73,9 @@ public final class Buckets {
 
   private S3Error noSuchBucket(S3Request request) {
     return S3Error.noSuchBucket(
-        mayBeInHost(request) ? ". Is the bucket in the host name? " + Target.USE_PATH_STYLE : "");
+        mayNameBucketInHost(request)
+            ? ". Is the bucket in the host name? " + Target.USE_PATH_STYLE
+            : "");
   }
 
   /** Creates a bucket, or leaves it as it is. */
@@ -105,7 +108,7 @@ public final class Buckets {
           .apply(
               SettingsChange.of(bucket.bucket())
                   .set(Setting.TAGS, all)
-                  .by(request.signer().token()));
+                  .requestedBy(request.signer().token()));
     }
     if (request.signer().token().map(token -> mayCreate(token, bucket)).orElse(true)) {
       directory.forRequest(request.requestId()).create(bucket.bucket());
@@ -128,8 +131,8 @@ public final class Buckets {
    */
   private static byte[] configuration(S3Request request) throws IOException {
     byte[] body =
-        CheckedBody.isSent(request)
-            ? CheckedBody.list(request, Checks.ofValue(request))
+        CheckedBody.hasBody(request)
+            ? CheckedBody.readListDocument(request, Checks.ofValue(request))
             : new byte[0];
     if (ObjectRoutes.isCopy(request)
         || request.parameters().text("x-id").equals("PutObject")
@@ -148,7 +151,7 @@ public final class Buckets {
       return Map.of();
     }
     XmlBody.Element root = XmlBody.tree(configuration, "CreateBucketConfiguration");
-    root.refuseOthers("a bucket", "LocationConstraint", "Tags");
+    root.refuseUnknownChildren("a bucket", "LocationConstraint", "Tags");
     return root.child("Tags").map(tags -> Tags.ofBucket(tags).values()).orElseGet(TreeMap::new);
   }
 
@@ -158,7 +161,10 @@ public final class Buckets {
    * bucket.
    */
   public void head(S3Request request, Target bucket) {
-    if (request.header("User-Agent").filter(agent -> PROVISIONER.matcher(agent).find()).isPresent()
+    if (request
+            .header("User-Agent")
+            .filter(agent -> PROVISIONER_USER_AGENT.matcher(agent).find())
+            .isPresent()
         && !directory.exists(bucket.bucket())) {
       throw noSuchBucket(request);
     }
@@ -179,8 +185,8 @@ public final class Buckets {
    * id {@code null} means the object itself. Requests to the owner still carry that id, since this
    * node's setting may be outdated.
    */
-  S3Error missing(Target target, Optional<VersionId> id) {
-    return Versions.missing(id.filter(named -> !named.isNull() || hasVersions(target)));
+  S3Error noSuchKeyOrVersion(Target target, Optional<VersionId> id) {
+    return Versions.noSuchKeyOrVersion(id.filter(named -> !named.isNull() || hasVersions(target)));
   }
 
   /** Reads or sets the versioning of a bucket. Only an admin changes it. */
@@ -194,8 +200,8 @@ public final class Buckets {
       answer.write(request, 200);
       return;
     }
-    XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
-    document.refuseOthers("versioning", "Status");
+    XmlBody.Element document = XmlBody.tree(CheckedBody.readDocument(request), root);
+    document.refuseUnknownChildren("versioning", "Status");
     Versioning wanted =
         VERSIONING_STATUS_NAMES.inverse().get(document.text("Status").orElse("").strip());
     if (wanted == null) {
@@ -228,12 +234,12 @@ public final class Buckets {
    */
   public void delete(S3Request request, Target bucket) {
     request.notes().markAsAdministrative();
-    Optional<BucketDirectory.Obstacle> obstacle =
+    Optional<BucketDirectory.DeletionObstacle> obstacle =
         directory.forRequest(request.requestId()).delete(bucket.bucket(), request.signer().token());
     if (obstacle.isPresent()) {
       throw new S3Error(
           409,
-          obstacle.get() != BucketDirectory.Obstacle.FLAGGED
+          obstacle.get() != BucketDirectory.DeletionObstacle.FLAGGED
               ? "BucketNotEmpty"
               : "InvalidBucketState",
           obstacle.get().message());

@@ -36,7 +36,7 @@ public record CopySource(Target object, Optional<VersionId> version) {
 
   /** An empty body for the copy, to which the caller adds the whole source or a part. */
   public CopiedValues body(KeyOperations keys) {
-    return new CopiedValues(keys).from(Versions.source(version));
+    return new CopiedValues(keys).readingFrom(Versions.source(version));
   }
 
   /** The text that identifies the source in the fingerprint of a request. */

@@ -59,7 +59,7 @@ public final class Deletions {
    * @param size the size that it must have
    * @param modified the Last-Modified that it must have
    */
-  private record Wanted(
+  private record ObjectToDelete(
       Key key,
       Optional<VersionId> version,
       boolean bypassesGovernance,
@@ -71,8 +71,8 @@ public final class Deletions {
           key,
           options,
           version
-              .map(id -> Removal.ofVersion(id).bypassing(bypassesGovernance))
-              .orElse(Removal.MARK));
+              .map(id -> Removal.ofVersion(id).bypassingGovernance(bypassesGovernance))
+              .orElse(Removal.WITH_DELETE_MARKER));
     }
 
     Optional<ValueInfo> read(KeyOperations keys) {
@@ -104,16 +104,16 @@ public final class Deletions {
     ClusterKeys cluster = keys.forRequest(request.requestId());
     Optional<VersionId> named = Versions.requestedVersion(request);
     Optional<VersionId> version = ObjectRights.versionToRemove(request.signer(), target, named);
-    Wanted wanted =
-        new Wanted(
+    ObjectToDelete wanted =
+        new ObjectToDelete(
             target.key(),
             version,
-            bypasses(request, target),
-            change(request, version, ObjectFields.conditions(request)),
+            bypassesGovernance(request, target),
+            changeOptions(request, version, ObjectFields.conditions(request)),
             request.header("x-amz-if-match-size"),
             request.header("x-amz-if-match-last-modified-time"));
     Optional<VersionTag> removed =
-        removedBy(call(wanted, () -> wanted.read(cluster)).runOn(cluster));
+        versionRemovedBy(call(wanted, () -> wanted.read(cluster)).runOn(cluster));
     Versions.setVersionHeaders(
         request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
     request.status(204);
@@ -123,7 +123,7 @@ public final class Deletions {
    * Whether a deletion bypasses governance. Some programs always ask for the bypass, so it is
    * ignored in a bucket without locks.
    */
-  private boolean bypasses(S3Request request, Target target) {
+  private boolean bypassesGovernance(S3Request request, Target target) {
     return control.rules().ofBucket(target.bucket()).lock().enabled()
         && LockFields.bypassesGovernance(request);
   }
@@ -132,12 +132,12 @@ public final class Deletions {
    * The options of a deletion. The removal of a version by its id gets no idempotency key: one
    * request may name several versions of a key, and such a removal is safe to repeat anyway.
    */
-  private static ChangeOptions change(
+  private static ChangeOptions changeOptions(
       S3Request request, Optional<VersionId> version, RequestHeaders conditions) {
     Optional<IdempotencyKey> once =
         ObjectFields.idempotencyKey(request)
             .filter(any -> version.map(VersionId::isNull).orElse(true))
-            .map(key -> version.isPresent() ? key.forLine(0) : key);
+            .map(key -> version.isPresent() ? key.forBatchLine(0) : key);
     return new ChangeOptions(
         Conditions.ofChange(conditions),
         once,
@@ -149,32 +149,32 @@ public final class Deletions {
    * Returns the call that performs a deletion. If the deletion has a condition on the size or the
    * time, the object is read first, and a missing one fails with NoSuchKey.
    */
-  private static KeyCall call(Wanted wanted, Supplier<Optional<ValueInfo>> present) {
-    return wanted.needsRead()
-        ? callFor(wanted, present.get().orElseThrow(S3Error::noSuchKey))
-        : wanted.call(wanted.change());
+  private static KeyCall call(ObjectToDelete object, Supplier<Optional<ValueInfo>> readValue) {
+    return object.needsRead()
+        ? callFor(object, readValue.get().orElseThrow(S3Error::noSuchKey))
+        : object.call(object.change());
   }
 
-  private static KeyCall callFor(Wanted wanted, ValueInfo value) {
-    if (wanted.change().condition() instanceof Precondition.Matches matches
+  private static KeyCall callFor(ObjectToDelete object, ValueInfo value) {
+    if (object.change().condition() instanceof Precondition.Matches matches
         && matches.etags().stream().noneMatch(value::matchesEtag)) {
       throw new PreconditionFailedException(Optional.of(value.etag()));
     }
     String modified = Conditions.httpDate(value.modified());
-    if (wanted.size().filter(it -> !it.equals(Long.toString(value.size()))).isPresent()
-        || wanted.modified().filter(it -> !it.equals(modified)).isPresent()) {
+    if (object.size().filter(it -> !it.equals(Long.toString(value.size()))).isPresent()
+        || object.modified().filter(it -> !it.equals(modified)).isPresent()) {
       throw new S3Error(412, "PreconditionFailed", "The object has another size or time.");
     }
     ChangeOptions asRead =
         new ChangeOptions(
             Precondition.matching(value.etag()),
             Optional.empty(),
-            wanted.change().holds(),
-            wanted.change().author());
-    return wanted.call(asRead);
+            object.change().holds(),
+            object.change().author());
+    return object.call(asRead);
   }
 
-  private static Optional<VersionTag> removedBy(KeyOutcome outcome) {
+  private static Optional<VersionTag> versionRemovedBy(KeyOutcome outcome) {
     return outcome.orThrow() instanceof KeyOutcome.Removed removed
         ? removed.version()
         : Optional.empty();
@@ -182,23 +182,23 @@ public final class Deletions {
 
   /** Deletes the objects that the body lists. */
   public void deleteListed(S3Request request, Target bucket) throws IOException {
-    byte[] document = CheckedBody.list(request, Checks.ofValue(request));
+    byte[] document = CheckedBody.readListDocument(request, Checks.ofValue(request));
     boolean isQuiet = XmlBody.isTrue(document, "Quiet");
-    List<Listed> objects =
+    List<ListedDeletion> objects =
         XmlBody.read(
                 document,
                 "Object",
                 List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
                 MAX_OBJECTS_PER_REQUEST)
             .stream()
-            .map(elements -> new Listed(bucket.withObject(elements.get("Key")), elements))
+            .map(elements -> new ListedDeletion(bucket.withObject(elements.get("Key")), elements))
             .toList();
     KeepAliveResponse slow = new KeepAliveResponse(request, scheduler);
     Xml answer =
         slow.await(
             () -> {
               deleteAll(request, objects);
-              return result(objects, isQuiet);
+              return resultXml(objects, isQuiet);
             });
     slow.end(answer);
   }
@@ -207,19 +207,19 @@ public final class Deletions {
    * The progress of one object in a DeleteObjects request. After a refusal, its further steps are
    * skipped.
    */
-  private static final class Listed {
+  private static final class ListedDeletion {
 
-    private final Target named;
-    private final Map<String, String> elements;
-    private Wanted wanted;
-    private IntConsumer logged;
+    private final Target requestedTarget;
+    private final Map<String, String> xmlElements;
+    private ObjectToDelete toDelete;
+    private IntConsumer logStatus;
     private Optional<KeyCall> call = Optional.empty();
-    private Optional<VersionTag> removed = Optional.empty();
+    private Optional<VersionTag> removedVersion = Optional.empty();
     private Optional<S3Error> refusal = Optional.empty();
 
-    Listed(Target named, Map<String, String> elements) {
-      this.named = named;
-      this.elements = elements;
+    ListedDeletion(Target requestedTarget, Map<String, String> xmlElements) {
+      this.requestedTarget = requestedTarget;
+      this.xmlElements = xmlElements;
     }
 
     void attempt(Runnable step) {
@@ -228,22 +228,23 @@ public final class Deletions {
           step.run();
         }
       } catch (S3Error | KittenException e) {
-        refusal = Optional.of(S3Error.ofEither(e));
+        refusal = Optional.of(S3Error.ofS3OrKittenException(e));
       }
     }
   }
 
-  private void deleteAll(S3Request request, List<Listed> objects) {
+  private void deleteAll(S3Request request, List<ListedDeletion> objects) {
     ClusterKeys cluster = keys.forRequest(request.requestId());
     Function<Target, Target> resolved =
-        names.resolveAll(objects.stream().map(object -> object.named).toList());
-    for (Listed object : objects) {
-      object.attempt(() -> object.wanted = admit(request, object, resolved));
-      String key = object.wanted == null ? object.named.text() : object.wanted.key().text();
-      object.logged =
+        names.resolveAll(objects.stream().map(object -> object.requestedTarget).toList());
+    for (ListedDeletion object : objects) {
+      object.attempt(() -> object.toDelete = admit(request, object, resolved));
+      String key =
+          object.toDelete == null ? object.requestedTarget.text() : object.toDelete.key().text();
+      object.logStatus =
           request
               .notes()
-              .noteListedKey("DELETE", key, object.elements.getOrDefault("VersionId", ""));
+              .noteListedKey("DELETE", key, object.xmlElements.getOrDefault("VersionId", ""));
     }
     Map<Key, KeyOutcome> present =
         cluster.headAll(
@@ -251,59 +252,62 @@ public final class Deletions {
                 .filter(
                     object ->
                         object.refusal.isEmpty()
-                            && object.wanted.needsRead()
-                            && object.wanted.version().isEmpty())
-                .map(object -> object.wanted.key())
+                            && object.toDelete.needsRead()
+                            && object.toDelete.version().isEmpty())
+                .map(object -> object.toDelete.key())
                 .toList());
-    for (Listed object : objects) {
+    for (ListedDeletion object : objects) {
       object.attempt(
           () ->
               object.call =
                   Optional.of(
                       call(
-                          object.wanted,
+                          object.toDelete,
                           () ->
-                              object.wanted.version().isPresent()
-                                  ? object.wanted.read(cluster)
-                                  : present.get(object.wanted.key()).foundInfo())));
+                              object.toDelete.version().isPresent()
+                                  ? object.toDelete.read(cluster)
+                                  : present.get(object.toDelete.key()).foundInfo())));
     }
-    List<Listed> deleted = objects.stream().filter(object -> object.call.isPresent()).toList();
+    List<ListedDeletion> deleted =
+        objects.stream().filter(object -> object.call.isPresent()).toList();
     List<KeyOutcome> outcomes =
         cluster.runAll(deleted.stream().map(object -> object.call.orElseThrow()).toList());
     Streams.forEachPair(
         deleted.stream(),
         outcomes.stream(),
-        (object, outcome) -> object.attempt(() -> object.removed = removedBy(outcome)));
+        (object, outcome) ->
+            object.attempt(() -> object.removedVersion = versionRemovedBy(outcome)));
     objects.forEach(
-        object -> object.logged.accept(object.refusal.map(S3Error::status).orElse(204)));
+        object -> object.logStatus.accept(object.refusal.map(S3Error::status).orElse(204)));
   }
 
-  private Wanted admit(S3Request request, Listed object, Function<Target, Target> resolved) {
-    String id = object.elements.getOrDefault("VersionId", "");
-    Target target = resolved.apply(object.named);
+  private ObjectToDelete admit(
+      S3Request request, ListedDeletion object, Function<Target, Target> resolveTarget) {
+    String id = object.xmlElements.getOrDefault("VersionId", "");
+    Target target = resolveTarget.apply(object.requestedTarget);
     new ObjectRights(control, names.settings())
         .require(request.signer(), Action.DELETE_OBJECT, target, id);
     Optional<VersionId> version =
         ObjectRights.versionToRemove(request.signer(), target, names.version(target, id));
-    List<String> etags = Stream.ofNullable(object.elements.get("ETag")).toList();
-    return new Wanted(
+    List<String> etags = Stream.ofNullable(object.xmlElements.get("ETag")).toList();
+    return new ObjectToDelete(
         target.key(),
         version,
-        bypasses(request, target),
-        change(
+        bypassesGovernance(request, target),
+        changeOptions(
             request,
             version,
             ObjectFields.conditions(name -> name.equals("If-Match") ? etags : List.of())),
-        Optional.ofNullable(object.elements.get("Size")),
-        Optional.ofNullable(object.elements.get("LastModifiedTime")));
+        Optional.ofNullable(object.xmlElements.get("Size")),
+        Optional.ofNullable(object.xmlElements.get("LastModifiedTime")));
   }
 
-  private static Xml result(List<Listed> objects, boolean isQuiet) {
+  private static Xml resultXml(List<ListedDeletion> objects, boolean isQuiet) {
     Xml answer = Xml.of("DeleteResult");
-    for (Listed object : objects) {
-      String key = object.elements.get("Key");
+    for (ListedDeletion object : objects) {
+      String key = object.xmlElements.get("Key");
       Optional<String> version =
-          Optional.ofNullable(object.elements.get("VersionId")).filter(id -> !id.isEmpty());
+          Optional.ofNullable(object.xmlElements.get("VersionId")).filter(id -> !id.isEmpty());
       if (object.refusal.isPresent()) {
         answer.begin("Error").add("Key", key);
         version.ifPresent(id -> answer.add("VersionId", id));
@@ -315,7 +319,7 @@ public final class Deletions {
         answer.begin("Deleted").add("Key", key);
         version.ifPresent(id -> answer.add("VersionId", id));
         object
-            .removed
+            .removedVersion
             .filter(VersionTag::isMarker)
             .ifPresent(
                 marker ->

@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class Descriptions {
 
-  private static final String ALL_RIGHTS = "FULL_CONTROL";
+  private static final String FULL_CONTROL = "FULL_CONTROL";
 
   private final ClusterKeys keys;
   private final Buckets buckets;
@@ -54,11 +54,11 @@ public final class Descriptions {
         .begin("AccessControlList")
         .begin("Grant")
         .begin("Grantee", "CanonicalUser")
-        .add("ID", Listings.OWNER)
-        .add("DisplayName", Listings.OWNER)
+        .add("ID", Listings.OWNER_NAME)
+        .add("DisplayName", Listings.OWNER_NAME)
         .add("Type", "CanonicalUser")
         .end("Grantee")
-        .add("Permission", ALL_RIGHTS)
+        .add("Permission", FULL_CONTROL)
         .end("Grant")
         .end("AccessControlList");
   }
@@ -78,8 +78,8 @@ public final class Descriptions {
       isPrivate = name.orElse("").equals("private");
     } else {
       isPrivate =
-          XmlBody.read(CheckedBody.document(request), "Grant", List.of("Permission", "ID"), 100)
-              .equals(List.of(Map.of("Permission", ALL_RIGHTS, "ID", Listings.OWNER)));
+          XmlBody.read(CheckedBody.readDocument(request), "Grant", List.of("Permission", "ID"), 100)
+              .equals(List.of(Map.of("Permission", FULL_CONTROL, "ID", Listings.OWNER_NAME)));
     }
     if (!isPrivate) {
       String message =
@@ -127,7 +127,7 @@ public final class Descriptions {
         keys.forRequest(request.requestId())
             .head(target.key(), ReadOptions.NONE.withSource(Versions.source(id)))
             .map(found -> Versions.requireValue(found, id))
-            .orElseThrow(() -> buckets.missing(target, id));
+            .orElseThrow(() -> buckets.noSuchKeyOrVersion(target, id));
     Versions.setVersionHeaders(request, value, buckets.hasVersions(target));
     return value;
   }

@@ -41,7 +41,7 @@ public final class Downloads {
   }
 
   private static ReadOptions options(S3Request request) {
-    ReadOptions options = ObjectFields.ofRead(request);
+    ReadOptions options = ObjectFields.readOptions(request);
     return request.method().equals("HEAD") ? options.withoutContent() : options;
   }
 
@@ -57,7 +57,7 @@ public final class Downloads {
     // Forwarded reads without a request id are identical, which lets the owner answer them faster.
     ClusterKeys cluster =
         request.header(RequestId.HEADER).isPresent() ? keys.forRequest(request.requestId()) : keys;
-    ToClient client = new ToClient(exchange, request, target);
+    ResponseWriter client = new ResponseWriter(exchange, request, target);
     return cluster
         .tryGet(client.key, options(request), client)
         .thenApply(isAnswered -> isAnswered && !client.needsThread)
@@ -71,14 +71,14 @@ public final class Downloads {
             });
   }
 
-  private final class ToClient implements ValueReceiver {
+  private final class ResponseWriter implements ValueReceiver {
     private final AsyncExchange exchange;
     private final S3Request request;
     private final Target target;
     private final Key key;
     private volatile boolean needsThread;
 
-    ToClient(AsyncExchange exchange, S3Request request, Target target) {
+    ResponseWriter(AsyncExchange exchange, S3Request request, Target target) {
       this.exchange = exchange;
       this.target = target;
       this.key = target.key();
@@ -88,13 +88,14 @@ public final class Downloads {
     @Override
     public CompletableFuture<?> found(
         ValueInfo info, Optional<ByteRange.Part> range, Content.Source content) {
-      describe(request, target, info, range);
+      writeResponseHeaders(request, target, info, range);
       return exchange.send(content);
     }
 
     @Override
     public void foundOnDisk(Value value) throws IOException {
-      value.sendTo(request, () -> describe(request, target, value.info(), value.range()));
+      value.sendTo(
+          request, () -> writeResponseHeaders(request, target, value.info(), value.range()));
     }
 
     @Override
@@ -104,7 +105,7 @@ public final class Downloads {
       needsThread = buckets.mustExist(request) || showsMarkers(request, target);
       return needsThread
           ? NonBlockingRoute.NEEDS_THREAD
-          : S3Error.noSuchKey().about(target).answerNow(request);
+          : S3Error.noSuchKey().withBucketAndKeyOf(target).answerNow(request);
     }
   }
 
@@ -120,13 +121,13 @@ public final class Downloads {
         value = open(request, target, new ReadSource.Version(Optional.empty(), false));
       }
       if (value.isEmpty()) {
-        buckets.require(request, target);
-        throw buckets.missing(target, id);
+        buckets.requireExists(request, target);
+        throw buckets.noSuchKeyOrVersion(target, id);
       }
       value.filter(it -> it.info().isMarker()).ifPresent(Value::close);
       Value found = value.orElseThrow();
       ValueInfo info = Versions.requireValue(found.info(), id);
-      found.sendTo(request, () -> describe(request, target, info, found.range()));
+      found.sendTo(request, () -> writeResponseHeaders(request, target, info, found.range()));
     } catch (NotModifiedException e) {
       ObjectFields.answerNotModified(request, e.validators(), settings);
     }
@@ -158,12 +159,12 @@ public final class Downloads {
    * Sets the status and the headers of the response for a value. Unlike {@code /kv}, S3 answers a
    * HEAD with the range that a GET would get.
    */
-  private void describe(
+  private void writeResponseHeaders(
       S3Request request, Target target, ValueInfo value, Optional<ByteRange.Part> range) {
-    ObjectFields.answer(
+    ObjectFields.writeResponseHeaders(
         request,
         value,
-        isHeadOfRange(request) ? ObjectFields.ofRead(request).select(value) : range,
+        isHeadOfRange(request) ? ObjectFields.readOptions(request).select(value) : range,
         settings);
     boolean hasVersions = buckets.hasVersions(target);
     Versions.setVersionHeaders(request, value, hasVersions);

@@ -22,15 +22,15 @@ public record Encryption(ClusterKeys keys) {
   public static final String HEADER = "x-amz-server-side-encryption";
 
   private static final String ALGORITHM = "AES256";
-  private static final String ROOT = "ServerSideEncryptionConfiguration";
+  private static final String ROOT_ELEMENT = "ServerSideEncryptionConfiguration";
   private static final String DEFAULT_RULE_ELEMENT = "ApplyServerSideEncryptionByDefault";
 
   /**
    * Refuses a request for encryption that the disks do not provide. If they are encrypted, confirms
    * AES256 in the response.
    */
-  public void admit(S3Request request, Optional<String> asked) {
-    asked.ifPresent(this::require);
+  public void checkAndConfirm(S3Request request, Optional<String> requestedAlgorithm) {
+    requestedAlgorithm.ifPresent(this::requireProvided);
     if (keys.areDisksEncrypted()) {
       request.header(HEADER, ALGORITHM);
     }
@@ -40,11 +40,11 @@ public record Encryption(ClusterKeys keys) {
    * Checks the encryption that the header fields of a request ask for, and confirms it in the
    * response.
    */
-  public void admit(S3Request request) {
-    admit(request, request.fields().nonEmpty(HEADER));
+  public void checkAndConfirm(S3Request request) {
+    checkAndConfirm(request, request.fields().nonEmpty(HEADER));
   }
 
-  private void require(String algorithm) {
+  private void requireProvided(String algorithm) {
     if (!algorithm.strip().equals(ALGORITHM)) {
       throw S3Error.notImplemented("any server-side encryption but " + ALGORITHM);
     }
@@ -63,9 +63,9 @@ public record Encryption(ClusterKeys keys) {
   public void answerBucketSetting(S3Request request, Target bucket) throws IOException {
     if (request.method().equals("GET")) {
       if (!keys.areDisksEncrypted()) {
-        throw new S3Error(404, ROOT + "NotFoundError", "There is none.");
+        throw new S3Error(404, ROOT_ELEMENT + "NotFoundError", "There is none.");
       }
-      Xml.of(ROOT)
+      Xml.of(ROOT_ELEMENT)
           .begin("Rule")
           .begin(DEFAULT_RULE_ELEMENT)
           .add("SSEAlgorithm", ALGORITHM)
@@ -74,14 +74,14 @@ public record Encryption(ClusterKeys keys) {
           .write(request, 200);
       return;
     }
-    require(ALGORITHM);
-    List<Element> rules = XmlBody.tree(CheckedBody.document(request), ROOT).children();
+    requireProvided(ALGORITHM);
+    List<Element> rules = XmlBody.tree(CheckedBody.readDocument(request), ROOT_ELEMENT).children();
     if (rules.isEmpty()) {
       throw XmlBody.malformed();
     }
     for (Element rule : rules) {
       Element wanted = rule.child(DEFAULT_RULE_ELEMENT).orElseThrow(XmlBody::malformed);
-      require(wanted.text("SSEAlgorithm").orElseThrow(XmlBody::malformed));
+      requireProvided(wanted.text("SSEAlgorithm").orElseThrow(XmlBody::malformed));
       if (wanted.text("KMSMasterKeyID").filter(id -> !id.isBlank()).isPresent()) {
         throw S3Error.notImplemented("keys of a KMS");
       }

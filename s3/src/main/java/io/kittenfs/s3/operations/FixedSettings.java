@@ -30,7 +30,7 @@ public final class FixedSettings {
    * The settings that no bucket has, each with the error code for reading it. Deleting them
    * succeeds.
    */
-  private static final Map<String, String> ABSENT =
+  private static final Map<String, String> NOT_FOUND_CODES =
       Map.of(
           "encryption",
           "ServerSideEncryptionConfigurationNotFoundError",
@@ -49,13 +49,13 @@ public final class FixedSettings {
 
   public static void answer(S3Request request, Target bucket) throws IOException {
     String name =
-        Sets.union(DOCUMENTS.keySet(), ABSENT.keySet()).stream()
+        Sets.union(DOCUMENTS.keySet(), NOT_FOUND_CODES.keySet()).stream()
             .filter(request.parameters()::has)
             .findAny()
             .orElseThrow();
-    if (ABSENT.containsKey(name)) {
+    if (NOT_FOUND_CODES.containsKey(name)) {
       if (!request.isChange()) {
-        throw new S3Error(404, ABSENT.get(name), "There is none.");
+        throw new S3Error(404, NOT_FOUND_CODES.get(name), "There is none.");
       }
       request.status(204);
       return;
@@ -67,7 +67,7 @@ public final class FixedSettings {
       answer.write(request, 200);
       return;
     }
-    XmlBody.Element wanted = XmlBody.tree(CheckedBody.document(request), fixed.root());
+    XmlBody.Element wanted = XmlBody.tree(CheckedBody.readDocument(request), fixed.root());
     if (!wanted.text().isBlank()) {
       throw XmlBody.malformed();
     }

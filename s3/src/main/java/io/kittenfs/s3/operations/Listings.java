@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 /** Lists objects. Safe for use by many threads. */
 public final class Listings {
   /** The name that S3 responses give as the owner of every bucket and object. */
-  public static final String OWNER = "kittenfs";
+  public static final String OWNER_NAME = "kittenfs";
 
   static final int MAX_KEYS = 1_000;
   private static final String CONTINUATION_TOKEN = "continuation-token";
@@ -49,7 +49,7 @@ public final class Listings {
   }
 
   public static Xml addOwner(Xml answer) {
-    return answer.begin("Owner").add("ID", OWNER).add("DisplayName", OWNER).end("Owner");
+    return answer.begin("Owner").add("ID", OWNER_NAME).add("DisplayName", OWNER_NAME).end("Owner");
   }
 
   /** Answers ListObjects and ListObjectsV2. */
@@ -64,7 +64,7 @@ public final class Listings {
         isSecond
             ? parameters
                 .get(CONTINUATION_TOKEN)
-                .map(Listings::decode)
+                .map(Listings::decodeContinuationToken)
                 .or(() -> parameters.get(START_AFTER))
             : parameters.get("marker");
     boolean hasOwner = !isSecond || parameters.text("fetch-owner").equals("true");
@@ -111,7 +111,7 @@ public final class Listings {
       answer.add("Marker", encoding.apply(after.orElse("")));
     }
     if (following.isPresent() && isSecond) {
-      answer.add("NextContinuationToken", encode(last));
+      answer.add("NextContinuationToken", encodeContinuationToken(last));
     } else if (following.isPresent()) {
       answer.add("NextMarker", encoding.apply(last));
     }
@@ -199,11 +199,11 @@ public final class Listings {
     value.fields().tags().filter(any -> showsTags).ifPresent(tags -> answer.add("UserTags", tags));
   }
 
-  private static String encode(String key) {
+  private static String encodeContinuationToken(String key) {
     return BaseEncoding.base64Url().omitPadding().encode(key.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String decode(String token) {
+  private static String decodeContinuationToken(String token) {
     try {
       return new String(BaseEncoding.base64Url().decode(token), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {

@@ -27,9 +27,9 @@ final class LockFields {
   static final ImmutableBiMap<String, Boolean> LEGAL_HOLD_STATUSES =
       ImmutableBiMap.of("ON", true, "OFF", false);
 
-  private static final String MODE = "x-amz-object-lock-mode";
-  private static final String UNTIL = "x-amz-object-lock-retain-until-date";
-  private static final String HOLD = "x-amz-object-lock-legal-hold";
+  private static final String MODE_HEADER = "x-amz-object-lock-mode";
+  private static final String RETAIN_UNTIL_HEADER = "x-amz-object-lock-retain-until-date";
+  private static final String LEGAL_HOLD_HEADER = "x-amz-object-lock-legal-hold";
   private static final DateTimeFormatter DATE =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
@@ -43,11 +43,12 @@ final class LockFields {
 
   /** The lock that an upload asks for. */
   static ObjectLock of(RequestFields request) {
-    Optional<String> mode = request.nonEmpty(MODE);
-    Optional<String> until = request.nonEmpty(UNTIL);
-    Optional<String> hold = request.nonEmpty(HOLD);
+    Optional<String> mode = request.nonEmpty(MODE_HEADER);
+    Optional<String> until = request.nonEmpty(RETAIN_UNTIL_HEADER);
+    Optional<String> hold = request.nonEmpty(LEGAL_HOLD_HEADER);
     if (mode.isPresent() != until.isPresent()) {
-      throw S3Error.invalid("Send both " + MODE + " and " + UNTIL + ", or neither.");
+      throw S3Error.invalid(
+          "Send both " + MODE_HEADER + " and " + RETAIN_UNTIL_HEADER + ", or neither.");
     }
     if (mode.filter(it -> !MODES.containsKey(it)).isPresent()
         || hold.filter(it -> !LEGAL_HOLD_STATUSES.containsKey(it)).isPresent()) {
@@ -55,7 +56,7 @@ final class LockFields {
           "The mode of a lock is GOVERNANCE or COMPLIANCE, and a legal hold ON or OFF.");
     }
     return new ObjectLock(
-        mode.map(it -> new ObjectLock.Period(MODES.get(it), date(until.orElseThrow()))),
+        mode.map(it -> new ObjectLock.RetentionPeriod(MODES.get(it), date(until.orElseThrow()))),
         hold.map(LEGAL_HOLD_STATUSES::get),
         0);
   }
@@ -82,11 +83,12 @@ final class LockFields {
     lock.period()
         .ifPresent(
             period -> {
-              header.accept(MODE, MODES.inverse().get(period.mode()));
-              header.accept(UNTIL, text(period.until()));
+              header.accept(MODE_HEADER, MODES.inverse().get(period.mode()));
+              header.accept(RETAIN_UNTIL_HEADER, text(period.until()));
             });
     lock.legalHold()
-        .ifPresent(isOn -> header.accept(HOLD, LEGAL_HOLD_STATUSES.inverse().get(isOn)));
+        .ifPresent(
+            isOn -> header.accept(LEGAL_HOLD_HEADER, LEGAL_HOLD_STATUSES.inverse().get(isOn)));
   }
 
   /**

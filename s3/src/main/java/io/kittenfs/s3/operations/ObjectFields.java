@@ -50,11 +50,11 @@ import java.util.stream.Collectors;
  * {@code -1} appended.
  */
 public final class ObjectFields {
-  private static final String META = "x-amz-meta-";
+  private static final String METADATA_PREFIX = "x-amz-meta-";
   private static final String ENCODING = "Content-Encoding";
   private static final String EXPIRES = "Expires";
   private static final PercentEscaper ESCAPER = new PercentEscaper("-._~/:@ ", false);
-  private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
+  private static final Pattern VALID_HEADER_NAME = Pattern.compile("[A-Za-z0-9!#$%&'*+.^_`|~-]+");
 
   /** The most bytes of stored fields, less 32 for the MD5 that the store adds. */
   private static final int MAX_FIELD_BYTES = RepresentationFields.MAX_TOTAL_BYTES - 32;
@@ -64,7 +64,7 @@ public final class ObjectFields {
       Set.of("If-Match", "If-None-Match", "If-Range");
 
   /** The response headers that a URL can override with the parameters {@code response-…}. */
-  private static final List<String> REPLACEABLE =
+  private static final List<String> OVERRIDABLE_HEADERS =
       List.of(
           "Content-Type",
           ENCODING,
@@ -77,12 +77,12 @@ public final class ObjectFields {
    * The cluster's header fields that are not passed to S3 clients as they are, because S3 has
    * another form for them.
    */
-  private static final Set<String> TRANSLATED =
+  private static final Set<String> TRANSLATED_HEADERS =
       Set.of(
           "ETag",
           ValueHeaders.DIGEST,
           ValueHeaders.STORED_HEADER,
-          KvProtocol.VERSION_ID,
+          KvProtocol.VERSION_ID_HEADER,
           RepresentationFields.CACHE_CONTROL,
           RepresentationFields.MD5,
           RepresentationFields.PARTS_MD5,
@@ -153,10 +153,11 @@ public final class ObjectFields {
     return conditions(request, name -> !name.equals("If-Match"));
   }
 
-  private static RequestHeaders conditions(RequestHeaders request, Predicate<String> mayBeEmpty) {
+  private static RequestHeaders conditions(
+      RequestHeaders request, Predicate<String> isIgnoredIfBlank) {
     return name -> {
       List<String> values = request.headers(name);
-      if (values.stream().allMatch(String::isBlank) && mayBeEmpty.test(name)) {
+      if (values.stream().allMatch(String::isBlank) && isIgnoredIfBlank.test(name)) {
         return List.of();
       }
       return HEADERS_WITH_ETAGS.contains(name)
@@ -169,7 +170,7 @@ public final class ObjectFields {
    * The conditions and the range of a read. An empty If-Range is not ignored: it matches no value,
    * so no range is sent.
    */
-  static ReadOptions ofRead(S3Request request) {
+  static ReadOptions readOptions(S3Request request) {
     return ReadOptions.of(conditions(request, name -> !name.equals("If-Range")));
   }
 
@@ -180,7 +181,7 @@ public final class ObjectFields {
   }
 
   /** The condition and the idempotency key of a request that stores an object. */
-  public static ChangeOptions ofPut(S3Request request) {
+  public static ChangeOptions changeOptionsOfPut(S3Request request) {
     return new ChangeOptions(
         Conditions.ofPut(conditions(request)),
         idempotencyKey(request),
@@ -189,7 +190,7 @@ public final class ObjectFields {
   }
 
   /** The condition and the idempotency key of a request that copies an object. */
-  static ChangeOptions ofCopy(S3Request request, CopySource source) {
+  static ChangeOptions changeOptionsOfCopy(S3Request request, CopySource source) {
     Map<String, String> stored = storedFields(request);
     // The fingerprint identifies a repeated request. It includes the MD5 marker and Kitten-Body
     // only so that nodes of all releases compute the same one.
@@ -205,19 +206,20 @@ public final class ObjectFields {
   }
 
   /** The fields of a request that are stored with the value. */
-  public static PutOptions stored(S3Request request) {
+  public static PutOptions putOptions(S3Request request) {
     Map<String, String> fields = storedFields(request);
-    put(fields, RepresentationFields.S3_EXPIRES, request.fields().header(EXPIRES).orElse(""));
+    putOrRemove(
+        fields, RepresentationFields.S3_EXPIRES, request.fields().header(EXPIRES).orElse(""));
     fields.remove(RepresentationFields.MD5);
     fields.putIfAbsent(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES);
     RepresentationFields all = new RepresentationFields(fields);
-    if (all.withoutLock().without(RepresentationFields.TAGS).size() > MAX_FIELD_BYTES) {
+    if (all.withoutLock().without(RepresentationFields.TAGS).totalBytes() > MAX_FIELD_BYTES) {
       throw new S3Error(
           400,
           "MetadataTooLarge",
           "The metadata and headers of an object have at most 4,000 bytes together, percent-encoded.");
     }
-    if (all.withoutLock().size() > MAX_FIELD_BYTES) {
+    if (all.withoutLock().totalBytes() > MAX_FIELD_BYTES) {
       throw Tags.tooLarge();
     }
     return PutOptions.of(all).withWantsMd5(true);
@@ -226,20 +228,20 @@ public final class ObjectFields {
   private static Map<String, String> storedFields(S3Request request) {
     RequestFields sent = request.fields();
     Map<String, String> fields = new TreeMap<>();
-    for (String name : RepresentationFields.NAMES) {
+    for (String name : RepresentationFields.STORED_FIELD_NAMES) {
       String value = String.join(",", sent.headers(name));
       if (!value.isBlank()) {
         fields.put(name, value);
       }
     }
     fields.computeIfPresent(
-        ENCODING, (name, encodings) -> Strings.emptyToNull(withoutChunks(encodings)));
-    put(
+        ENCODING, (name, encodings) -> Strings.emptyToNull(withoutAwsChunked(encodings)));
+    putOrRemove(
         fields,
         RepresentationFields.METADATA,
-        metadata(sent.names(), name -> String.join(",", sent.headers(name))));
-    put(fields, RepresentationFields.TAGS, Tags.of(request).text());
-    put(fields, RepresentationFields.LOCK, LockFields.of(sent).text());
+        encodeMetadata(sent.names(), name -> String.join(",", sent.headers(name))));
+    putOrRemove(fields, RepresentationFields.TAGS, Tags.of(request).text());
+    putOrRemove(fields, RepresentationFields.LOCK, LockFields.of(sent).text());
     fields.remove(RepresentationFields.PARTS_MD5);
     fields.remove(RepresentationFields.S3_EXPIRES);
     fields.remove(RepresentationFields.S3_CHECKSUM);
@@ -258,7 +260,7 @@ public final class ObjectFields {
    * Removes {@code aws-chunked} from a Content-Encoding, since it describes the transfer and not
    * the value.
    */
-  private static String withoutChunks(String encodings) {
+  private static String withoutAwsChunked(String encodings) {
     return Splitter.on(',')
         .trimResults()
         .omitEmptyStrings()
@@ -267,7 +269,7 @@ public final class ObjectFields {
         .collect(Collectors.joining(", "));
   }
 
-  private static void put(Map<String, String> fields, String name, String value) {
+  private static void putOrRemove(Map<String, String> fields, String name, String value) {
     if (value.isEmpty()) {
       fields.remove(name);
     } else {
@@ -276,9 +278,9 @@ public final class ObjectFields {
   }
 
   /** The stored form of the metadata among some headers, whose names are in lower case. */
-  public static String metadata(Collection<String> names, UnaryOperator<String> header) {
+  public static String encodeMetadata(Collection<String> names, UnaryOperator<String> header) {
     return names.stream()
-        .filter(name -> name.startsWith(META))
+        .filter(name -> name.startsWith(METADATA_PREFIX))
         .sorted()
         .map(
             name -> {
@@ -287,27 +289,32 @@ public final class ObjectFields {
                 throw S3Error.invalid(
                     "The metadata " + name + " has a character that no header can have.");
               }
-              return ESCAPER.escape(name.substring(META.length())) + "=" + ESCAPER.escape(value);
+              return ESCAPER.escape(name.substring(METADATA_PREFIX.length()))
+                  + "="
+                  + ESCAPER.escape(value);
             })
         .collect(Collectors.joining("&"));
   }
 
   private static boolean isValidHeader(String name, String value) {
-    return TOKEN.matcher(name).matches()
+    return VALID_HEADER_NAME.matcher(name).matches()
         && value.chars().noneMatch(it -> (it < ' ' && it != '\t') || it == 0x7f);
   }
 
   /** Describes a value, or a part of it, to an S3 client. */
-  static void answer(
-      S3Request request, ValueInfo value, Optional<ByteRange.Part> asked, S3Settings settings) {
+  static void writeResponseHeaders(
+      S3Request request,
+      ValueInfo value,
+      Optional<ByteRange.Part> requestedRange,
+      S3Settings settings) {
     Parameters parameters = request.parameters();
     Optional<ByteRange.Part> range =
-        asked.isEmpty() && parameters.has("partNumber") && value.size() > 0
+        requestedRange.isEmpty() && parameters.has("partNumber") && value.size() > 0
             ? Optional.of(new ByteRange.Part(0, value.size()))
-            : asked;
+            : requestedRange;
     request.status(range.isPresent() ? 206 : 200);
     ValueHeaders.write(value, range, untranslatedHeaderWriter(request));
-    translate(request, value.validators(), parameters, settings);
+    writeTranslatedHeaders(request, value.validators(), parameters, settings);
     if (value.fields().tags().isPresent()) {
       request.header("x-amz-tagging-count", Integer.toString(Tags.of(value).values().size()));
     }
@@ -315,7 +322,7 @@ public final class ObjectFields {
       request.header("x-amz-mp-parts-count", "1");
     }
     if (request.header("x-amz-checksum-mode").filter(mode -> !mode.isBlank()).isPresent()
-        && asked.isEmpty()) {
+        && requestedRange.isEmpty()) {
       StoredChecksum.allOf(value).forEach(sum -> request.header(sum.header(), sum.text()));
     }
     LockFields.write(ObjectLock.of(value.fields()), request::header);
@@ -331,7 +338,7 @@ public final class ObjectFields {
   static void writeMetadata(Map<String, String> fields, BiConsumer<String, String> header) {
     String metadata = fields.get(RepresentationFields.METADATA);
     if (metadata != null) {
-      Splitter.on('&').split(metadata).forEach(field -> describe(field, header));
+      Splitter.on('&').split(metadata).forEach(field -> writeMetadataPair(field, header));
     }
   }
 
@@ -339,10 +346,10 @@ public final class ObjectFields {
   static void answerNotModified(S3Request request, Validators value, S3Settings settings) {
     request.status(304);
     ValueHeaders.write(value, untranslatedHeaderWriter(request));
-    translate(request, value, request.parameters(), settings);
+    writeTranslatedHeaders(request, value, request.parameters(), settings);
   }
 
-  private static void translate(
+  private static void writeTranslatedHeaders(
       S3Request request, Validators value, Parameters parameters, S3Settings settings) {
     request.header("ETag", etag(value));
     // Without Cache-Control, browsers guess a lifetime and show replaced values. MinIO sends no
@@ -361,7 +368,7 @@ public final class ObjectFields {
 
   private static BiConsumer<String, String> untranslatedHeaderWriter(S3Request request) {
     return (name, text) -> {
-      if (!TRANSLATED.contains(name)) {
+      if (!TRANSLATED_HEADERS.contains(name)) {
         request.header(name, text);
       }
     };
@@ -369,19 +376,20 @@ public final class ObjectFields {
 
   private static void applyResponseOverrides(S3Request request, Parameters parameters) {
     if (!parameters.values().isEmpty()) {
-      for (String name : REPLACEABLE) {
-        replacement(parameters, name)
-            .ifPresent(it -> request.header(name, RequestFields.asBytes(it)));
+      for (String name : OVERRIDABLE_HEADERS) {
+        responseOverride(parameters, name)
+            .ifPresent(it -> request.header(name, RequestFields.toHeaderEncoding(it)));
       }
     }
   }
 
   /** Whether a URL has {@code response-…} parameters, which override headers of the response. */
   public static boolean hasResponseOverrides(Parameters parameters) {
-    return REPLACEABLE.stream().anyMatch(name -> replacement(parameters, name).isPresent());
+    return OVERRIDABLE_HEADERS.stream()
+        .anyMatch(name -> responseOverride(parameters, name).isPresent());
   }
 
-  private static Optional<String> replacement(Parameters parameters, String field) {
+  private static Optional<String> responseOverride(Parameters parameters, String field) {
     return parameters.get("response-" + field.toLowerCase(Locale.ROOT));
   }
 
@@ -389,16 +397,19 @@ public final class ObjectFields {
    * Passes on one stored pair of metadata as a header. A pair that is not valid in S3, as clients
    * of {@code /kv} may store, is left out.
    */
-  private static void describe(String field, BiConsumer<String, String> header) {
-    int equals = field.indexOf('=');
+  private static void writeMetadataPair(String encodedPair, BiConsumer<String, String> header) {
+    int equals = encodedPair.indexOf('=');
     try {
-      String name = PercentDecoding.decode(field.substring(0, Math.max(0, equals)), "metadata");
-      String value = PercentDecoding.decode(field.substring(equals + 1), "metadata");
+      String name =
+          PercentDecoding.decode(encodedPair.substring(0, Math.max(0, equals)), "metadata");
+      String value = PercentDecoding.decode(encodedPair.substring(equals + 1), "metadata");
       if (isValidHeader(name, value)) {
         // Earlier releases stored metadata from URLs as text, not as bytes.
         header.accept(
-            META + name,
-            value.chars().anyMatch(it -> it > 0xff) ? RequestFields.asBytes(value) : value);
+            METADATA_PREFIX + name,
+            value.chars().anyMatch(it -> it > 0xff)
+                ? RequestFields.toHeaderEncoding(value)
+                : value);
       }
     } catch (KittenException e) {
       // The pair is malformed, so it is not from an S3 client and is left out.

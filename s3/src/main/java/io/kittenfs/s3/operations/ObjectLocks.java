@@ -29,7 +29,7 @@ import java.util.Optional;
 public record ObjectLocks(
     ClusterKeys keys, AccessControl control, S3Settings settings, InstantSource clock) {
   /** Refuses an upload whose lock is impossible, before its bytes are sent. */
-  public void requirePossible(S3Request request, Target target) {
+  public void requireValidLock(S3Request request, Target target) {
     ObjectLock lock = LockFields.of(request.fields());
     if (!lock.isNone()) {
       ObjectRights rights = new ObjectRights(control, settings);
@@ -38,11 +38,11 @@ public record ObjectLocks(
       lock.legalHold()
           .ifPresent(any -> rights.require(request.signer(), Action.PUT_OBJECT_LEGAL_HOLD, target));
       requireEnabled(target);
-      lock.period().ifPresent(this::requirePossible);
+      lock.period().ifPresent(this::requireValidLock);
     }
   }
 
-  private void requirePossible(ObjectLock.Period period) {
+  private void requireValidLock(ObjectLock.RetentionPeriod period) {
     Instant now = clock.instant();
     if (!period.until().isAfter(now)) {
       throw S3Error.invalid("The end of a lock must be in the future.");
@@ -66,7 +66,7 @@ public record ObjectLocks(
     String root = "Retention";
     requireEnabled(target);
     if (request.method().equals("GET")) {
-      ObjectLock.Period period =
+      ObjectLock.RetentionPeriod period =
           read(request, target).period().orElseThrow(ObjectLocks::noSuchLock);
       Xml.of(root)
           .add("Mode", LockFields.MODES.inverse().get(period.mode()))
@@ -81,12 +81,12 @@ public record ObjectLocks(
         || mode.filter(it -> !LockFields.MODES.containsKey(it)).isPresent()) {
       throw XmlBody.malformed();
     }
-    Optional<ObjectLock.Period> period =
+    Optional<ObjectLock.RetentionPeriod> period =
         mode.map(
             it ->
-                new ObjectLock.Period(
+                new ObjectLock.RetentionPeriod(
                     LockFields.MODES.get(it), LockFields.date(until.orElseThrow())));
-    period.ifPresent(this::requirePossible);
+    period.ifPresent(this::requireValidLock);
     change(request, target, ObjectLock.NONE.with(period));
   }
 
@@ -111,10 +111,10 @@ public record ObjectLocks(
     change(request, target, new ObjectLock(Optional.empty(), hold, 0));
   }
 
-  private static Element document(S3Request request, String root, String... known)
+  private static Element document(S3Request request, String rootElement, String... allowedElements)
       throws IOException {
-    Element document = XmlBody.tree(CheckedBody.document(request), root);
-    document.refuseOthers("a lock", known);
+    Element document = XmlBody.tree(CheckedBody.readDocument(request), rootElement);
+    document.refuseUnknownChildren("a lock", allowedElements);
     return document;
   }
 
@@ -128,7 +128,7 @@ public record ObjectLocks(
     ValueInfo found =
         keys.forRequest(request.requestId())
             .head(target.key(), options)
-            .orElseThrow(() -> Versions.missing(id));
+            .orElseThrow(() -> Versions.noSuchKeyOrVersion(id));
     return ObjectLock.of(Versions.requireValue(found, id).fields());
   }
 
@@ -137,7 +137,7 @@ public record ObjectLocks(
     VersionTag locked =
         keys.forRequest(request.requestId())
             .lock(target.key(), id, change, LockFields.bypassesGovernance(request))
-            .orElseThrow(() -> Versions.missing(id));
+            .orElseThrow(() -> Versions.noSuchKeyOrVersion(id));
     if (locked.isMarker()) {
       throw Versions.deleteMarkerError(locked, id);
     }

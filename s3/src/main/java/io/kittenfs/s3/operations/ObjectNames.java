@@ -48,11 +48,11 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
    * Parses and resolves the source of a copy. Any of its characters may be percent-encoded, even
    * the slash before the bucket. AWS reads a plus as a space, and MinIO as a plus.
    */
-  CopySource source(String field) {
+  CopySource parseCopySource(String copySourceHeader) {
     List<String> parts =
-        Splitter.on("?" + Versions.PARAMETER + "=")
+        Splitter.on("?" + Versions.VERSION_ID_PARAMETER + "=")
             .limit(2)
-            .splitToList(field.replaceFirst("^(/|%2[Ff])", ""));
+            .splitToList(copySourceHeader.replaceFirst("^(/|%2[Ff])", ""));
     String path = parts.get(0);
     Target source = Target.ofPath(settings.likeMinio() ? path : path.replace("+", "%20"));
     if (!source.isObject()) {
@@ -76,7 +76,7 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
                 keys,
                 new ListScope(object.text(), "")
                     .withKind(ListScope.Kind.VERSIONS)
-                    .below(object.key(), Long.MAX_VALUE))
+                    .ofKeyBeforeId(object.key(), Long.MAX_VALUE))
             .entries()
             .filter(entry -> author.equals(entry.storedBy()))
             .findFirst()
@@ -97,14 +97,14 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
     Map<Key, KeyOutcome> found =
         keys.headAll(
             targets.stream()
-                .filter(target -> isAmbiguous(target) && Key.fits(target.text()))
+                .filter(target -> isAmbiguous(target) && Key.isWithinMaxLength(target.text()))
                 .map(Target::key)
                 .toList());
     return target -> resolve(target, key -> found.get(key).foundInfo());
   }
 
-  private Target resolve(Target target, Function<Key, Optional<ValueInfo>> stored) {
-    if (!isAmbiguous(target) || stored.apply(target.key()).isPresent()) {
+  private Target resolve(Target target, Function<Key, Optional<ValueInfo>> lookUpValue) {
+    if (!isAmbiguous(target) || lookUpValue.apply(target.key()).isPresent()) {
       return target;
     }
     String rest = CharMatcher.is('/').trimLeadingFrom(target.object());

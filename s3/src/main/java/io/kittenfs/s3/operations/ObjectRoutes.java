@@ -64,7 +64,8 @@ public final class ObjectRoutes {
   }
 
   private static PutOptions options(S3Request request, EventType event) {
-    return ObjectFields.stored(request).withChange(ObjectFields.ofPut(request).as(event));
+    return ObjectFields.putOptions(request)
+        .withChange(ObjectFields.changeOptionsOfPut(request).as(event));
   }
 
   private static PutOptions withChecksum(PutOptions options, CheckedBody body) {
@@ -130,7 +131,8 @@ public final class ObjectRoutes {
    * @throws KittenException FORBIDDEN when the signer may not read it
    */
   public CopySource source(S3Request request) {
-    CopySource source = names.source(request.fields().text(COPY_SOURCE_HEADER).orElseThrow());
+    CopySource source =
+        names.parseCopySource(request.fields().text(COPY_SOURCE_HEADER).orElseThrow());
     request
         .notes()
         .noteCopySource(source.object().text(), source.version().map(VersionId::text).orElse(""));
@@ -154,7 +156,7 @@ public final class ObjectRoutes {
       Versions.setVersionHeaders(request, copy.version());
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(refusalOfCopy(request, e, source).about(target));
+      answer.refuse(refusalOfCopy(request, e, source).withBucketAndKeyOf(target));
     }
   }
 
@@ -164,15 +166,15 @@ public final class ObjectRoutes {
    */
   public S3Error refusalOfCopy(S3Request request, RuntimeException failure, CopySource from) {
     Target source = from.object();
-    S3Error refusal = S3Error.ofEither(failure);
+    S3Error refusal = S3Error.ofS3OrKittenException(failure);
     if (!refusal.code().equals("NoSuchKey")) {
       return refusal;
     }
     try {
-      buckets.require(request, source);
-      return buckets.missing(source, from.version()).about(source);
+      buckets.requireExists(request, source);
+      return buckets.noSuchKeyOrVersion(source, from.version()).withBucketAndKeyOf(source);
     } catch (S3Error | KittenException e) {
-      return S3Error.ofEither(e).about(source);
+      return S3Error.ofS3OrKittenException(e).withBucketAndKeyOf(source);
     }
   }
 
@@ -184,7 +186,7 @@ public final class ObjectRoutes {
       S3Request request, CopySource source, Target target, KeepAliveResponse answer)
       throws IOException {
     ClusterKeys cluster = keys.forRequest(request.requestId());
-    ChangeOptions change = ObjectFields.ofCopy(request, source);
+    ChangeOptions change = ObjectFields.changeOptionsOfCopy(request, source);
     try {
       ValueInfo value = source.describe(request, cluster);
       PutOptions fields = fieldsOfCopy(request, value.fields());
@@ -224,7 +226,7 @@ public final class ObjectRoutes {
                 .filter("REPLACE"::equals)
                 .isPresent();
     PutOptions options =
-        isReplaced.test("metadata") ? ObjectFields.stored(request) : PutOptions.of(source);
+        isReplaced.test("metadata") ? ObjectFields.putOptions(request) : PutOptions.of(source);
     String tags = isReplaced.test("tagging") ? Tags.of(request).text() : source.tags().orElse("");
     RepresentationFields fields =
         LockFields.of(request.fields()).addTo(options.fields().withTags(tags));
@@ -244,7 +246,7 @@ public final class ObjectRoutes {
                   target.key(),
                   ReadOptions.NONE.withSource(
                       hasVersions ? new ReadSource.Version(id, false) : Versions.source(id)))
-              .orElseThrow(() -> buckets.missing(target, id));
+              .orElseThrow(() -> buckets.noSuchKeyOrVersion(target, id));
       // As at AWS, a delete marker gets a 405 even if the request does not name it.
       ValueInfo value =
           Versions.requireValue(found, id.or(() -> found.version().map(VersionTag::id)));
@@ -253,7 +255,7 @@ public final class ObjectRoutes {
       return;
     }
     boolean isPut = request.method().equals("PUT");
-    String tags = isPut ? Tags.ofXml(CheckedBody.document(request)).text() : "";
+    String tags = isPut ? Tags.ofXml(CheckedBody.readDocument(request)).text() : "";
     if (tags.length() > RepresentationFields.MAX_TOTAL_BYTES) {
       throw Tags.tooLarge();
     }
@@ -262,11 +264,13 @@ public final class ObjectRoutes {
     if (id.isPresent()
         && !hasVersions
         && cluster.head(target.key(), ReadOptions.NONE.withSource(Versions.source(id))).isEmpty()) {
-      throw buckets.missing(target, id);
+      throw buckets.noSuchKeyOrVersion(target, id);
     }
     try {
       VersionTag tagged =
-          cluster.tag(target.key(), id, tags).orElseThrow(() -> buckets.missing(target, id));
+          cluster
+              .tag(target.key(), id, tags)
+              .orElseThrow(() -> buckets.noSuchKeyOrVersion(target, id));
       if (tagged.isMarker()) {
         throw Versions.deleteMarkerError(tagged, id);
       }

@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 public record StoredChecksum(String algorithm, String text) {
   private static final String FIELD = RepresentationFields.S3_CHECKSUM;
   private static final String SHA256 = "sha256";
-  private static final Pattern STORED = Pattern.compile("([a-z0-9]+)=([A-Za-z0-9+/=]+(-[0-9]+)?)");
+  private static final Pattern STORED_FORMAT =
+      Pattern.compile("([a-z0-9]+)=([A-Za-z0-9+/=]+(-[0-9]+)?)");
 
   /**
    * The bytes needed for the longest checksum with its name, and for the MD5 that the store adds.
@@ -37,7 +38,7 @@ public record StoredChecksum(String algorithm, String text) {
    */
   public static Optional<StoredChecksum> of(RepresentationFields fields) {
     return Optional.ofNullable(fields.values().get(FIELD))
-        .map(STORED::matcher)
+        .map(STORED_FORMAT::matcher)
         .filter(Matcher::matches)
         .map(found -> new StoredChecksum(found.group(1), found.group(2)));
   }
@@ -64,7 +65,8 @@ public record StoredChecksum(String algorithm, String text) {
         .findFirst()
         .map(
             algorithm ->
-                algorithm + body.expected(algorithm).map(sum -> "=" + base64(sum)).orElse(""))
+                algorithm
+                    + body.expectedChecksum(algorithm).map(sum -> "=" + base64(sum)).orElse(""))
         .map(field -> addIfItFits(fields, field))
         .orElse(fields);
   }
@@ -83,7 +85,7 @@ public record StoredChecksum(String algorithm, String text) {
    * upload fail.
    */
   private static RepresentationFields addIfItFits(RepresentationFields fields, String field) {
-    return fields.size() + RESERVED_BYTES > RepresentationFields.MAX_TOTAL_BYTES
+    return fields.totalBytes() + RESERVED_BYTES > RepresentationFields.MAX_TOTAL_BYTES
         ? fields
         : fields.with(FIELD, field);
   }

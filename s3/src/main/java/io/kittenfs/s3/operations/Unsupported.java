@@ -55,7 +55,7 @@ public final class Unsupported {
           "x-minio-fanout-list");
 
   /** A header that is accepted despite its prefix, because by itself it asks for no encryption. */
-  private static final String BUCKET_KEY = "x-amz-server-side-encryption-bucket-key-enabled";
+  private static final String BUCKET_KEY_HEADER = "x-amz-server-side-encryption-bucket-key-enabled";
 
   /** The parameters that a request may have if it changes something. */
   private static final Set<String> WRITE_PARAMETERS =
@@ -67,16 +67,16 @@ public final class Unsupported {
    * Whether an extra parameter asks for another operation or feature, so that the request must be
    * refused.
    *
-   * @param ofOperations the parameters of all supported operations
+   * @param operationParameters the parameters of all supported operations
    */
   public static boolean isUnsupportedParameter(
-      String parameter, Set<String> ofOperations, S3Request request, Target target) {
+      String parameter, Set<String> operationParameters, S3Request request, Target target) {
     if (request.isChange()) {
-      return !WRITE_PARAMETERS.contains(parameter) && !Parameters.keepsOperation(parameter);
+      return !WRITE_PARAMETERS.contains(parameter) && !Parameters.isNeutralToOperation(parameter);
     }
     return UNSUPPORTED_PARAMETERS.contains(parameter)
         || (!target.isObject() && UNSUPPORTED_BUCKET_PARAMETERS.contains(parameter))
-        || (ofOperations.contains(parameter) && !IGNORED_BY_READS.contains(parameter));
+        || (operationParameters.contains(parameter) && !IGNORED_BY_READS.contains(parameter));
   }
 
   /**
@@ -112,7 +112,7 @@ public final class Unsupported {
   private static boolean isUnsupportedHeader(String name) {
     for (String demand : UNSUPPORTED_HEADER_PREFIXES) {
       if (name.startsWith(demand)) {
-        return !name.equals(BUCKET_KEY);
+        return !name.equals(BUCKET_KEY_HEADER);
       }
     }
     return false;

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 
 /** Lists the versions and the delete markers of a bucket. Safe for use by many threads. */
 public record VersionList(ClusterKeys keys, AccessControl control) {
-  private static final String NULL = VersionId.NULL.text();
+  private static final String NULL_VERSION_ID = VersionId.NULL.text();
 
   public void list(S3Request request, Target bucket) throws IOException {
     Parameters parameters = request.parameters();
@@ -94,7 +94,7 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
               last.entry()
                   .filter(entry -> goesOn || !entry.nullVersion())
                   .map(VersionEntry::version)
-                  .orElse(NULL));
+                  .orElse(NULL_VERSION_ID));
     }
     answer.write(request, 200);
   }
@@ -118,7 +118,7 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
           .add("StorageClass", "STANDARD");
     }
     Listings.addOwner(answer)
-        .add("VersionId", entry.nullVersion() ? NULL : entry.version())
+        .add("VersionId", entry.nullVersion() ? NULL_VERSION_ID : entry.version())
         .add("IsLatest", entry.latest());
     metadata.ifPresent(found -> Listings.addMetadata(answer, found, showsTags));
     answer.end(element);
@@ -147,7 +147,7 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
   }
 
   private Optional<VersionId> positionOfNullVersion(ListScope versions, Key key) {
-    return new VersionListing(keys, versions.below(key, Long.MAX_VALUE))
+    return new VersionListing(keys, versions.ofKeyBeforeId(key, Long.MAX_VALUE))
         .entries()
         .filter(VersionEntry::nullVersion)
         .findFirst()

@@ -12,21 +12,23 @@ import java.util.Optional;
 
 /** Reads the ids of versions from requests, and writes them in responses. */
 public final class Versions {
-  static final String ID = "x-amz-version-id";
-  public static final String PARAMETER = "versionId";
-  private static final String MARKER = "x-amz-delete-marker";
+  static final String VERSION_ID_HEADER = "x-amz-version-id";
+  public static final String VERSION_ID_PARAMETER = "versionId";
+  private static final String DELETE_MARKER_HEADER = "x-amz-delete-marker";
 
   private Versions() {}
 
   /** The version that a request names. */
   public static Optional<VersionId> requestedVersion(S3Request request) {
-    return request.importedVersion().or(() -> parse(request.parameters().text(PARAMETER)));
+    return request
+        .importedVersion()
+        .or(() -> parse(request.parameters().text(VERSION_ID_PARAMETER)));
   }
 
   /** Refuses the id of a version, for an operation that takes none. */
-  public static void requireNone(S3Request request) {
+  public static void requireNoVersionId(S3Request request) {
     if (requestedVersion(request).filter(id -> !id.isNull()).isPresent()) {
-      throw S3Error.invalid("This operation takes no " + PARAMETER + ".");
+      throw S3Error.invalid("This operation takes no " + VERSION_ID_PARAMETER + ".");
     }
   }
 
@@ -75,31 +77,31 @@ public final class Versions {
 
   private static Map<String, String> headers(VersionTag version) {
     return version.isMarker()
-        ? Map.of(ID, version.id().text(), MARKER, "true")
-        : Map.of(ID, version.id().text());
+        ? Map.of(VERSION_ID_HEADER, version.id().text(), DELETE_MARKER_HEADER, "true")
+        : Map.of(VERSION_ID_HEADER, version.id().text());
   }
 
   /** Returns the value that a read has found, and refuses a delete marker. */
-  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> named) {
+  static ValueInfo requireValue(ValueInfo value, Optional<VersionId> requestedId) {
     if (value.isMarker()) {
-      throw deleteMarkerError(value.version().orElseThrow(), named)
-          .with(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
+      throw deleteMarkerError(value.version().orElseThrow(), requestedId)
+          .withHeaders(Map.of("Last-Modified", Conditions.httpDate(value.modified())));
     }
     return value;
   }
 
-  static S3Error missing(Optional<VersionId> named) {
-    return named.isPresent()
+  static S3Error noSuchKeyOrVersion(Optional<VersionId> requestedId) {
+    return requestedId.isPresent()
         ? new S3Error(404, "NoSuchVersion", "This key has no such version.")
         : S3Error.noSuchKey();
   }
 
-  static S3Error deleteMarkerError(VersionTag marker, Optional<VersionId> named) {
+  static S3Error deleteMarkerError(VersionTag marker, Optional<VersionId> requestedId) {
     S3Error refusal =
-        named.isEmpty()
+        requestedId.isEmpty()
             ? S3Error.noSuchKey()
             : new S3Error(405, "MethodNotAllowed", "This version is a delete marker.")
-                .with(Map.of("Allow", "DELETE"));
-    return refusal.with(headers(marker));
+                .withHeaders(Map.of("Allow", "DELETE"));
+    return refusal.withHeaders(headers(marker));
   }
 }

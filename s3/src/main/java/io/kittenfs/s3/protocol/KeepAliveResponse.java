@@ -21,18 +21,18 @@ public final class KeepAliveResponse {
 
   private final Exchange exchange;
   private final Scheduler scheduler;
-  private long lastSent;
+  private long lastSentNanos;
   private boolean hasBegun;
 
   public KeepAliveResponse(Exchange exchange, Scheduler scheduler) {
     this.exchange = exchange;
     this.scheduler = scheduler;
-    this.lastSent = scheduler.nanoTime();
+    this.lastSentNanos = scheduler.nanoTime();
   }
 
   /** Sends a space if nothing was sent for a while. Called often. */
   private void keepAlive() throws IOException {
-    if (scheduler.nanoTime() - lastSent < PAUSE.toNanos()) {
+    if (scheduler.nanoTime() - lastSentNanos < PAUSE.toNanos()) {
       return;
     }
     if (!hasBegun) {
@@ -43,7 +43,7 @@ public final class KeepAliveResponse {
     }
     write(" ");
     exchange.output().flush();
-    lastSent = scheduler.nanoTime();
+    lastSentNanos = scheduler.nanoTime();
   }
 
   private void write(String text) throws IOException {

@@ -28,7 +28,8 @@ public record Parameters(Map<String, String> values) {
   private static final String CUSTOM_PREFIX = "x-";
 
   /** The parameters of a signature of version 2, which do not affect the operation. */
-  private static final Set<String> WITHOUT_EFFECT = Set.of(V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
+  private static final Set<String> V2_SIGNATURE_PARAMETERS =
+      Set.of(V2_ACCESS_KEY, V2_SIGNATURE, V2_EXPIRES);
 
   public static Parameters of(Exchange exchange) {
     if (exchange.query().raw().isEmpty()) {
@@ -51,15 +52,15 @@ public record Parameters(Map<String, String> values) {
    * Whether a parameter has no influence on which operation is requested, for example because it
    * stands for a header field or belongs to the signature.
    */
-  public static boolean keepsOperation(String name) {
+  public static boolean isNeutralToOperation(String name) {
     return RequestFields.mayBeInUrl(name)
         || name.startsWith("response-")
         || Ascii.toLowerCase(name).startsWith(CUSTOM_PREFIX)
-        || WITHOUT_EFFECT.contains(name);
+        || V2_SIGNATURE_PARAMETERS.contains(name);
   }
 
-  public boolean allKeepOperation() {
-    return values.isEmpty() || values.keySet().stream().allMatch(Parameters::keepsOperation);
+  public boolean areAllNeutralToOperation() {
+    return values.isEmpty() || values.keySet().stream().allMatch(Parameters::isNeutralToOperation);
   }
 
   /** Whether the request with these parameters has a signature of version 2. */
@@ -83,13 +84,13 @@ public record Parameters(Map<String, String> values) {
   /**
    * A whole number.
    *
-   * @param missing the result when the parameter is missing
+   * @param defaultValue the result when the parameter is missing
    * @throws S3Error when it is not between these limits
    */
-  public int number(String name, int missing, int minimum, int maximum) {
+  public int number(String name, int defaultValue, int minimum, int maximum) {
     String digits = text(name);
     if (digits.isEmpty()) {
-      return missing;
+      return defaultValue;
     }
     if (digits.matches("[0-9]{1,10}")) {
       long number = Long.parseLong(digits);

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public final class RequestFields implements RequestHeaders {
   /** The fields that a URL may carry, besides those that begin with {@code x-amz-}. */
-  private static final Set<String> IN_URLS =
+  private static final Set<String> FIELDS_ALLOWED_IN_URLS =
       Set.of(
           "content-type",
           "content-encoding",
@@ -43,7 +43,7 @@ public final class RequestFields implements RequestHeaders {
         .forEach(
             (name, value) -> {
               if (mayBeInUrl(name)) {
-                inUrl.put(Ascii.toLowerCase(name), asBytes(value));
+                inUrl.put(Ascii.toLowerCase(name), toHeaderEncoding(value));
               }
             });
     if ((inUrl.containsKey("content-type") || inUrl.containsKey("expires"))
@@ -58,7 +58,8 @@ public final class RequestFields implements RequestHeaders {
   }
 
   static boolean mayBeInUrl(String name) {
-    return Parameters.hasAmzPrefix(name) || IN_URLS.contains(Ascii.toLowerCase(name));
+    return Parameters.hasAmzPrefix(name)
+        || FIELDS_ALLOWED_IN_URLS.contains(Ascii.toLowerCase(name));
   }
 
   /**
@@ -113,7 +114,7 @@ public final class RequestFields implements RequestHeaders {
   }
 
   /** Encodes text for a header: one character for each byte of its UTF-8. */
-  public static String asBytes(String text) {
+  public static String toHeaderEncoding(String text) {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 }

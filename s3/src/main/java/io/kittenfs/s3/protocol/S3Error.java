@@ -57,12 +57,12 @@ public final class S3Error extends RuntimeException {
   }
 
   /** The error for a feature of S3 that KittenFS lacks. */
-  public static S3Error notImplemented(String what) {
-    return new S3Error(501, "NotImplemented", "KittenFS does not support " + what + ".");
+  public static S3Error notImplemented(String feature) {
+    return new S3Error(501, "NotImplemented", "KittenFS does not support " + feature + ".");
   }
 
   /** Converts an exception that is either an S3Error or a KittenException. */
-  public static S3Error ofEither(RuntimeException refusal) {
+  public static S3Error ofS3OrKittenException(RuntimeException refusal) {
     return refusal instanceof S3Error own ? own : of((KittenException) refusal);
   }
 
@@ -90,7 +90,7 @@ public final class S3Error extends RuntimeException {
   }
 
   /** Names the bucket and the key in the answer, unless they are named already. */
-  public S3Error about(Target target) {
+  public S3Error withBucketAndKeyOf(Target target) {
     if (bucket.isEmpty()) {
       bucket = target.bucket();
       key = target.object();
@@ -99,8 +99,8 @@ public final class S3Error extends RuntimeException {
   }
 
   /** Adds header fields to the answer. */
-  public S3Error with(Map<String, String> more) {
-    headers.putAll(more);
+  public S3Error withHeaders(Map<String, String> extraHeaders) {
+    headers.putAll(extraHeaders);
     return this;
   }
 

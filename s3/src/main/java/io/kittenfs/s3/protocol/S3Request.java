@@ -39,8 +39,8 @@ public final class S3Request extends ForwardingExchange {
     return signer;
   }
 
-  public void setSigner(Signer checked) {
-    signer = checked;
+  public void setSigner(Signer verifiedSigner) {
+    signer = verifiedSigner;
   }
 
   /** Whether the method of this request may change something. */

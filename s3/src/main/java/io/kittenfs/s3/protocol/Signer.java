@@ -75,7 +75,7 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
    * Whether two signatures are equal. The comparison takes constant time, so it does not reveal
    * where they differ.
    */
-  public static boolean isSame(String one, String other) {
+  public static boolean isSameSignature(String one, String other) {
     return MessageDigest.isEqual(
         one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
   }
@@ -83,16 +83,16 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
   /**
    * The signature of a chunk of a body.
    *
-   * @param before the signature of the previous chunk, or of the request
+   * @param previousSignature the signature of the previous chunk, or of the request
    * @param sha256 of the chunk, in hex
    */
-  public String ofChunk(String before, String sha256) {
+  public String signChunk(String previousSignature, String sha256) {
     return sign(
         key,
         "AWS4-HMAC-SHA256-PAYLOAD\n"
             + scope
             + "\n"
-            + before
+            + previousSignature
             + "\n"
             + SHA256_OF_EMPTY
             + "\n"
@@ -102,11 +102,12 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
   /**
    * The signature of the fields after the last chunk.
    *
-   * @param before the signature of the last chunk
+   * @param previousSignature the signature of the last chunk
    * @param sha256 of the fields, in hex
    */
-  public String ofTrailers(String before, String sha256) {
-    return sign(key, "AWS4-HMAC-SHA256-TRAILER\n" + scope + "\n" + before + "\n" + sha256);
+  public String signTrailers(String previousSignature, String sha256) {
+    return sign(
+        key, "AWS4-HMAC-SHA256-TRAILER\n" + scope + "\n" + previousSignature + "\n" + sha256);
   }
 
   public boolean isKnown() {
@@ -122,8 +123,10 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
    * Whether the signer's policy explicitly denies an action. A denial applies even in a public
    * folder.
    */
-  public boolean isDenied(Action action, String start) {
-    return token.filter(it -> it.grants().deny(action, start, action.isOfObject())).isPresent();
+  public boolean isDenied(Action action, String keyOrPrefix) {
+    return token
+        .filter(it -> it.grants().deny(action, keyOrPrefix, action.appliesToObject()))
+        .isPresent();
   }
 
   /** Whether the values that this signer deletes or replaces must be held. */

@@ -51,34 +51,34 @@ public record Tags(SortedMap<String, String> values) {
   }
 
   /** The tags of a bucket that are the children of an element. */
-  public static Tags ofBucket(XmlBody.Element set) {
-    return ofSet(set, MAX_TAGS_OF_BUCKET);
+  public static Tags ofBucket(XmlBody.Element tagSet) {
+    return ofSet(tagSet, MAX_TAGS_OF_BUCKET);
   }
 
-  private static Tags ofXml(byte[] document, int most) {
+  private static Tags ofXml(byte[] document, int maxTags) {
     return ofSet(
-        XmlBody.tree(document, "Tagging").child("TagSet").orElseThrow(XmlBody::malformed), most);
+        XmlBody.tree(document, "Tagging").child("TagSet").orElseThrow(XmlBody::malformed), maxTags);
   }
 
-  private static Tags ofSet(XmlBody.Element set, int most) {
+  private static Tags ofSet(XmlBody.Element tagSet, int maxTags) {
     SortedMap<String, String> tags = new TreeMap<>();
-    for (XmlBody.Element tag : set.children()) {
-      add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""), most);
+    for (XmlBody.Element tag : tagSet.children()) {
+      add(tags, tag.text("Key").orElse(""), tag.text("Value").orElse(""), maxTags);
     }
     return new Tags(tags);
   }
 
-  private static void add(Map<String, String> tags, String key, String value, int most) {
+  private static void add(Map<String, String> tags, String key, String value, int maxTags) {
     if (key.isEmpty()
         || key.length() > MAX_KEY_LENGTH
         || value.length() > MAX_VALUE_LENGTH
         || tags.put(key, value) != null
-        || tags.size() > most) {
+        || tags.size() > maxTags) {
       throw new S3Error(
           400,
           "InvalidTag",
           "There can be up to %d tags, with different keys of 1 to %d characters and values of up to %d."
-              .formatted(most, MAX_KEY_LENGTH, MAX_VALUE_LENGTH));
+              .formatted(maxTags, MAX_KEY_LENGTH, MAX_VALUE_LENGTH));
     }
   }
 

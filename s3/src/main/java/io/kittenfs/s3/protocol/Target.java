@@ -62,13 +62,13 @@ public record Target(String bucket, String object, boolean isInHost) {
   }
 
   /** Another object of this bucket, or the bucket itself for an empty key. */
-  public Target withObject(String other) {
-    return new Target(bucket, other, isInHost);
+  public Target withObject(String objectKey) {
+    return new Target(bucket, objectKey, isInHost);
   }
 
   /** The path of a request as the client sent it. */
   public static String path(Exchange exchange) {
-    String path = exchange.rawPath().substring(Routes.AWS.length());
+    String path = exchange.rawPath().substring(Routes.S3_PATH_PREFIX.length());
     return path.isEmpty() ? "/" : path;
   }
 
@@ -88,7 +88,8 @@ public record Target(String bucket, String object, boolean isInHost) {
   }
 
   private static S3Error invalid(String bucket) {
-    return new S3Error(400, "InvalidBucketName", BucketName.RULE + ", not \"" + bucket + "\".");
+    return new S3Error(
+        400, "InvalidBucketName", BucketName.NAMING_RULE_MESSAGE + ", not \"" + bucket + "\".");
   }
 
   /**

@@ -24,38 +24,44 @@ public final class XmlBody {
   /**
    * Reads all elements of a name, each as the texts of its children.
    *
-   * @param children the names that matter; each element must have the first of them
-   * @param most how many elements are allowed; one at least is required
+   * @param childNames the names that matter; each element must have the first of them
+   * @param maxElements how many elements are allowed; one at least is required
    */
   public static List<Map<String, String>> read(
-      byte[] document, String element, List<String> children, int most) {
+      byte[] document, String elementName, List<String> childNames, int maxElements) {
 
     List<Map<String, String>> found;
     try {
-      found = read(open(document), element, children, most);
+      found = read(open(document), elementName, childNames, maxElements);
     } catch (XMLStreamException e) {
       throw malformed();
     }
     if (found.isEmpty()
-        || found.size() > most
-        || found.stream().anyMatch(each -> !each.containsKey(children.get(0)))) {
+        || found.size() > maxElements
+        || found.stream().anyMatch(each -> !each.containsKey(childNames.get(0)))) {
       throw new S3Error(
           400,
           "MalformedXML",
-          "List 1 to " + most + " elements " + element + " with their " + children.get(0) + ".");
+          "List 1 to "
+              + maxElements
+              + " elements "
+              + elementName
+              + " with their "
+              + childNames.get(0)
+              + ".");
     }
     return found;
   }
 
   private static List<Map<String, String>> read(
-      XMLStreamReader xml, String element, List<String> children, int most)
+      XMLStreamReader xml, String elementName, List<String> childNames, int maxElements)
       throws XMLStreamException {
     List<Map<String, String>> found = new ArrayList<>();
-    while (xml.hasNext() && found.size() <= most) {
+    while (xml.hasNext() && found.size() <= maxElements) {
       if (xml.next() == XMLStreamConstants.START_ELEMENT) {
-        if (xml.getLocalName().equals(element)) {
+        if (xml.getLocalName().equals(elementName)) {
           found.add(new HashMap<>());
-        } else if (!found.isEmpty() && children.contains(xml.getLocalName())) {
+        } else if (!found.isEmpty() && childNames.contains(xml.getLocalName())) {
           found.get(found.size() - 1).put(xml.getLocalName(), xml.getElementText());
         }
       }
@@ -66,8 +72,9 @@ public final class XmlBody {
   /** An element with its text, or its children. */
   public record Element(String name, String text, List<Element> children) {
     /** The only child of this name, if there is one. */
-    public Optional<Element> child(String wanted) {
-      List<Element> found = children.stream().filter(child -> child.name.equals(wanted)).toList();
+    public Optional<Element> child(String childName) {
+      List<Element> found =
+          children.stream().filter(child -> child.name.equals(childName)).toList();
       if (found.size() > 1) {
         throw malformed();
       }
@@ -98,12 +105,13 @@ public final class XmlBody {
     /**
      * Refuses children with other names, unless they are switched off.
      *
-     * @param what a description of this element for the error message, such as "a lock"
+     * @param elementDescription a description of this element for the error message, such as "a
+     *     lock"
      */
-    public void refuseOthers(String what, String... known) {
+    public void refuseUnknownChildren(String elementDescription, String... knownNames) {
       for (Element child : children) {
-        if (!List.of(known).contains(child.name) && !child.isOff()) {
-          throw S3Error.notImplemented(what + " with " + child.name);
+        if (!List.of(knownNames).contains(child.name) && !child.isOff()) {
+          throw S3Error.notImplemented(elementDescription + " with " + child.name);
         }
       }
     }

@@ -30,7 +30,7 @@ public final class BucketPolicy {
    * Actions that are accepted but grant nothing. Policies for public reading often name them, but
    * versions and uploads stay private.
    */
-  private static final List<String> WITHOUT_EFFECT =
+  private static final List<String> ACTIONS_WITHOUT_EFFECT =
       List.of(
           "s3:GetObjectVersion",
           "s3:ListBucketVersions",
@@ -43,10 +43,10 @@ public final class BucketPolicy {
 
   private final String bucket;
   private final boolean likeMinio;
-  private final List<String> read = new ArrayList<>();
-  private final List<String> list = new ArrayList<>();
-  private final List<String> put = new ArrayList<>();
-  private final List<String> delete = new ArrayList<>();
+  private final List<String> readPrefixes = new ArrayList<>();
+  private final List<String> listPrefixes = new ArrayList<>();
+  private final List<String> putPrefixes = new ArrayList<>();
+  private final List<String> deletePrefixes = new ArrayList<>();
 
   private BucketPolicy(String bucket, boolean likeMinio) {
     this.likeMinio = likeMinio;
@@ -54,12 +54,14 @@ public final class BucketPolicy {
   }
 
   /** The policy that opens these prefixes of a bucket, as {@code mc anonymous} writes it. */
-  static Map<String, Object> of(String bucket, PublicPrefixes open) {
+  static Map<String, Object> of(String bucket, PublicPrefixes publicPrefixes) {
     List<String> itself = List.of(ARN + bucket);
     List<String> listed =
-        open.list().stream().map(prefix -> prefix.substring(bucket.length() + 1)).toList();
+        publicPrefixes.list().stream()
+            .map(prefix -> prefix.substring(bucket.length() + 1))
+            .toList();
     List<Map<String, Object>> statements = new ArrayList<>();
-    if (!listed.isEmpty() || open.allowWrites()) {
+    if (!listed.isEmpty() || publicPrefixes.allowWrites()) {
       // mc recognises a bucket that is open for uploads by ListBucketMultipartUploads.
       statements.add(
           statement(
@@ -69,22 +71,25 @@ public final class BucketPolicy {
                           action.equals(LOCATE)
                               || (action.equals(LIST)
                                   ? listed.contains("")
-                                  : !open.put().isEmpty()))
+                                  : !publicPrefixes.put().isEmpty()))
                   .toList(),
               itself));
     }
     List<String> folders = listed.stream().filter(prefix -> !prefix.isEmpty()).toList();
     if (!folders.isEmpty()) {
       Map<String, Object> limited = statement(List.of(LIST), itself);
-      limited.put("Condition", Map.of("StringEquals", Map.of(PolicyStatement.PREFIX, folders)));
+      limited.put(
+          "Condition",
+          Map.of("StringEquals", Map.of(PolicyStatement.PREFIX_CONDITION_KEY, folders)));
       statements.add(limited);
     }
     ListMultimap<String, String> actions = LinkedListMultimap.create();
-    open.read().forEach(prefix -> actions.put(prefix, READ));
-    open.put()
+    publicPrefixes.read().forEach(prefix -> actions.put(prefix, READ));
+    publicPrefixes
+        .put()
         .forEach(
             prefix -> actions.putAll(prefix, List.of(PUT, ABORT, "s3:ListMultipartUploadParts")));
-    open.delete().forEach(prefix -> actions.put(prefix, DELETE));
+    publicPrefixes.delete().forEach(prefix -> actions.put(prefix, DELETE));
     Multimaps.index(actions.keySet(), actions::get)
         .asMap()
         .forEach(
@@ -95,7 +100,8 @@ public final class BucketPolicy {
                         prefixes.stream()
                             .map(prefix -> ARN + prefix + (prefix.contains("*") ? "" : "*"))
                             .toList())));
-    return ImmutableMap.of("Version", PolicyStatement.VERSION, "Statement", statements);
+    return ImmutableMap.of(
+        "Version", PolicyStatement.POLICY_LANGUAGE_VERSION, "Statement", statements);
   }
 
   private static Map<String, Object> statement(List<String> actions, List<String> resources) {
@@ -124,12 +130,13 @@ public final class BucketPolicy {
           ? new S3Error(501, "NotImplemented", e.getMessage())
           : new S3Error(400, "MalformedPolicy", e.getMessage());
     }
-    return new PublicPrefixes(policy.read, policy.list, policy.put, policy.delete);
+    return new PublicPrefixes(
+        policy.readPrefixes, policy.listPrefixes, policy.putPrefixes, policy.deletePrefixes);
   }
 
   private void addAll(List<PolicyStatement> statements) {
     statements.forEach(this::add);
-    boolean writes = !put.isEmpty() || !delete.isEmpty();
+    boolean writes = !putPrefixes.isEmpty() || !deletePrefixes.isEmpty();
     for (PolicyStatement statement : statements) {
       // MinIO applies a Deny only to the public, and AWS to everybody. So a Deny is accepted only
       // in MinIO mode, and only for writes that the policy does not allow anyway.
@@ -141,7 +148,7 @@ public final class BucketPolicy {
         throw statement.unsupported("an Effect other than Allow");
       }
     }
-    if (read.isEmpty() && list.isEmpty() && !writes && !statements.isEmpty()) {
+    if (readPrefixes.isEmpty() && listPrefixes.isEmpty() && !writes && !statements.isEmpty()) {
       throw statements.get(0).unsupported("neither " + READ + " nor " + LIST);
     }
   }
@@ -166,7 +173,7 @@ public final class BucketPolicy {
    * reading, and expands to the actions that can be public here.
    */
   private Stream<Action> expand(String text, PolicyStatement statement) {
-    if (WITHOUT_EFFECT.stream().anyMatch(text::equalsIgnoreCase)
+    if (ACTIONS_WITHOUT_EFFECT.stream().anyMatch(text::equalsIgnoreCase)
         || (likeMinio && text.equalsIgnoreCase(ABORT))) {
       return Stream.empty();
     }
@@ -195,7 +202,7 @@ public final class BucketPolicy {
 
   private static List<String> resourcesOf(Action action, PolicyStatement statement) {
     return statement.resources().stream()
-        .filter(resource -> resource.contains("/") == action.isOfObject())
+        .filter(resource -> resource.contains("/") == action.appliesToObject())
         .toList();
   }
 
@@ -207,21 +214,23 @@ public final class BucketPolicy {
               + " needs a Resource such as "
               + ARN
               + bucket
-              + (action.isOfObject() ? "/*" : ""));
+              + (action.appliesToObject() ? "/*" : ""));
     }
     if (action == Action.LIST_BUCKET) {
       // A listing of a prefix includes everything that a longer prefix would list, so the
       // conditions StringEquals and StringLike are treated alike.
-      list.addAll(
+      listPrefixes.addAll(
           statement.isConditional() ? statement.listedPrefixes(bucket) : List.of(bucket + "/"));
     } else if (statement.isConditional()) {
       throw statement.unsupported("a Condition for " + action.text());
-    } else if (action.isOfObject()) {
+    } else if (action.appliesToObject()) {
       for (String pattern : fitting) {
         if (!pattern.contains("*")) {
           throw statement.unsupported(pattern + ", which is not a prefix with one * at its end");
         }
-        (action == Action.GET_OBJECT ? read : action == Action.PUT_OBJECT ? put : delete)
+        (action == Action.GET_OBJECT
+                ? readPrefixes
+                : action == Action.PUT_OBJECT ? putPrefixes : deletePrefixes)
             .add(
                 pattern.matches("(?s)[^*]*\\*+")
                     ? CharMatcher.is('*').trimTrailingFrom(pattern)

@@ -60,7 +60,7 @@ public final class BucketRules {
     }
     PublicPrefixes open =
         request.method().equals("PUT")
-            ? BucketPolicy.parse(bucket.bucket(), CheckedBody.document(request), likeMinio)
+            ? BucketPolicy.parse(bucket.bucket(), CheckedBody.readDocument(request), likeMinio)
             : PublicPrefixes.NONE;
     change(request, SettingsChange.of(bucket.bucket()).set(Setting.PUBLIC_FOLDERS, open), 204);
   }
@@ -71,7 +71,7 @@ public final class BucketRules {
     }
     request.header(MINIMUM_SIZE, DEFAULT_MINIMUM);
     if (request.method().equals("GET")) {
-      List<LifecycleRule> rules = settings(bucket).expiries();
+      List<LifecycleRule> rules = settings(bucket).lifecycleRules();
       if (rules.isEmpty()) {
         throw new S3Error(
             404, "NoSuchLifecycleConfiguration", "This bucket has no lifecycle rules.");
@@ -81,7 +81,7 @@ public final class BucketRules {
     }
     boolean isPut = request.method().equals("PUT");
     List<LifecycleRule> rules =
-        isPut ? Lifecycle.parse(bucket, CheckedBody.document(request)).rules() : List.of();
+        isPut ? Lifecycle.parse(bucket, CheckedBody.readDocument(request)).rules() : List.of();
     change(
         request,
         SettingsChange.of(bucket.bucket()).set(Setting.LIFECYCLE, rules),
@@ -99,7 +99,7 @@ public final class BucketRules {
     }
     boolean isPut = request.method().equals("PUT");
     List<CorsRule> rules =
-        isPut ? CorsConfiguration.parse(CheckedBody.document(request)) : List.of();
+        isPut ? CorsConfiguration.parse(CheckedBody.readDocument(request)) : List.of();
     change(request, SettingsChange.of(bucket.bucket()).set(Setting.CORS, rules), isPut ? 200 : 204);
   }
 
@@ -114,7 +114,7 @@ public final class BucketRules {
     }
     boolean isPut = request.method().equals("PUT");
     Map<String, String> tags =
-        isPut ? Tags.ofBucket(CheckedBody.document(request)).values() : Map.of();
+        isPut ? Tags.ofBucket(CheckedBody.readDocument(request)).values() : Map.of();
     change(request, SettingsChange.of(bucket.bucket()).set(Setting.TAGS, tags), isPut ? 200 : 204);
   }
 
@@ -124,7 +124,7 @@ public final class BucketRules {
       NotificationConfiguration.xml(now).write(request, 200);
       return;
     }
-    List<EventRule> rules = NotificationConfiguration.parse(CheckedBody.document(request));
+    List<EventRule> rules = NotificationConfiguration.parse(CheckedBody.readDocument(request));
     if (rules.isEmpty() && now.isEmpty()) {
       request.status(200);
       return;
@@ -150,7 +150,7 @@ public final class BucketRules {
       LockConfiguration.xml(now.lock()).write(request, 200);
       return;
     }
-    LockRule rule = LockConfiguration.parse(CheckedBody.document(request), now.lock());
+    LockRule rule = LockConfiguration.parse(CheckedBody.readDocument(request), now.lock());
     if (now.versioning() != Versioning.ENABLED) {
       throw new S3Error(
           409, "InvalidBucketState", "Object lock needs versioning. Enable that first.");
@@ -163,14 +163,14 @@ public final class BucketRules {
     Map<String, Boolean> switches = settings(bucket).get(Setting.PUBLIC_ACCESS_BLOCK).switches();
     SettingsChange change = SettingsChange.of(bucket.bucket());
     if (request.method().equals("PUT")) {
-      XmlBody.Element document = XmlBody.tree(CheckedBody.document(request), root);
-      document.refuseOthers(
-          "a public access block", PublicAccessBlock.NAMES.toArray(String[]::new));
+      XmlBody.Element document = XmlBody.tree(CheckedBody.readDocument(request), root);
+      document.refuseUnknownChildren(
+          "a public access block", PublicAccessBlock.SWITCH_NAMES.toArray(String[]::new));
       change(
           request,
           change.set(
               Setting.PUBLIC_ACCESS_BLOCK,
-              new PublicAccessBlock(Maps.toMap(PublicAccessBlock.NAMES, document::flag))),
+              new PublicAccessBlock(Maps.toMap(PublicAccessBlock.SWITCH_NAMES, document::flag))),
           200);
     } else if (request.method().equals("GET")) {
       if (switches.isEmpty()) {
@@ -193,7 +193,7 @@ public final class BucketRules {
 
   private void change(S3Request request, SettingsChange change, int status) {
     request.notes().markAsAdministrative();
-    changes.apply(change.by(request.signer().token()));
+    changes.apply(change.requestedBy(request.signer().token()));
     request.status(status);
   }
 }

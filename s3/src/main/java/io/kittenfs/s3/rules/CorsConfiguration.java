@@ -17,9 +17,10 @@ final class CorsConfiguration {
   private static final String ORIGIN = "AllowedOrigin";
   private static final String METHOD = "AllowedMethod";
   private static final String HEADER = "AllowedHeader";
-  private static final String EXPOSED = "ExposeHeader";
+  private static final String EXPOSE_HEADER_ELEMENT = "ExposeHeader";
   private static final String MAX_AGE = "MaxAgeSeconds";
-  private static final Set<String> ELEMENTS = Set.of(ID, ORIGIN, METHOD, HEADER, EXPOSED, MAX_AGE);
+  private static final Set<String> ELEMENTS =
+      Set.of(ID, ORIGIN, METHOD, HEADER, EXPOSE_HEADER_ELEMENT, MAX_AGE);
   private static final int MAX_RULES = 100;
   private static final int MAX_ID_LENGTH = 255;
 
@@ -33,7 +34,7 @@ final class CorsConfiguration {
       rule.origins().forEach(origin -> answer.add(ORIGIN, origin));
       rule.methods().forEach(method -> answer.add(METHOD, method));
       rule.headers().forEach(name -> answer.add(HEADER, name));
-      rule.exposed().forEach(name -> answer.add(EXPOSED, name));
+      rule.exposed().forEach(name -> answer.add(EXPOSE_HEADER_ELEMENT, name));
       Optional.ofNullable(rule.maxAgeSeconds()).ifPresent(seconds -> answer.add(MAX_AGE, seconds));
       answer.end(RULE);
     }
@@ -68,7 +69,7 @@ final class CorsConfiguration {
         texts(rule, ORIGIN),
         texts(rule, METHOD),
         texts(rule, HEADER),
-        texts(rule, EXPOSED),
+        texts(rule, EXPOSE_HEADER_ELEMENT),
         seconds.map(Integer::valueOf).orElse(null));
   }
 

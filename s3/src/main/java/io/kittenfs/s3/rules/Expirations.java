@@ -19,26 +19,26 @@ public record Expirations(AccessControl control) {
    * @param value empty if it is unknown, so that rules by tags or size are left out
    */
   public void setHeader(Exchange exchange, Key key, Instant modified, Optional<ValueInfo> value) {
-    control.rules().of(key.text()).expiries().stream()
+    control.rules().of(key.text()).lifecycleRules().stream()
         .filter(
             rule -> rule.isActive() && rule.deletesKeys() && key.text().startsWith(rule.prefix()))
         .filter(
             rule ->
-                !rule.selectsValues()
+                !rule.filtersByTagsOrSize()
                     || value
                         .filter(
                             it ->
-                                rule.fits(it.size())
+                                rule.appliesToSize(it.size())
                                     && DueRemovals.hasTags(rule, it.fields().tags()))
                         .isPresent())
-        .min(Comparator.comparing(rule -> rule.dueFor(modified)))
+        .min(Comparator.comparing(rule -> rule.expiryOfValue(modified)))
         .ifPresent(
             rule ->
                 exchange.header(
                     "x-amz-expiration",
                     "expiry-date=\"%s\", rule-id=\"%s\""
                         .formatted(
-                            Conditions.httpDate(rule.dueFor(modified)),
+                            Conditions.httpDate(rule.expiryOfValue(modified)),
                             PercentEncoding.encode(rule.id()))));
   }
 }

@@ -57,11 +57,11 @@ public record Lifecycle(List<LifecycleRule> rules) {
     ABORT("AbortIncompleteMultipartUpload", "DaysAfterInitiation");
 
     private final String element;
-    private final String days;
+    private final String daysElement;
 
-    Action(String element, String days) {
+    Action(String element, String daysElement) {
       this.element = element;
-      this.days = days;
+      this.daysElement = daysElement;
     }
 
     /** The days of this action in a rule; 0 if the rule does not have the action. */
@@ -71,18 +71,18 @@ public record Lifecycle(List<LifecycleRule> rules) {
 
     private int parse(Element action) {
       switch (this) {
-        case EXPIRE -> requireOnly(action, days, EXPIRED_MARKER_ELEMENT, DATE);
-        case EXPIRE_NONCURRENT -> requireOnly(action, days, NEWER_VERSIONS_ELEMENT);
-        case ABORT -> requireOnly(action, days);
+        case EXPIRE -> requireOnly(action, daysElement, EXPIRED_MARKER_ELEMENT, DATE);
+        case EXPIRE_NONCURRENT -> requireOnly(action, daysElement, NEWER_VERSIONS_ELEMENT);
+        case ABORT -> requireOnly(action, daysElement);
       }
       long others =
           Stream.of(removesMarkers(action), action.child(DATE).isPresent())
               .filter(it -> it)
               .count();
       if (others == 0) {
-        return number(action, days);
+        return number(action, daysElement);
       }
-      if (others > 1 || action.child(days).isPresent()) {
+      if (others > 1 || action.child(daysElement).isPresent()) {
         throw new S3Error(
             400,
             "MalformedXML",
@@ -104,7 +104,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
     void addTo(Xml rule, int count, String other, Optional<?> value) {
       if (count > 0 || value.isPresent()) {
         rule.begin(element);
-        Optional.of(count).filter(set -> set > 0).ifPresent(set -> rule.add(days, set));
+        Optional.of(count).filter(set -> set > 0).ifPresent(set -> rule.add(daysElement, set));
         value.ifPresent(set -> rule.add(other, set));
         rule.end(element);
       }
@@ -241,8 +241,8 @@ public record Lifecycle(List<LifecycleRule> rules) {
     throw S3Error.invalid("The Date must be a midnight in UTC, such as 2030-01-01T00:00:00Z.");
   }
 
-  private static S3Error unsupported(String what) {
-    return S3Error.notImplemented("lifecycle rules with " + what + ". Nothing was changed");
+  private static S3Error unsupported(String feature) {
+    return S3Error.notImplemented("lifecycle rules with " + feature + ". Nothing was changed");
   }
 
   /**

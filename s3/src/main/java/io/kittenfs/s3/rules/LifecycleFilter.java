@@ -18,11 +18,12 @@ import java.util.Optional;
 record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan, Long smallerThan) {
   static final LifecycleFilter NONE = new LifecycleFilter("", Map.of(), null, null);
 
-  private static final String LARGER = "ObjectSizeGreaterThan";
-  private static final String SMALLER = "ObjectSizeLessThan";
+  private static final String SIZE_GREATER_THAN_ELEMENT = "ObjectSizeGreaterThan";
+  private static final String SIZE_LESS_THAN_ELEMENT = "ObjectSizeLessThan";
 
   static LifecycleFilter parse(Element filter) {
-    Lifecycle.requireOnly(filter, "Prefix", "Tag", LARGER, SMALLER, "And");
+    Lifecycle.requireOnly(
+        filter, "Prefix", "Tag", SIZE_GREATER_THAN_ELEMENT, SIZE_LESS_THAN_ELEMENT, "And");
     // Some clients send all elements, and leave empty those that they do not use.
     List<Element> used =
         filter.children().stream()
@@ -37,19 +38,20 @@ record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan,
             .filter(it -> it.name().equals("And"))
             .findAny()
             .orElse(new Element("And", "", used));
-    Lifecycle.requireOnly(all, "Prefix", "Tag", LARGER, SMALLER);
+    Lifecycle.requireOnly(all, "Prefix", "Tag", SIZE_GREATER_THAN_ELEMENT, SIZE_LESS_THAN_ELEMENT);
     List<Element> tags = all.children().stream().filter(it -> it.name().equals("Tag")).toList();
     tags.forEach(tag -> Lifecycle.requireOnly(tag, "Key", "Value"));
     LifecycleFilter parsed =
         new LifecycleFilter(
             all.text("Prefix").orElse(""),
             Tags.ofBucket(new Element("TagSet", "", tags)).values(),
-            size(all, LARGER),
-            size(all, SMALLER));
+            size(all, SIZE_GREATER_THAN_ELEMENT),
+            size(all, SIZE_LESS_THAN_ELEMENT));
     if (parsed.largerThan != null
         && parsed.smallerThan != null
         && parsed.largerThan >= parsed.smallerThan) {
-      throw S3Error.invalid(LARGER + " must be below " + SMALLER + ".");
+      throw S3Error.invalid(
+          SIZE_GREATER_THAN_ELEMENT + " must be below " + SIZE_LESS_THAN_ELEMENT + ".");
     }
     return parsed;
   }
@@ -57,7 +59,8 @@ record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan,
   private static Long size(Element filter, String name) {
     Optional<String> text = filter.text(name).map(String::strip);
     if (text.filter(it -> !it.matches("[0-9]{1,18}")).isPresent()
-        || (name.equals(SMALLER) && text.filter(it -> it.matches("0+")).isPresent())) {
+        || (name.equals(SIZE_LESS_THAN_ELEMENT)
+            && text.filter(it -> it.matches("0+")).isPresent())) {
       throw S3Error.invalid(name + " must be a number of bytes that an object can have.");
     }
     return text.map(Long::valueOf).orElse(null);
@@ -86,8 +89,8 @@ record LifecycleFilter(String prefix, Map<String, String> tags, Long largerThan,
       rule.add("Prefix", prefix);
     }
     tags.forEach((key, value) -> rule.begin("Tag").add("Key", key).add("Value", value).end("Tag"));
-    Optional.ofNullable(largerThan).ifPresent(size -> rule.add(LARGER, size));
-    Optional.ofNullable(smallerThan).ifPresent(size -> rule.add(SMALLER, size));
+    Optional.ofNullable(largerThan).ifPresent(size -> rule.add(SIZE_GREATER_THAN_ELEMENT, size));
+    Optional.ofNullable(smallerThan).ifPresent(size -> rule.add(SIZE_LESS_THAN_ELEMENT, size));
     if (needsAnd) {
       rule.end("And");
     }

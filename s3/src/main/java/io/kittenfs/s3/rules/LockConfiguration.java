@@ -12,20 +12,20 @@ import java.util.Optional;
 /** The document with the {@link LockRule} of a bucket. */
 public final class LockConfiguration {
   private static final String ROOT = "ObjectLockConfiguration";
-  private static final String ENABLED = "ObjectLockEnabled";
-  private static final String DEFAULT = "DefaultRetention";
+  private static final String ENABLED_ELEMENT = "ObjectLockEnabled";
+  private static final String DEFAULT_RETENTION_ELEMENT = "DefaultRetention";
 
   private LockConfiguration() {}
 
   static Xml xml(LockRule rule) {
-    Xml answer = Xml.of(ROOT).add(ENABLED, "Enabled");
+    Xml answer = Xml.of(ROOT).add(ENABLED_ELEMENT, "Enabled");
     if (rule.mode() != null) {
       answer
           .begin("Rule")
-          .begin(DEFAULT)
+          .begin(DEFAULT_RETENTION_ELEMENT)
           .add("Mode", rule.mode().name())
           .add(rule.days() > 0 ? "Days" : "Years", rule.days() + rule.years())
-          .end(DEFAULT)
+          .end(DEFAULT_RETENTION_ELEMENT)
           .end("Rule");
     }
     return answer;
@@ -34,20 +34,21 @@ public final class LockConfiguration {
   /**
    * Reads the document.
    *
-   * @param before the bucket's current rule. S3 cannot express that a rule renews, so the new rule
-   *     keeps renewing if it is in compliance mode and given in days
+   * @param currentRule the bucket's current rule. S3 cannot express that a rule renews, so the new
+   *     rule keeps renewing if it is in compliance mode and given in days
    */
-  public static LockRule parse(byte[] document, LockRule before) {
+  public static LockRule parse(byte[] document, LockRule currentRule) {
     Element root = XmlBody.tree(document, ROOT);
-    if (!root.text(ENABLED).orElse("").strip().equals("Enabled")) {
+    if (!root.text(ENABLED_ELEMENT).orElse("").strip().equals("Enabled")) {
       throw XmlBody.malformed();
     }
     Optional<Element> retention =
-        root.child("Rule").map(rule -> rule.child(DEFAULT).orElseThrow(XmlBody::malformed));
+        root.child("Rule")
+            .map(rule -> rule.child(DEFAULT_RETENTION_ELEMENT).orElseThrow(XmlBody::malformed));
     if (retention.isEmpty()) {
       return LockRule.ON;
     }
-    retention.get().refuseOthers("a default retention", "Mode", "Days", "Years");
+    retention.get().refuseUnknownChildren("a default retention", "Mode", "Days", "Years");
     ObjectLock.Mode mode =
         Enums.getIfPresent(ObjectLock.Mode.class, retention.get().text("Mode").orElse("").strip())
             .toJavaUtil()
@@ -62,7 +63,7 @@ public final class LockConfiguration {
         mode,
         days.map(LockConfiguration::number).orElse(0),
         years.map(LockConfiguration::number).orElse(0),
-        before.renews() && mode == ObjectLock.Mode.COMPLIANCE && days.isPresent());
+        currentRule.renews() && mode == ObjectLock.Mode.COMPLIANCE && days.isPresent());
   }
 
   private static int number(String text) {

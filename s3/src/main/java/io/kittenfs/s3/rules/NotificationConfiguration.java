@@ -35,7 +35,7 @@ public final class NotificationConfiguration {
       throw S3Error.notImplemented(
           "?notification with a " + rule.name() + ". Name a webhook in a " + RULE);
     }
-    rule.refuseOthers("a rule for events", "Id", "Queue", "Event", "Filter");
+    rule.refuseUnknownChildren("a rule for events", "Id", "Queue", "Event", "Filter");
     Map<String, String> filter =
         rule.child("Filter").map(NotificationConfiguration::filter).orElse(Map.of());
     List<String> events =
@@ -57,7 +57,7 @@ public final class NotificationConfiguration {
   }
 
   private static Map<String, String> filter(XmlBody.Element filter) {
-    filter.refuseOthers("a filter for events", "S3Key");
+    filter.refuseUnknownChildren("a filter for events", "S3Key");
     Map<String, String> parts = new HashMap<>();
     for (XmlBody.Element part :
         filter.child("S3Key").map(XmlBody.Element::children).orElse(List.of())) {
@@ -93,7 +93,7 @@ public final class NotificationConfiguration {
     boolean hasAllUploads = events.contains(EventRule.CREATED_PREFIX + "*");
     for (String event : events) {
       if (Stream.of(EventType.values()).noneMatch(type -> type.matchesName(event))
-          && !(event.equals(EventRule.READS)
+          && !(event.equals(EventRule.READ_EVENTS_NAME)
               && hasAllUploads
               && events.contains(EventRule.REMOVED_PREFIX + "*"))) {
         throw S3Error.notImplemented(

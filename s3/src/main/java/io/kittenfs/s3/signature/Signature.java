@@ -20,8 +20,9 @@ sealed interface Signature permits SignatureV2, SignatureV4 {
   Optional<Signer> signer(Credential token);
 
   /** Refuses a request that was signed in the future, or long ago. */
-  static void requireRecent(Instant signed, Instant now) {
-    if (now.isAfter(signed.plus(MAX_CLOCK_SKEW)) || now.isBefore(signed.minus(MAX_CLOCK_SKEW))) {
+  static void requireRecent(Instant signedAt, Instant now) {
+    if (now.isAfter(signedAt.plus(MAX_CLOCK_SKEW))
+        || now.isBefore(signedAt.minus(MAX_CLOCK_SKEW))) {
       throw new S3Error(
           403,
           "RequestTimeTooSkewed",
@@ -32,9 +33,9 @@ sealed interface Signature permits SignatureV2, SignatureV4 {
   }
 
   /** Refuses a signed URL after its end. */
-  static void requireBefore(Instant end, Instant now) {
-    if (now.isAfter(end)) {
-      throw S3Error.denied("This URL expired at " + end + ".");
+  static void requireNotExpired(Instant expiresAt, Instant now) {
+    if (now.isAfter(expiresAt)) {
+      throw S3Error.denied("This URL expired at " + expiresAt + ".");
     }
   }
 

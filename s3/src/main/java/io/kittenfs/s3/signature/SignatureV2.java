@@ -44,7 +44,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   private static final String DATE = "x-amz-date";
 
   /** The parameters that all clients sign, besides {@code response-…}. */
-  private static final Set<String> SIGNED =
+  private static final Set<String> SIGNED_PARAMETERS =
       Set.of(
           "acl",
           "cors",
@@ -71,19 +71,20 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   /**
    * The signature in the header fields or the URL of a request.
    *
-   * @param ofOperations the parameters that choose an operation. The signature of a URL must cover
-   *     them, or its holder could append one
+   * @param operationParameters the parameters that choose an operation. The signature of a URL must
+   *     cover them, or its holder could append one
    * @throws S3Error when it is malformed or too old
    */
-  static SignatureV2 of(S3Request request, Set<String> ofOperations, Target target, Instant now) {
+  static SignatureV2 of(
+      S3Request request, Set<String> operationParameters, Target target, Instant now) {
     Parameters query = request.parameters();
-    Set<String> all = Sets.union(SIGNED, ofOperations);
+    Set<String> all = Sets.union(SIGNED_PARAMETERS, operationParameters);
     if (query.has(ACCESS_KEY)) {
       String end = query.text(EXPIRES);
       if (!end.matches("[0-9]{1,11}")) {
         throw Signature.invalidTimeError();
       }
-      Signature.requireBefore(Instant.ofEpochSecond(Long.parseLong(end)), now);
+      Signature.requireNotExpired(Instant.ofEpochSecond(Long.parseLong(end)), now);
       return new SignatureV2(
           query.text(ACCESS_KEY),
           texts(request, all, target, end),
@@ -103,7 +104,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
     String time = request.header(DATE).isPresent() ? "" : date;
     return new SignatureV2(
         parts[0],
-        Stream.of(all, SIGNED)
+        Stream.of(all, SIGNED_PARAMETERS)
             .flatMap(signed -> texts(request, signed, target, time).stream())
             .toList(),
         parts[1]);
@@ -112,9 +113,9 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
   /** The signature of a form's policy, which has its own expiration. */
   static SignatureV2 of(Form form) {
     return new SignatureV2(
-        form.required(ACCESS_KEY),
-        List.of(form.required(Form.POLICY)),
-        form.required(SIGNATURE_PARAMETER));
+        form.requiredField(ACCESS_KEY),
+        List.of(form.requiredField(Form.POLICY_FIELD)),
+        form.requiredField(SIGNATURE_PARAMETER));
   }
 
   @Override
@@ -122,13 +123,13 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
     HashFunction key = Hashing.hmacSha1(token.secretKey().getBytes(UTF_8));
     return texts.stream()
         .map(text -> BaseEncoding.base64().encode(key.hashString(text, UTF_8).asBytes()))
-        .filter(expected -> Signer.isSame(expected, signature))
+        .filter(expected -> Signer.isSameSignature(expected, signature))
         .findAny()
         .map(valid -> new Signer(Optional.of(token), key, "", signature));
   }
 
   private static List<String> texts(
-      S3Request request, Set<String> signed, Target target, String time) {
+      S3Request request, Set<String> signedParameters, Target target, String time) {
     Parameters query = request.parameters();
     StringBuilder start = new StringBuilder(request.method()).append('\n');
     start.append(Signer.signedValue(request, "Content-MD5")).append('\n');
@@ -140,7 +141,7 @@ public record SignatureV2(String accessKey, List<String> texts, String signature
         .values()
         .forEach(
             (name, value) -> {
-              if (signed.contains(name) || name.startsWith("response-")) {
+              if (signedParameters.contains(name) || name.startsWith("response-")) {
                 end.add(value.isEmpty() ? name : name + "=" + value);
               }
             });

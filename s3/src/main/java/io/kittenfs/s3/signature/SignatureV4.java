@@ -62,7 +62,7 @@ public record SignatureV4(
   private static final CharMatcher SPACE = CharMatcher.is(' ');
 
   /** The {@code x-amz-} headers that may be unsigned, because they have no effect. */
-  private static final Set<String> WITHOUT_EFFECT =
+  private static final Set<String> HEADERS_WITHOUT_EFFECT =
       Set.of("x-amz-acl", "x-amz-storage-class", "x-amz-user-agent");
 
   /**
@@ -91,12 +91,12 @@ public record SignatureV4(
     Parts parts = isUrl ? ofUrl(request, query) : ofHeader(request);
     Instant signed = instant(parts.time());
     if (isUrl) {
-      Signature.requireBefore(signed.plus(lifetime(query)), now);
+      Signature.requireNotExpired(signed.plus(lifetime(query)), now);
     }
     if (!isUrl || now.isBefore(signed)) {
       Signature.requireRecent(signed, now);
     }
-    return checked(request, parts, S3, keys);
+    return fromParts(request, parts, S3, keys);
   }
 
   /** The signature in the header of a call of STS, which always covers the body. */
@@ -104,7 +104,7 @@ public record SignatureV4(
       S3Request request, byte[] body, Instant now, Cache<List<String>, HashFunction> keys) {
     Parts sent = ofHeader(request);
     Signature.requireRecent(instant(sent.time()), now);
-    return checked(
+    return fromParts(
         request,
         new Parts(
             sent.credential(),
@@ -116,12 +116,12 @@ public record SignatureV4(
         keys);
   }
 
-  private static SignatureV4 checked(
+  private static SignatureV4 fromParts(
       S3Request request, Parts parts, String service, Cache<List<String>, HashFunction> keys) {
     List<String> names = Splitter.on(';').splitToList(parts.headers());
     requireSigned(request, names);
     String scope = scope(parts.credential(), parts.time(), service);
-    String canonical = canonical(request, names, parts);
+    String canonical = canonicalRequestWithoutPayload(request, names, parts);
     String start = ALGORITHM + "\n" + parts.time() + "\n" + scope + "\n";
     return new SignatureV4(
         accessKey(parts.credential()),
@@ -136,14 +136,14 @@ public record SignatureV4(
 
   /** The signature of a form's policy, which has its own expiration. */
   static SignatureV4 of(Form form, Cache<List<String>, HashFunction> keys) {
-    String signature = form.required(SIGNATURE_PARAMETER);
-    String credential = form.required("X-Amz-Credential");
-    String time = form.required("X-Amz-Date");
+    String signature = form.requiredField(SIGNATURE_PARAMETER);
+    String credential = form.requiredField("X-Amz-Credential");
+    String time = form.requiredField("X-Amz-Date");
     return new SignatureV4(
         accessKey(credential),
         scope(credential, time, S3),
         time,
-        List.of(form.required(Form.POLICY)),
+        List.of(form.requiredField(Form.POLICY_FIELD)),
         signature,
         keys);
   }
@@ -153,7 +153,8 @@ public record SignatureV4(
     List<String> name = List.of(token.secretKey(), scope);
     HashFunction known = keys.getIfPresent(name);
     HashFunction key = known == null ? Signer.key(token.secretKey(), scope) : known;
-    if (texts.stream().noneMatch(text -> Signer.isSame(Signer.sign(key, text), signature))) {
+    if (texts.stream()
+        .noneMatch(text -> Signer.isSameSignature(Signer.sign(key, text), signature))) {
       return Optional.empty();
     }
     if (known == null) {
@@ -192,14 +193,14 @@ public record SignatureV4(
   }
 
   /** Refuses a request with unsigned fields, which may have been added on the network. */
-  private static void requireSigned(S3Request request, List<String> signed) {
-    boolean isWhole = signed.contains("host");
+  private static void requireSigned(S3Request request, List<String> signedHeaders) {
+    boolean isWhole = signedHeaders.contains("host");
     for (String name : request.headerNames()) {
-      if (Parameters.hasAmzPrefix(name) && !name.equalsIgnoreCase(Checks.SHA256)) {
+      if (Parameters.hasAmzPrefix(name) && !name.equalsIgnoreCase(Checks.SHA256_HEADER)) {
         String lowerCase = Ascii.toLowerCase(name);
         isWhole &=
-            signed.contains(lowerCase)
-                || WITHOUT_EFFECT.contains(lowerCase)
+            signedHeaders.contains(lowerCase)
+                || HEADERS_WITHOUT_EFFECT.contains(lowerCase)
                 || request
                     .fields()
                     .inUrl(name)
@@ -218,7 +219,9 @@ public record SignatureV4(
         query.text("X-Amz-SignedHeaders"),
         query.text(SIGNATURE_PARAMETER),
         query.text("X-Amz-Date"),
-        Stream.concat(Stream.of(Checks.UNSIGNED), request.fields().header(Checks.SHA256).stream())
+        Stream.concat(
+                Stream.of(Checks.UNSIGNED_PAYLOAD),
+                request.fields().header(Checks.SHA256_HEADER).stream())
             .toList());
   }
 
@@ -238,18 +241,18 @@ public record SignatureV4(
         fields.getOrDefault("SignedHeaders", ""),
         fields.getOrDefault("Signature", ""),
         request.header("X-Amz-Date").orElseGet(() -> timeFromDateHeader(request)),
-        payloads(request));
+        possiblePayloadDigests(request));
   }
 
-  private static List<String> payloads(S3Request request) {
+  private static List<String> possiblePayloadDigests(S3Request request) {
     return request
-        .header(Checks.SHA256)
+        .header(Checks.SHA256_HEADER)
         .map(List::of)
         .orElseGet(
             () ->
-                CheckedBody.isSent(request)
-                    ? List.of(Checks.UNSIGNED)
-                    : List.of(Signer.SHA256_OF_EMPTY, Checks.UNSIGNED));
+                CheckedBody.hasBody(request)
+                    ? List.of(Checks.UNSIGNED_PAYLOAD)
+                    : List.of(Signer.SHA256_OF_EMPTY, Checks.UNSIGNED_PAYLOAD));
   }
 
   /** The time in the field Date, in the form that is signed. */
@@ -291,7 +294,8 @@ public record SignatureV4(
     return lifetime;
   }
 
-  private static String canonical(S3Request request, List<String> names, Parts parts) {
+  private static String canonicalRequestWithoutPayload(
+      S3Request request, List<String> signedHeaders, Parts parts) {
     List<Map.Entry<String, String>> sorted = new ArrayList<>();
     request
         .query()
@@ -308,7 +312,7 @@ public record SignatureV4(
     text.append(PercentEncoding.encodePath(PercentDecoding.decode(Target.path(request), "path")))
         .append('\n');
     Joiner.on('&').withKeyValueSeparator('=').appendTo(text, sorted).append('\n');
-    for (String name : names) {
+    for (String name : signedHeaders) {
       text.append(name).append(':');
       text.append(SPACE.collapseFrom(Signer.signedValue(request, name), ' ')).append('\n');
     }

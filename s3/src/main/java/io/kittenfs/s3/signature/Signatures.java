@@ -22,13 +22,13 @@ public final class Signatures {
   /** The size of the cache of signing keys: one for each token that a cluster can have. */
   private static final int MAX_CACHED_KEYS = 1_000;
 
-  private static final String SESSION = "x-amz-security-token";
+  private static final String SESSION_TOKEN_FIELD = "x-amz-security-token";
 
   /**
    * The cache of signing keys that have verified a signature, by secret key and scope. They are
    * cached because deriving one takes four HMACs.
    */
-  private final Cache<List<String>, HashFunction> keys =
+  private final Cache<List<String>, HashFunction> signingKeyCache =
       CacheBuilder.newBuilder().maximumSize(MAX_CACHED_KEYS).build();
 
   private final AccessControl control;
@@ -52,7 +52,7 @@ public final class Signatures {
    */
   public Signer of(S3Request request, Target target) {
     Parameters parameters = request.parameters();
-    if (control.isOpen()) {
+    if (control.allowsAllRequests()) {
       return Signer.ANYBODY;
     }
     if (!parameters.isSignedWithV2(request) && !SignatureV4.isIn(request, parameters)) {
@@ -63,7 +63,7 @@ public final class Signatures {
         request.fields()::header,
         parameters.isSignedWithV2(request)
             ? SignatureV2.of(request, operationParameters, target, clock.instant())
-            : SignatureV4.of(request, parameters, clock.instant(), keys));
+            : SignatureV4.of(request, parameters, clock.instant(), signingKeyCache));
   }
 
   /**
@@ -72,22 +72,24 @@ public final class Signatures {
    * @throws S3Error when the signer is unknown
    */
   public Signer of(S3Request request, Form form) {
-    if (control.isOpen()) {
+    if (control.allowsAllRequests()) {
       return Signer.ANYBODY;
     }
-    if (form.field(Form.POLICY).isEmpty()) {
+    if (form.field(Form.POLICY_FIELD).isEmpty()) {
       return Signer.NOBODY;
     }
     return signer(
         request,
         form::field,
-        SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, keys));
+        SignatureV2.isIn(form) ? SignatureV2.of(form) : SignatureV4.of(form, signingKeyCache));
   }
 
   /** The signer of a call of STS with this body. */
   public Signer ofSts(S3Request request, byte[] body) {
     return signer(
-        request, request::header, SignatureV4.ofSts(request, body, clock.instant(), keys));
+        request,
+        request::header,
+        SignatureV4.ofSts(request, body, clock.instant(), signingKeyCache));
   }
 
   private Credential session(S3Request request, String token, String accessKey) {
@@ -119,7 +121,7 @@ public final class Signatures {
             .or(
                 () ->
                     field
-                        .apply(SESSION)
+                        .apply(SESSION_TOKEN_FIELD)
                         .filter(text -> !text.isEmpty())
                         .map(text -> session(request, text, signature.accessKey())))
             .orElseThrow(
@@ -132,7 +134,7 @@ public final class Signatures {
                             + "\". `kittenfs token create` makes one, with its keys for S3."));
     Signer signer =
         control
-            .verify(request, token, () -> signature.signer(token))
+            .verifyLimitingGuesses(request, token, () -> signature.signer(token))
             .orElseThrow(
                 () ->
                     countedFailure(

@@ -26,7 +26,7 @@ import org.eclipse.jetty.http.HttpFields;
 final class FormExchange extends InternalExchange {
   private static final Pattern OBJECT_FIELDS =
       Pattern.compile(
-          String.join("|", RepresentationFields.NAMES)
+          String.join("|", RepresentationFields.STORED_FIELD_NAMES)
               + "|Expires|Content-MD5|x-amz-meta-.+|x-amz-checksum-.+|x-amz-object-lock-.+",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
@@ -35,14 +35,14 @@ final class FormExchange extends InternalExchange {
 
   private final Exchange post;
   private final Form form;
-  private final FormPolicy.Lengths lengths;
+  private final FormPolicy.FileSizeRange lengths;
 
   /**
    * @throws S3Error when a field cannot be a header field
    */
-  FormExchange(Exchange post, Form form, FormPolicy.Lengths lengths) {
+  FormExchange(Exchange post, Form form, FormPolicy.FileSizeRange lengths) {
     super(
-        new Head(
+        new RequestHead(
             "PUT",
             post.rawPath(),
             new Query(null),
@@ -76,7 +76,7 @@ final class FormExchange extends InternalExchange {
     if (CharMatcher.javaIsoControl().matchesAnyOf(value)) {
       throw S3Error.invalid("The field " + name + " has a line end or another control character.");
     }
-    headers.put(name, RequestFields.asBytes(value));
+    headers.put(name, RequestFields.toHeaderEncoding(value));
   }
 
   @Override

@@ -29,20 +29,20 @@ final class FormPolicy {
   private final Map<String, String> fields;
 
   /** The fields that have a condition, or need none. */
-  private final Set<String> allowed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+  private final Set<String> allowedFieldNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-  private Lengths lengths = Lengths.ANY;
+  private FileSizeRange lengths = FileSizeRange.ANY;
 
   /** The lengths that a file may have, in bytes. */
-  record Lengths(long least, long most) {
-    static final Lengths ANY = new Lengths(0, Long.MAX_VALUE);
+  record FileSizeRange(long least, long most) {
+    static final FileSizeRange ANY = new FileSizeRange(0, Long.MAX_VALUE);
   }
 
   private FormPolicy(Map<String, String> fields) {
     this.fields = fields;
-    allowed.addAll(
+    allowedFieldNames.addAll(
         List.of(
-            Form.POLICY,
+            Form.POLICY_FIELD,
             SignatureV2.ACCESS_KEY,
             SignatureV2.SIGNATURE_PARAMETER,
             SignatureV4.SIGNATURE_PARAMETER));
@@ -56,7 +56,7 @@ final class FormPolicy {
    * @param fields by name in any case, with the bucket and the key of the upload
    * @throws S3Error when the policy is malformed, has expired, or does not allow these fields
    */
-  static Lengths check(String policy, Map<String, String> fields, Instant now) {
+  static FileSizeRange check(String policy, Map<String, String> fields, Instant now) {
     JsonNode document = parse(policy);
     Instant end = expiration(document);
     if (!document.path("conditions").isArray()) {
@@ -68,7 +68,8 @@ final class FormPolicy {
     FormPolicy check = new FormPolicy(fields);
     document.path("conditions").forEach(check::require);
     for (String name : fields.keySet()) {
-      if (!check.allowed.contains(name) && !FIELDS_WITHOUT_EFFECT.matcher(name).matches()) {
+      if (!check.allowedFieldNames.contains(name)
+          && !FIELDS_WITHOUT_EFFECT.matcher(name).matches()) {
         throw S3Error.denied("The policy has no condition for the field " + name + ".");
       }
     }
@@ -99,7 +100,7 @@ final class FormPolicy {
       return;
     }
     if (!condition.isArray() || condition.size() != 3) {
-      throw unknown(condition);
+      throw invalidConditionError(condition);
     }
     String wanted = condition.get(2).asText();
     switch (Ascii.toLowerCase(condition.get(0).asText())) {
@@ -107,10 +108,10 @@ final class FormPolicy {
       case "starts-with" -> require(condition, startsWith(name(condition), wanted));
       case "content-length-range" ->
           lengths =
-              new Lengths(
-                  Math.max(lengths.least(), bytes(condition, 1)),
-                  Math.min(lengths.most(), bytes(condition, 2)));
-      default -> throw unknown(condition);
+              new FileSizeRange(
+                  Math.max(lengths.least(), byteCountAt(condition, 1)),
+                  Math.min(lengths.most(), byteCountAt(condition, 2)));
+      default -> throw invalidConditionError(condition);
     }
   }
 
@@ -124,36 +125,36 @@ final class FormPolicy {
    * Checks a starts-with condition. A Content-Type may be a list, of which browsers use the last
    * type, so every type in it must match.
    */
-  private boolean startsWith(String name, String start) {
-    String value = value(name);
-    return name.equalsIgnoreCase("Content-Type")
-        ? Splitter.on(',').trimResults().splitToStream(value).allMatch(it -> it.startsWith(start))
-        : value.startsWith(start);
+  private boolean startsWith(String fieldName, String prefix) {
+    String value = value(fieldName);
+    return fieldName.equalsIgnoreCase("Content-Type")
+        ? Splitter.on(',').trimResults().splitToStream(value).allMatch(it -> it.startsWith(prefix))
+        : value.startsWith(prefix);
   }
 
   /** The value of a field that has a condition; empty if the form lacks it. */
   private String value(String name) {
-    allowed.add(name);
+    allowedFieldNames.add(name);
     return fields.getOrDefault(name, "");
   }
 
   private static String name(JsonNode condition) {
     String variable = condition.get(1).asText();
     if (!variable.startsWith("$")) {
-      throw unknown(condition);
+      throw invalidConditionError(condition);
     }
     return variable.substring(1);
   }
 
-  private static long bytes(JsonNode condition, int index) {
+  private static long byteCountAt(JsonNode condition, int index) {
     String digits = condition.get(index).asText();
     if (!digits.matches("[0-9]{1,18}")) {
-      throw unknown(condition);
+      throw invalidConditionError(condition);
     }
     return Long.parseLong(digits);
   }
 
-  private static S3Error unknown(JsonNode condition) {
+  private static S3Error invalidConditionError(JsonNode condition) {
     return malformed("The policy has an invalid condition: " + condition + ".");
   }
 

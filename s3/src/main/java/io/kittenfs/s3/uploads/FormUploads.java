@@ -77,7 +77,8 @@ public final class FormUploads {
   public void store(S3Request request, Target bucket) throws IOException {
     Form form = new Form(request.body(), request.header("Content-Type").orElseThrow());
     unknownSenders.run(form::readFields);
-    Target named = bucket.withObject(form.required("key").replace("${filename}", form.fileName()));
+    Target named =
+        bucket.withObject(form.requiredField("key").replace("${filename}", form.fileName()));
     if (named.bucket().isEmpty() || !named.isObject()) {
       throw S3Error.invalid("Post the form to a bucket, with a key that is not empty.");
     }
@@ -87,7 +88,7 @@ public final class FormUploads {
     new ObjectRights(control, names.settings()).require(signer, Action.PUT_OBJECT, target);
     Unsupported.refuseUnsupportedFields(
         form.fields().keySet().stream().map(Ascii::toLowerCase).toList(), form::field);
-    buckets.require(request, bucket);
+    buckets.requireExists(request, bucket);
     // Reserves memory for the fields, because the policy and the tags are parsed as documents.
     form.fields()
         .values()
@@ -96,21 +97,21 @@ public final class FormUploads {
     S3Request asPut = new S3Request(put);
     asPut.setSigner(signer);
     refuseHidden.accept(target);
-    locks.requirePossible(asPut, target);
-    encryption.admit(request, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
+    locks.requireValidLock(asPut, target);
+    encryption.checkAndConfirm(request, form.field(Encryption.HEADER).filter(it -> !it.isBlank()));
     objects.put(asPut, target, EventType.POST);
     put.responseHeaders().forEach(field -> request.header(field.getName(), field.getValue()));
     answer(request, form, target, put.responseHeaders().get("ETag"));
   }
 
-  private FormPolicy.Lengths allowedLengths(Form form, Target target) {
+  private FormPolicy.FileSizeRange allowedLengths(Form form, Target target) {
     Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     fields.putAll(form.fields());
     fields.put("bucket", target.bucket());
     fields.put("key", target.object());
-    return form.field(Form.POLICY)
+    return form.field(Form.POLICY_FIELD)
         .map(policy -> FormPolicy.check(policy, fields, clock.instant()))
-        .orElse(FormPolicy.Lengths.ANY);
+        .orElse(FormPolicy.FileSizeRange.ANY);
   }
 
   private static void answer(S3Request request, Form form, Target target, String etag)

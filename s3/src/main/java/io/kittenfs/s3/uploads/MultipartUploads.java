@@ -150,7 +150,7 @@ public final class MultipartUploads {
     this.scheduler = scheduler;
   }
 
-  private static Key part(String id, int number, Target target) {
+  private static Key partKey(String id, int number, Target target) {
     return new PartKey(UPLOADS_PREFIX + id + "/", number).keyInSlot(target.key().slot());
   }
 
@@ -188,10 +188,11 @@ public final class MultipartUploads {
     String id = UploadIds.next(random, request.signer());
     keys.put(
         Key.of(UPLOADS_PREFIX + id),
-        ObjectFields.stored(request)
+        ObjectFields.putOptions(request)
             .withTtl(
                 Optional.of(
-                    Duration.ofDays(buckets.settings(target.bucket()).uploadDays(target.text())))),
+                    Duration.ofDays(
+                        buckets.settings(target.bucket()).daysUntilUploadAbort(target.text())))),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
     algorithm.ifPresent(name -> request.header(ALGORITHM, name));
     Xml.of("InitiateMultipartUploadResult")
@@ -206,7 +207,7 @@ public final class MultipartUploads {
    *
    * @throws S3Error when there is no such upload for this target
    */
-  private ValueInfo upload(String id, Target target) {
+  private ValueInfo requireUpload(String id, Target target) {
     if (UploadIds.isValid(id)) {
       Optional<Value> upload = keys.get(Key.of(UPLOADS_PREFIX + id), ReadOptions.NONE);
       if (upload.isPresent() && text(upload.get()).equals(target.text())) {
@@ -225,8 +226,9 @@ public final class MultipartUploads {
   public void put(S3Request request, Target target) throws IOException {
     String id = UploadIds.fromRequest(request);
     int number = request.parameters().number("partNumber", 0, 1, MAX_PARTS);
-    PutOptions options = optionsForPart(upload(id, target), target, bytesFreedBy(request, target));
-    Key part = part(id, number, target);
+    PutOptions options =
+        optionsForPart(requireUpload(id, target), target, bytesFreedBy(request, target));
+    Key part = partKey(id, number, target);
     if (!ObjectRoutes.isCopy(request)) {
       CheckedBody body = CheckedBody.of(request);
       WriteResult stored = keys.forRequest(request.requestId()).put(part, options, body);
@@ -250,7 +252,7 @@ public final class MultipartUploads {
       refuseIfUploadEnded(id, part);
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
-      answer.refuse(objects.refusalOfCopy(request, e, source).about(target));
+      answer.refuse(objects.refusalOfCopy(request, e, source).withBucketAndKeyOf(target));
     }
   }
 
@@ -277,7 +279,7 @@ public final class MultipartUploads {
    * The options for storing a part. A part expires with its upload, because afterwards it would
    * still count against the quota and nobody could delete it.
    */
-  private PutOptions optionsForPart(ValueInfo upload, Target target, long credit) {
+  private PutOptions optionsForPart(ValueInfo upload, Target target, long quotaCreditBytes) {
     Optional<Duration> left =
         upload
             .expires()
@@ -288,21 +290,22 @@ public final class MultipartUploads {
                             MIN_PART_SECONDS,
                             end.getEpochSecond() - clock.instant().getEpochSecond())));
     return PutOptions.of(
-            PartKey.withCredit(
-                RepresentationFields.ofType(PartKey.typeFor(target.bucket())), credit))
+            PartKey.withQuotaCredit(
+                RepresentationFields.ofType(PartKey.contentTypeFor(target.bucket())),
+                quotaCreditBytes))
         .withTtl(left.or(() -> A_WEEK))
         .withWantsMd5(true);
   }
 
-  private static ByteRange.Part range(String range, long whole) {
+  private static ByteRange.Part range(String range, long sourceSize) {
     if (range.matches("bytes=[0-9]{1,18}-[0-9]{1,18}")) {
       String[] ends = range.substring("bytes=".length()).split("-", 2);
       long first = Long.parseLong(ends[0]);
       long last = Long.parseLong(ends[1]);
-      if (first <= last && last < whole) {
+      if (first <= last && last < sourceSize) {
         return new ByteRange.Part(first, last - first + 1);
       }
-      throw new S3Error(416, "InvalidRange", "The source has " + whole + " bytes.");
+      throw new S3Error(416, "InvalidRange", "The source has " + sourceSize + " bytes.");
     }
     throw S3Error.invalid("The range must have the form bytes=0-99.");
   }
@@ -312,7 +315,7 @@ public final class MultipartUploads {
     String id = UploadIds.fromRequest(request);
     List<Map<String, String>> wanted =
         XmlBody.read(
-            CheckedBody.list(request, Checks.ofBody(request)),
+            CheckedBody.readListDocument(request, Checks.ofBody(request)),
             "Part",
             Stream.concat(Stream.of("PartNumber", "ETag"), ObjectChecksum.ELEMENTS.stream())
                 .toList(),
@@ -320,7 +323,7 @@ public final class MultipartUploads {
 
     Optional<String> done = etagOfComplete(id, target);
     if (done.isPresent()) {
-      Xml result = completed(request, target, done.get());
+      Xml result = completionXml(request, target, done.get());
       Optional<ValueInfo> stored =
           keys.head(target.key())
               .filter(value -> ObjectFields.etag(value.validators()).equals(done.get()));
@@ -331,8 +334,10 @@ public final class MultipartUploads {
       result.write(request, 200);
       return;
     }
-    RepresentationFields fields = upload(id, target).fields().without(RepresentationFields.MD5);
-    ChangeOptions change = ObjectFields.ofPut(request).as(EventType.COMPLETE_MULTIPART_UPLOAD);
+    RepresentationFields fields =
+        requireUpload(id, target).fields().without(RepresentationFields.MD5);
+    ChangeOptions change =
+        ObjectFields.changeOptionsOfPut(request).as(EventType.COMPLETE_MULTIPART_UPLOAD);
     ClusterKeys cluster = keys.forRequest(request.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(request);
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
@@ -353,7 +358,7 @@ public final class MultipartUploads {
           answer.await(
               () -> {
                 List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
-                PartChecksums.Saved saved = partChecksums.of(entries);
+                PartChecksums.SavedChecksums saved = partChecksums.of(entries);
                 sums.addAll(ObjectChecksum.verifyListed(wanted, entries, saved, type));
                 for (ObjectChecksum checksum : checksums) {
                   sums.add(checksum.verify(entries, saved));
@@ -366,11 +371,11 @@ public final class MultipartUploads {
                 return stored;
               });
       Versions.setVersionHeaders(request, object.version());
-      Xml result = completed(request, target, ObjectFields.etag(object));
+      Xml result = completionXml(request, target, ObjectFields.etag(object));
       Streams.findLast(sums.stream()).ifPresent(sum -> sum.addTo(result));
       answer.end(result);
     } catch (S3Error | KittenException e) {
-      answer.refuse(S3Error.ofEither(e).about(target));
+      answer.refuse(S3Error.ofS3OrKittenException(e).withBucketAndKeyOf(target));
     }
   }
 
@@ -388,7 +393,7 @@ public final class MultipartUploads {
         RepresentationFields.PARTS_MD5, HashCode.fromBytes(md5.digest()) + "-" + parts.size());
   }
 
-  private static Xml completed(S3Request request, Target target, String etag) {
+  private static Xml completionXml(S3Request request, Target target, String etag) {
     return Xml.of("CompleteMultipartUploadResult")
         .add("Location", target.url(request))
         .add("Bucket", target.bucket())
@@ -414,13 +419,14 @@ public final class MultipartUploads {
    * Returns the stored parts that the client lists. Refuses the list if it is out of order, or if a
    * part is missing or has another ETag.
    */
-  private static List<Part> requireListedParts(List<Part> there, List<Map<String, String>> wanted) {
+  private static List<Part> requireListedParts(
+      List<Part> storedParts, List<Map<String, String>> listedParts) {
     Map<Integer, Part> byNumber = new HashMap<>();
-    there.forEach(part -> byNumber.put(part.number(), part));
+    storedParts.forEach(part -> byNumber.put(part.number(), part));
     List<Part> chosen = new ArrayList<>();
     int last = 0;
-    for (Map<String, String> each : wanted) {
-      int number = number(each.get("PartNumber"));
+    for (Map<String, String> each : listedParts) {
+      int number = parsePartNumber(each.get("PartNumber"));
       if (number <= last) {
         throw new S3Error(400, "InvalidPartOrder", "List the parts in their order.");
       }
@@ -451,7 +457,7 @@ public final class MultipartUploads {
     return value;
   }
 
-  private static int number(String text) {
+  private static int parsePartNumber(String text) {
     if (text == null || !text.matches("[0-9]{1,5}")) {
       throw new S3Error(400, "MalformedXML", "Each part needs a PartNumber.");
     }
@@ -461,7 +467,7 @@ public final class MultipartUploads {
   /** Aborts an upload: deletes it and its parts, and stores no object. */
   public void abort(S3Request request, Target target) throws IOException {
     String id = UploadIds.fromRequest(request);
-    var unused = upload(id, target);
+    var unused = requireUpload(id, target);
     // The upload is deleted after its parts, so that an abort can be repeated after a failure.
     deleteAll(keysOfParts(id));
     keys.delete(Key.of(UPLOADS_PREFIX + id), ChangeOptions.NONE, true);
@@ -500,16 +506,19 @@ public final class MultipartUploads {
     return parts(id).stream().map(Part::key).toList();
   }
 
-  private void tryDelete(String id, List<Key> left) {
+  private void tryDelete(String id, List<Key> leftoverKeys) {
     try {
-      deleteAll(left);
+      deleteAll(leftoverKeys);
     } catch (KittenException e) {
       LOG.info("Parts of the upload {} stay until they expire: {}", id, e.getMessage());
     }
   }
 
-  private void deleteAll(List<Key> all) {
-    keys.runAll(all.stream().map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true)).toList())
+  private void deleteAll(List<Key> keysToDelete) {
+    keys.runAll(
+            keysToDelete.stream()
+                .map(key -> new KeyCall.Delete(key, ChangeOptions.NONE, true))
+                .toList())
         .forEach(KeyOutcome::orThrow);
   }
 
@@ -528,13 +537,13 @@ public final class MultipartUploads {
     return parts(id, 0, Integer.MAX_VALUE);
   }
 
-  /** Lists at most {@code count} parts whose numbers are above {@code after}. */
-  private List<Part> parts(String id, int after, int count) throws IOException {
+  /** Lists at most {@code maxParts} parts whose numbers are above {@code afterPartNumber}. */
+  private List<Part> parts(String id, int afterPartNumber, int maxParts) throws IOException {
     String folder = UPLOADS_PREFIX + id + "/";
-    Key start = new PartKey(folder, Math.min(after, MAX_PARTS)).end();
-    KeyListing listing = keys.list(ListScope.of(folder), Optional.of(start), count);
+    Key start = new PartKey(folder, Math.min(afterPartNumber, MAX_PARTS)).keyAfterPart();
+    KeyListing listing = keys.list(ListScope.of(folder), Optional.of(start), maxParts);
     List<Part> parts = new ArrayList<>();
-    while (parts.size() < count) {
+    while (parts.size() < maxParts) {
       Optional<ListedKey> part = listing.next();
       if (part.isEmpty()) {
         break;
@@ -549,7 +558,7 @@ public final class MultipartUploads {
   /** Lists the parts of an upload. */
   public void list(S3Request request, Target target) throws IOException {
     String id = UploadIds.fromRequest(request);
-    var unused = upload(id, target);
+    var unused = requireUpload(id, target);
     Parameters parameters = request.parameters();
     int after = parameters.number("part-number-marker", 0, 0, Integer.MAX_VALUE);
     int limit = parameters.number("max-parts", MAX_PARTS, 0, Integer.MAX_VALUE);
@@ -564,7 +573,8 @@ public final class MultipartUploads {
             .add("NextPartNumberMarker", page.isEmpty() ? after : Iterables.getLast(page).number())
             .add("MaxParts", limit)
             .add("IsTruncated", rest.size() > limit);
-    PartChecksums.Saved checksums = partChecksums.of(page.stream().map(Part::entry).toList());
+    PartChecksums.SavedChecksums checksums =
+        partChecksums.of(page.stream().map(Part::entry).toList());
     for (Part part : page) {
       answer
           .begin("Part")

@@ -37,21 +37,21 @@ record ObjectChecksum(String algorithm, String expected, String type) {
   /**
    * Compares the checksums in a list of parts with those of the parts.
    *
-   * @param type as the request names it
+   * @param checksumType as the request names it
    * @return the checksum of the whole for each algorithm that all parts have
    */
   static List<StoredChecksum> verifyListed(
-      List<Map<String, String>> listed,
+      List<Map<String, String>> listedParts,
       List<ListingEntry> parts,
-      PartChecksums.Saved checksums,
-      String type)
+      PartChecksums.SavedChecksums checksums,
+      String checksumType)
       throws IOException {
     List<StoredChecksum> ofWhole = new ArrayList<>();
     for (String element : ELEMENTS) {
       String algorithm = Ascii.toLowerCase(element.substring("Checksum".length()));
       List<byte[]> sums = new ArrayList<>();
       for (int i = 0; i < parts.size(); i++) {
-        String claimed = listed.get(i).getOrDefault(element, "").strip();
+        String claimed = listedParts.get(i).getOrDefault(element, "").strip();
         if (!claimed.isEmpty()) {
           byte[] sum = checksums.of(parts.get(i), algorithm);
           if (!base64(sum).equals(claimed)) {
@@ -59,7 +59,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
                 400,
                 "InvalidPart",
                 "Part "
-                    + listed.get(i).get("PartNumber")
+                    + listedParts.get(i).get("PartNumber")
                     + " has another "
                     + element
                     + ". Nothing was stored.");
@@ -72,7 +72,8 @@ record ObjectChecksum(String algorithm, String expected, String type) {
             new StoredChecksum(
                 algorithm,
                 fullObjectChecksum(algorithm, parts, sums)
-                    .filter(any -> type.equals("FULL_OBJECT") || algorithm.equals("crc64nvme"))
+                    .filter(
+                        any -> checksumType.equals("FULL_OBJECT") || algorithm.equals("crc64nvme"))
                     .map(ObjectChecksum::base64)
                     .orElse(composite(algorithm, sums) + "-" + sums.size())));
       }
@@ -95,7 +96,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
     return Crc.of(algorithm)
         .map(
             crc -> {
-              byte[] whole = crc.empty();
+              byte[] whole = crc.crcOfNoBytes();
               for (int i = 0; i < parts.size(); i++) {
                 whole = crc.concat(whole, sums.get(i), parts.get(i).size());
               }
@@ -124,7 +125,7 @@ record ObjectChecksum(String algorithm, String expected, String type) {
    * @return the checksum to store, with the number of parts if it is composite
    * @throws S3Error when the parts have another checksum
    */
-  StoredChecksum verify(List<ListingEntry> parts, PartChecksums.Saved checksums)
+  StoredChecksum verify(List<ListingEntry> parts, PartChecksums.SavedChecksums checksums)
       throws IOException {
     List<byte[]> sums = new ArrayList<>();
     for (ListingEntry part : parts) {

@@ -62,19 +62,19 @@ final class PartChecksums {
   }
 
   /** The checksums of these parts. */
-  Saved of(List<ListingEntry> parts) {
-    return new Saved(parts);
+  SavedChecksums of(List<ListingEntry> parts) {
+    return new SavedChecksums(parts);
   }
 
   /**
    * The saved checksums of some parts. They are read for all parts at once, when the first one is
    * needed.
    */
-  final class Saved {
+  final class SavedChecksums {
 
     private final Supplier<Map<Key, KeyOutcome>> heads;
 
-    private Saved(List<ListingEntry> parts) {
+    private SavedChecksums(List<ListingEntry> parts) {
       this.heads =
           Suppliers.memoize(
               () -> keys.headAll(parts.stream().map(part -> Key.of(part.key())).toList()));

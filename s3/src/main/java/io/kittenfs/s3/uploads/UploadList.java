@@ -55,7 +55,7 @@ public final class UploadList {
     private final Set<Upload> found = new HashSet<>();
 
     /** Uploads whose targets must still be read, with the times at which they began. */
-    private final Map<Key, Instant> unread = new LinkedHashMap<>();
+    private final Map<Key, Instant> uploadsWithUnreadTarget = new LinkedHashMap<>();
 
     Search(Target bucket, Parameters parameters) {
       this.bucket = bucket.text();
@@ -114,7 +114,7 @@ public final class UploadList {
       }
       UploadName name = UploadName.parse(listed.key());
       if (name.isCut()) {
-        readLater(name.description(), listed.entry().modifiedAt());
+        readLater(name.descriptionKey(), listed.entry().modifiedAt());
         return name.head();
       }
       add(name.head(), name.id(), listed.entry().modifiedAt());
@@ -122,11 +122,11 @@ public final class UploadList {
     }
 
     private void add(UploadDescription upload) {
-      add(upload.target(), UploadName.idIn(upload.key()).orElseThrow(), upload.initiated());
+      add(upload.target(), UploadName.uploadIdIn(upload.key()).orElseThrow(), upload.initiated());
     }
 
     private void add(String target, String id, Instant initiated) {
-      if (target.startsWith(bucket) && !target.equals(bucket) && Key.fits(target)) {
+      if (target.startsWith(bucket) && !target.equals(bucket) && Key.isWithinMaxLength(target)) {
         Upload upload = new Upload(Key.of(target.substring(bucket.length())), id, initiated);
         UploadPages.asListed(upload, parameters).ifPresent(found::add);
       }
@@ -142,15 +142,15 @@ public final class UploadList {
     }
 
     private void readLater(Key description, Instant initiated) {
-      unread.put(description, initiated);
-      if (unread.size() == ClusterKeys.KEYS_PER_BATCH) {
+      uploadsWithUnreadTarget.put(description, initiated);
+      if (uploadsWithUnreadTarget.size() == ClusterKeys.KEYS_PER_BATCH) {
         readTargets();
       }
     }
 
     private void readTargets() {
-      UploadDescription.read(keys, unread).forEach(this::add);
-      unread.clear();
+      UploadDescription.read(keys, uploadsWithUnreadTarget).forEach(this::add);
+      uploadsWithUnreadTarget.clear();
     }
   }
 }

@@ -25,14 +25,16 @@ final class UploadPages {
    * Builds the page that a request asks for. Uploads of one key are ordered by id, so a paging
    * marker stays usable even after its upload has ended.
    *
-   * @param all {@linkplain #asListed as listed}, in any order: at least those of the page and one
-   *     more
+   * @param listedUploads {@linkplain #asListed as listed}, in any order: at least those of the page
+   *     and one more
    */
-  static Xml page(Target bucket, Parameters parameters, Set<Upload> all) {
+  static Xml page(Target bucket, Parameters parameters, Set<Upload> listedUploads) {
     int limit = limit(parameters);
     ListScope scope = scope(parameters);
     List<Upload> rest =
-        all.stream().sorted(Comparator.comparing(Upload::key).thenComparing(Upload::id)).toList();
+        listedUploads.stream()
+            .sorted(Comparator.comparing(Upload::key).thenComparing(Upload::id))
+            .toList();
     List<Upload> page = rest.subList(0, Math.min(limit, rest.size()));
     Xml answer =
         Xml.of("ListMultipartUploadsResult")
@@ -105,8 +107,8 @@ final class UploadPages {
   static Xml addOwners(Xml answer) {
     return Listings.addOwner(answer)
         .begin("Initiator")
-        .add("ID", Listings.OWNER)
-        .add("DisplayName", Listings.OWNER)
+        .add("ID", Listings.OWNER_NAME)
+        .add("DisplayName", Listings.OWNER_NAME)
         .end("Initiator")
         .add("StorageClass", "STANDARD");
   }

@@ -56,10 +56,10 @@ class ChunkedBodyTest {
 
   /** Two chunks and a trailer, with what a client would send. */
   private String signed(String first, String second, String trailer) {
-    String one = signer.ofChunk(SEED, sha256(first));
-    String two = signer.ofChunk(one, sha256(second));
-    String last = signer.ofChunk(two, sha256(""));
-    String fields = signer.ofTrailers(last, sha256(trailer + "\n"));
+    String one = signer.signChunk(SEED, sha256(first));
+    String two = signer.signChunk(one, sha256(second));
+    String last = signer.signChunk(two, sha256(""));
+    String fields = signer.signTrailers(last, sha256(trailer + "\n"));
     return "%x;chunk-signature=%s\r\n%s\r\n".formatted(first.length(), one, first)
         + "%x;chunk-signature=%s\r\n%s\r\n".formatted(second.length(), two, second)
         + "0;chunk-signature=%s\r\n%s\r\nx-amz-trailer-signature:%s\r\n\r\n"

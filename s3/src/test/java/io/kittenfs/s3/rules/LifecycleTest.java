@@ -71,10 +71,10 @@ class LifecycleTest {
             Duration.ZERO);
     ClusterSettings stored = WireJson.read(WireJson.write(sent), ClusterSettings.class);
 
-    assertThat(new Lifecycle(stored.ofBucket("box").expiries()).xml(BUCKET).element())
+    assertThat(new Lifecycle(stored.ofBucket("box").lifecycleRules()).xml(BUCKET).element())
         .isEqualTo(document(rules));
     assertThat(stored.expiries()).hasSize(expirations);
-    assertThat(stored.ofBucket("box").uploadDays("box/tmp/a")).isEqualTo(uploadDays);
+    assertThat(stored.ofBucket("box").daysUntilUploadAbort("box/tmp/a")).isEqualTo(uploadDays);
   }
 
   @ParameterizedTest

@@ -17,13 +17,13 @@ public final class EarlierImport {
     List<Path> drives = new ArrayList<>();
     for (int i = 0; i < driveCount; i++) {
       drives.add(directory.resolve("drive" + i));
-      Files.createDirectories(drives.get(i).resolve(MinioDrives.SYSTEM));
+      Files.createDirectories(drives.get(i).resolve(MinioDrives.SYSTEM_DIRECTORY));
     }
     List<String> names = drives.stream().map(Path::toString).toList();
     new ImportRecord(names, 0, MinioDrives.changeStamp(drives), true, "", null, null)
         .writeTo(directory);
     ImportAtStart state = ImportAtStart.of(List.of(directory), List.of()).orElseThrow();
-    state.review(warning -> {});
+    state.warnOfProblemsAfterImport(warning -> {});
     return state;
   }
 }

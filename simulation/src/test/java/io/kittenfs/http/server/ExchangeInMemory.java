@@ -173,12 +173,12 @@ public final class ExchangeInMemory implements ServedExchange {
 
   /** A small body arrives together with its head. */
   @Override
-  public boolean isArriving() {
+  public boolean isBodyArriving() {
     return false;
   }
 
   @Override
-  public boolean awaitBody(Runnable then) {
+  public boolean awaitBody(Runnable onBodyEnd) {
     throw new IllegalStateException("no small body is arriving");
   }
 
@@ -246,14 +246,14 @@ public final class ExchangeInMemory implements ServedExchange {
   }
 
   @Override
-  public void finish(Consumer<Throwable> brokenOff) {
+  public void finish(Consumer<Throwable> onStreamFailure) {
     if (rest != null) {
       // A real server has sent the head before it reaches the end of a file.
       isCommitted = true;
       try (InputStream bytes = Channels.newInputStream(rest)) {
         bytes.transferTo(output);
       } catch (IOException | KittenException e) {
-        brokenOff.accept(e);
+        onStreamFailure.accept(e);
         return;
       }
     }

@@ -54,7 +54,8 @@ public final class RoutesInMemory {
       Consumer<Routes> routes,
       Executor threads) {
     this.threads = threads;
-    this.guards = new Guards(new HostNames(List.of(), List.of()), !control.isOpen(), self);
+    this.guards =
+        new Guards(new HostNames(List.of(), List.of()), !control.allowsAllRequests(), self);
     this.keys = new KeyRouter(guards, new DocumentBudget(1 << 30), threads);
     routes.accept(
         new Routes(
@@ -71,7 +72,7 @@ public final class RoutesInMemory {
 
   /** Answers a request later. Does not wait. */
   public void answer(ExchangeInMemory exchange) {
-    keys.prefix(exchange.rawPath())
+    keys.routePrefixOf(exchange.rawPath())
         .ifPresentOrElse(
             prefix -> keys.answer(exchange, prefix),
             () -> threads.execute(() -> answerOther(exchange)));

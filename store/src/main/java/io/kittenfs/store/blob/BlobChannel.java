@@ -13,12 +13,12 @@ final class BlobChannel implements ReadableByteChannel {
   /** Checks the SHA-256 when a file without checksums is read in full; otherwise null. */
   private final Hasher digest;
 
-  private long left;
+  private long remainingBytes;
   private volatile boolean isOpen = true;
 
   BlobChannel(OpenBlob blob, long offset, long length) {
     this.blob = blob;
-    this.left = length;
+    this.remainingBytes = length;
     this.digest =
         length == blob.metadata().size() && !blob.reader().hasChecksums()
             ? Hashing.sha256().newHasher()
@@ -28,7 +28,7 @@ final class BlobChannel implements ReadableByteChannel {
 
   @Override
   public int read(ByteBuffer target) throws IOException {
-    if (left == 0) {
+    if (remainingBytes == 0) {
       return -1;
     }
     try {
@@ -36,11 +36,11 @@ final class BlobChannel implements ReadableByteChannel {
       int read = blob.reader().read(bytes);
       if (digest != null) {
         digest.putBytes(bytes.flip());
-        if (read == left && !digest.hash().equals(blob.metadata().digest())) {
+        if (read == remainingBytes && !digest.hash().equals(blob.metadata().digest())) {
           throw new IOException("it does not match its SHA-256");
         }
       }
-      left -= read;
+      remainingBytes -= read;
       target.position(target.position() + read);
       return read;
     } catch (IOException e) {

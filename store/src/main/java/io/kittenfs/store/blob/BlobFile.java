@@ -16,11 +16,11 @@ final class BlobFile implements BlobReader {
   private final FileChannel file;
   private final long size;
   private final boolean hasChecksums;
-  private final CRC32C block = new CRC32C();
+  private final CRC32C blockChecksum = new CRC32C();
   private long position;
   private long end;
 
-  /** The position up to which {@link #block} has the bytes of the current block. */
+  /** The position up to which {@link #blockChecksum} has the bytes of the current block. */
   private long checksummedUpTo;
 
   private BlobFile(FileChannel file, BlobId id) throws IOException {
@@ -62,7 +62,7 @@ final class BlobFile implements BlobReader {
     position = offset;
     end = offset + length;
     checksummedUpTo = offset - offset % BlobTrailer.BLOCK_BYTES;
-    block.reset();
+    blockChecksum.reset();
   }
 
   @Override
@@ -80,14 +80,14 @@ final class BlobFile implements BlobReader {
     if (hasChecksums) {
       if (checksummedUpTo % BlobTrailer.BLOCK_BYTES == 0
           && position + count < Math.min(end, blockEnd)) {
-        checkAhead(number, blockEnd);
+        verifyBlockAhead(number, blockEnd);
       }
       checksumUpTo(position);
-      block.update(bytes);
+      blockChecksum.update(bytes);
       checksummedUpTo += count;
       if (checksummedUpTo == end || checksummedUpTo == blockEnd) {
         checksumUpTo(blockEnd);
-        check(number);
+        verifyBlock(number);
       }
     }
     position += count;
@@ -98,10 +98,10 @@ final class BlobFile implements BlobReader {
   /**
    * Checks a whole block that the caller reads in pieces, before the caller gets the first piece.
    */
-  private void checkAhead(long number, long blockEnd) throws IOException {
+  private void verifyBlockAhead(long blockNumber, long blockEnd) throws IOException {
     checksumUpTo(blockEnd);
-    check(number);
-    checksummedUpTo = number * BlobTrailer.BLOCK_BYTES;
+    verifyBlock(blockNumber);
+    checksummedUpTo = blockNumber * BlobTrailer.BLOCK_BYTES;
   }
 
   /** Adds the bytes of a block that lie outside the selected range to its checksum. */
@@ -110,18 +110,18 @@ final class BlobFile implements BlobReader {
       ByteBuffer skipped = ByteBuffer.allocate(SKIP_BYTES);
       while (checksummedUpTo < limit) {
         int count = (int) Math.min(SKIP_BYTES, limit - checksummedUpTo);
-        block.update(fill(file, checksummedUpTo, skipped.clear().limit(count)));
+        blockChecksum.update(fill(file, checksummedUpTo, skipped.clear().limit(count)));
         checksummedUpTo += count;
       }
     }
   }
 
-  private void check(long number) throws IOException {
-    if (readFully(file, size + number * Integer.BYTES, Integer.BYTES).getInt()
-        != (int) block.getValue()) {
-      throw new IOException("block " + number + " does not match its checksum");
+  private void verifyBlock(long blockNumber) throws IOException {
+    if (readFully(file, size + blockNumber * Integer.BYTES, Integer.BYTES).getInt()
+        != (int) blockChecksum.getValue()) {
+      throw new IOException("block " + blockNumber + " does not match its checksum");
     }
-    block.reset();
+    blockChecksum.reset();
   }
 
   /** Reads exactly so many bytes of a file. */

@@ -35,7 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class BlobFiles {
   private final Path directory;
   private final Path staging;
-  private final Path damaged;
+  private final Path damagedDirectory;
   private final Set<Path> syncedDirectories = new HashSet<>();
 
   /** The joined blobs that are open. Their readers open each part when they reach it. */
@@ -55,7 +55,7 @@ public final class BlobFiles {
   public BlobFiles(Path directory) {
     this.directory = directory;
     this.staging = directory.resolve("staging");
-    this.damaged = directory.resolve("damaged");
+    this.damagedDirectory = directory.resolve("damaged");
   }
 
   /**
@@ -70,8 +70,8 @@ public final class BlobFiles {
     for (Path staged : files(staging)) {
       recover(staged);
     }
-    if (Files.isDirectory(damaged)) {
-      files(damaged).forEach(BlobFiles::discard);
+    if (Files.isDirectory(damagedDirectory)) {
+      files(damagedDirectory).forEach(BlobFiles::discard);
     }
   }
 
@@ -190,9 +190,9 @@ public final class BlobFiles {
   public void setAside(BlobId id) throws IOException {
     try {
       requireDisk();
-      Files.createDirectories(damaged);
-      discard(damaged.resolve(id.hex()));
-      Files.move(path(id), damaged.resolve(id.hex()), StandardCopyOption.REPLACE_EXISTING);
+      Files.createDirectories(damagedDirectory);
+      discard(damagedDirectory.resolve(id.hex()));
+      Files.move(path(id), damagedDirectory.resolve(id.hex()), StandardCopyOption.REPLACE_EXISTING);
       Directories.sync(path(id).getParent());
     } catch (NoSuchFileException e) {
       // The blob was removed meanwhile.
@@ -250,7 +250,7 @@ public final class BlobFiles {
    * no file may be created.
    */
   void requireDisk() throws IOException {
-    Directories.require(directory.getParent());
+    Directories.requireExisting(directory.getParent());
   }
 
   private void release(BlobId id) {

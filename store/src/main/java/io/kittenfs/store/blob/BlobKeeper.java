@@ -79,10 +79,11 @@ public final class BlobKeeper implements AutoCloseable {
   private final Queue<BlobContent> lostToRetry = new LinkedBlockingQueue<>();
 
   /** The waiting readers, in the order of their arrival. */
-  private final Queue<Reader> awaiting = new ConcurrentLinkedQueue<>();
+  private final Queue<WaitingReader> waitingReaders = new ConcurrentLinkedQueue<>();
 
   /** Limits the waiting readers, since they hold threads that other nodes may need. */
-  private final Semaphore readers = new Semaphore(ThreadBudget.THREADS_FOR_MISSING_FILES);
+  private final Semaphore waitingReaderPermits =
+      new Semaphore(ThreadBudget.THREADS_FOR_MISSING_FILES);
 
   private final Job readersTask;
 
@@ -102,7 +103,7 @@ public final class BlobKeeper implements AutoCloseable {
    *
    * @param fetched completes with whether the file arrived
    */
-  private record Reader(BlobContent blob, CompletableFuture<Boolean> fetched) {}
+  private record WaitingReader(BlobContent blob, CompletableFuture<Boolean> fetched) {}
 
   public BlobKeeper(
       BlobPeers peers,
@@ -311,11 +312,11 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   private boolean await(BlobContent blob) {
-    if (!readers.tryAcquire()) {
+    if (!waitingReaderPermits.tryAcquire()) {
       return false;
     }
-    Reader reader = new Reader(blob, new CompletableFuture<>());
-    awaiting.add(reader);
+    WaitingReader reader = new WaitingReader(blob, new CompletableFuture<>());
+    waitingReaders.add(reader);
     try {
       readersTask.wake();
       // The fetch also fails if the background task or a leader is transferring the file already,
@@ -328,15 +329,15 @@ public final class BlobKeeper implements AutoCloseable {
     } finally {
       // Leave the queue even after a timeout. Otherwise other readers would wait for the fetch of
       // a file that this reader no longer needs.
-      awaiting.remove(reader);
-      readers.release();
+      waitingReaders.remove(reader);
+      waitingReaderPermits.release();
     }
   }
 
   private boolean fetchAwaited() {
-    for (Reader first = awaiting.peek();
+    for (WaitingReader first = waitingReaders.peek();
         first != null && !readersTask.isClosed();
-        first = awaiting.peek()) {
+        first = waitingReaders.peek()) {
       BlobContent blob = first.blob();
       boolean here = false;
       try {
@@ -346,7 +347,7 @@ public final class BlobKeeper implements AutoCloseable {
           committed(blob);
         }
       } finally {
-        answer(blob, here);
+        notifyReaders(blob, here);
       }
     }
     return true;
@@ -357,14 +358,15 @@ public final class BlobKeeper implements AutoCloseable {
    * need other files.
    */
   private boolean onlyDelaysReaders(BlobContent blob) {
-    return !awaiting.isEmpty() && awaiting.stream().noneMatch(reader -> reader.blob().equals(blob));
+    return !waitingReaders.isEmpty()
+        && waitingReaders.stream().noneMatch(reader -> reader.blob().equals(blob));
   }
 
-  private void answer(BlobContent blob, boolean here) {
-    awaiting.stream()
+  private void notifyReaders(BlobContent blob, boolean hasArrived) {
+    waitingReaders.stream()
         .filter(reader -> reader.blob().equals(blob))
-        .forEach(reader -> reader.fetched().complete(here));
-    awaiting.removeIf(reader -> reader.fetched().isDone());
+        .forEach(reader -> reader.fetched().complete(hasArrived));
+    waitingReaders.removeIf(reader -> reader.fetched().isDone());
   }
 
   private boolean run() {
@@ -374,15 +376,15 @@ public final class BlobKeeper implements AutoCloseable {
       scanAgain = false;
       scan.restart();
     }
-    if (!scanned && missing.room() > 0) {
-      List<BlobContent> found = scan.next(missing.room(), task::isClosed);
+    if (!scanned && missing.remainingCapacity() > 0) {
+      List<BlobContent> found = scan.nextMissingBlobs(missing.remainingCapacity(), task::isClosed);
       found.forEach(this::committed);
       // The remaining missing files are counted only once; later steps subtract the files that they
       // list.
       unlistedMissingCount =
           unlistedMissingCount > found.size() && !scan.hasEnded()
               ? unlistedMissingCount - found.size()
-              : scan.countRest(task::isClosed);
+              : scan.countRemainingMissing(task::isClosed);
       scanned = scan.hasEnded();
     }
     if (missingCount() > 0) {
@@ -426,7 +428,7 @@ public final class BlobKeeper implements AutoCloseable {
         }
       }
     }
-    pause = failed.get() > 0 && fetched.get() == 0 ? BACKOFF.after(pause) : Duration.ZERO;
+    pause = failed.get() > 0 && fetched.get() == 0 ? BACKOFF.pauseAfter(pause) : Duration.ZERO;
     pausedAt = now;
   }
 
@@ -488,7 +490,7 @@ public final class BlobKeeper implements AutoCloseable {
     if (peers.hasOthers()) {
       task.close();
       readersTask.close();
-      awaiting.forEach(reader -> reader.fetched().complete(false));
+      waitingReaders.forEach(reader -> reader.fetched().complete(false));
     }
   }
 }

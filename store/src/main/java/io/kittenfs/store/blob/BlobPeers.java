@@ -50,19 +50,19 @@ public interface BlobPeers {
    * Asks the other copies whether a later command in the log has removed the record of a file, so
    * that no copy needs the file.
    *
-   * @param named a log entry at which a record named the file
+   * @param referencedAt a log entry at which a record named the file
    * @return whether a copy that has this entry confirms that; false when none responds
    */
-  boolean isDropped(BlobId id, LogPosition named);
+  boolean isDropped(BlobId id, LogPosition referencedAt);
 
   /**
    * Whether the other members confirm that they lack a file. Called after {@link #fetch} has
    * failed.
    *
-   * @param exceptOne whether one member may give no answer, so that a failed member can still be
-   *     replaced
+   * @param allowsOneSilentMember whether one member may give no answer, so that a failed member can
+   *     still be replaced
    */
-  boolean isLost(BlobId id, boolean exceptOne);
+  boolean isLost(BlobId id, boolean allowsOneSilentMember);
 
   /**
    * Fetches all rows of the leader's copy, as of one moment, in the format that {@link

@@ -130,7 +130,7 @@ public final class BlobReaper implements AutoCloseable {
   }
 
   /** The number of files that will be removed soon: without those that wait for a reader. */
-  public int pending() {
+  public int pendingRemovalCount() {
     synchronized (dropped) {
       return (int) removable().count();
     }
@@ -159,7 +159,7 @@ public final class BlobReaper implements AutoCloseable {
       }
       orphansDue = now.plus(known ? ORPHAN_AGE : ORPHANS_PAUSE);
     }
-    return pending() == 0;
+    return pendingRemovalCount() == 0;
   }
 
   private void removeDropped() {
@@ -209,10 +209,10 @@ public final class BlobReaper implements AutoCloseable {
     }
   }
 
-  private void removeOrphans(Instant before) throws IOException {
+  private void removeOrphans(Instant olderThan) throws IOException {
     List<BlobId> orphans = new ArrayList<>();
     files.visitOlderThan(
-        before,
+        olderThan,
         id -> {
           if (!task.isClosed() && !isStillNeeded(id)) {
             orphans.add(id);

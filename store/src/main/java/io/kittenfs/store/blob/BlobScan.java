@@ -52,7 +52,7 @@ public final class BlobScan {
    * @param stop whether to stop early; the result is then empty, and the next call begins at the
    *     same place
    */
-  List<BlobContent> next(int limit, BooleanSupplier stop) {
+  List<BlobContent> nextMissingBlobs(int limit, BooleanSupplier stop) {
     // Work on a copy of the walk, so that nothing is skipped after a failure.
     RowWalk further = walk.copy();
     Set<BlobId> missing = new HashSet<>();
@@ -71,8 +71,8 @@ public final class BlobScan {
     return found;
   }
 
-  /** Counts the missing files that {@link #next} has not reached yet. */
-  long countRest(BooleanSupplier stop) {
+  /** Counts the missing files that {@link #nextMissingBlobs} has not reached yet. */
+  long countRemainingMissing(BooleanSupplier stop) {
     RowWalk further = walk.copy();
     LongAdder count = new LongAdder();
     while (!further.hasEnded() && !stop.getAsBoolean()) {

@@ -27,16 +27,16 @@ final class FollowedFile implements OutgoingBlob {
   private static final Duration MAX_DELAY = Duration.ofMillis(200);
 
   private final BlobId id;
-  private final ValueWriter.Plan plan;
+  private final ValueWriter.ExpectedValue plan;
   private final BlobFiles files;
   private final Scheduler scheduler;
   private final Signal changed = new Signal();
 
-  private volatile long written;
+  private volatile long writtenBytes;
   private volatile Optional<BlobContent> content = Optional.empty();
   private volatile boolean isGivenUp;
 
-  FollowedFile(BlobId id, ValueWriter.Plan plan, BlobFiles files, Scheduler scheduler) {
+  FollowedFile(BlobId id, ValueWriter.ExpectedValue plan, BlobFiles files, Scheduler scheduler) {
     this.id = id;
     this.plan = plan;
     this.files = files;
@@ -45,8 +45,8 @@ final class FollowedFile implements OutgoingBlob {
 
   /** Called when the file has this many bytes. */
   void grewTo(long size) {
-    boolean wakes = size / BYTES_PER_WAKE > written / BYTES_PER_WAKE;
-    written = size;
+    boolean wakes = size / BYTES_PER_WAKE > writtenBytes / BYTES_PER_WAKE;
+    writtenBytes = size;
     if (wakes) {
       changed.raise();
     }
@@ -83,8 +83,8 @@ final class FollowedFile implements OutgoingBlob {
   }
 
   @Override
-  public long written() {
-    return written;
+  public long writtenBytes() {
+    return writtenBytes;
   }
 
   @Override
@@ -109,7 +109,7 @@ final class FollowedFile implements OutgoingBlob {
     @Override
     public int read(ByteBuffer target) throws IOException {
       awaitBytes();
-      int count = (int) Math.min(target.remaining(), written - position);
+      int count = (int) Math.min(target.remaining(), writtenBytes - position);
       if (count == 0) {
         return target.hasRemaining() ? -1 : 0;
       }
@@ -137,7 +137,7 @@ final class FollowedFile implements OutgoingBlob {
     }
 
     private boolean hasNews() {
-      return position < written || content.isPresent() || isGivenUp;
+      return position < writtenBytes || content.isPresent() || isGivenUp;
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class IncomingBlobs {
   private static final int COPY_BYTES = 64 << 10;
 
   private final BlobFiles files;
-  private final ValueWriter.Room room;
+  private final ValueWriter.DiskSpace room;
   private final InstantSource clock;
   private final RandomGenerator random;
   private final Scheduler scheduler;
@@ -45,7 +45,7 @@ public final class IncomingBlobs {
    */
   public IncomingBlobs(
       BlobFiles files,
-      ValueWriter.Room room,
+      ValueWriter.DiskSpace room,
       InstantSource clock,
       RandomGenerator random,
       Scheduler scheduler) {
@@ -59,13 +59,13 @@ public final class IncomingBlobs {
   /**
    * Stores a file that another copy sends, durably, unless it is already here.
    *
-   * @param sent the bytes of the file; opened only if needed, read to the end and closed
+   * @param source the bytes of the file; opened only if needed, read to the end and closed
    * @throws KittenException BAD_GATEWAY when the bytes are damaged, DISK_FULL when there is no
    *     room, CONFLICT while another thread receives the same file; nothing is stored then
    * @throws IOException when the transfer breaks off
    */
-  public void receive(BlobContent blob, BlobPeers.Source sent) throws IOException {
-    create(blob, () -> copy(blob, sent));
+  public void receive(BlobContent blob, BlobPeers.Source source) throws IOException {
+    create(blob, () -> copy(blob, source));
   }
 
   /**
@@ -74,23 +74,23 @@ public final class IncomingBlobs {
    *
    * @param hasSha256 whether its digest is a SHA-256; see {@link ValueDigests}
    * @param expectedSize 0 if it is unknown
-   * @param sent the bytes of the file, followed by its digest
+   * @param source the bytes of the file, followed by its digest
    */
-  public void receiveGrowing(BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source sent)
-      throws IOException {
+  public void receiveGrowing(
+      BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source source) throws IOException {
     exclusively(
         id,
         () -> {
           if (!files.has(id)) {
-            copyWithDigest(id, hasSha256, expectedSize, sent);
+            copyWithDigest(id, hasSha256, expectedSize, source);
           }
         });
   }
 
   private void copyWithDigest(
-      BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source sent) throws IOException {
+      BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source source) throws IOException {
     try (ValueWriter writer = writer(id, hasSha256, expectedSize);
-        InputStream bytes = sent.open()) {
+        InputStream bytes = source.open()) {
       byte[] last = new byte[ValueDigests.BYTES];
       byte[] buffer = new byte[last.length + COPY_BYTES];
       if (bytes.readNBytes(buffer, 0, last.length) < last.length) {
@@ -127,8 +127,8 @@ public final class IncomingBlobs {
    *
    * @throws KittenException CONFLICT while another thread receives the same file
    */
-  public boolean takeRelayed(BlobContent blob, BlobId name) throws IOException {
-    RelayedValue value = relayed.get(name);
+  public boolean takeRelayed(BlobContent blob, BlobId relayId) throws IOException {
+    RelayedValue value = relayed.get(relayId);
     if (value != null) {
       create(blob, () -> value.turnIntoBlob(blob));
     }
@@ -200,9 +200,9 @@ public final class IncomingBlobs {
     }
   }
 
-  private void copy(BlobContent blob, BlobPeers.Source sent) throws IOException {
+  private void copy(BlobContent blob, BlobPeers.Source source) throws IOException {
     try (ValueWriter writer = writer(blob.id(), ValueDigests.isSha256(blob.digest()), blob.size());
-        InputStream bytes = sent.open()) {
+        InputStream bytes = source.open()) {
       byte[] buffer = new byte[COPY_BYTES];
       long left = blob.size();
       for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {

@@ -24,7 +24,7 @@ final class JoinedBlob implements BlobReader {
   private final Path directory;
   private final FileChannel index;
   private final Runnable onClose;
-  private final long parts;
+  private final long partCount;
   private final long size;
   private long position;
   private long end;
@@ -37,8 +37,8 @@ final class JoinedBlob implements BlobReader {
     this.directory = directory;
     this.index = index;
     this.onClose = onClose;
-    this.parts = index.size() / ENTRY_BYTES;
-    this.size = startOf(parts);
+    this.partCount = index.size() / ENTRY_BYTES;
+    this.size = startOf(partCount);
     this.end = size;
   }
 
@@ -129,7 +129,7 @@ final class JoinedBlob implements BlobReader {
 
   private void openAtPosition() throws IOException {
     long number = 0;
-    for (long last = parts - 1; number < last; ) {
+    for (long last = partCount - 1; number < last; ) {
       long middle = (number + last + 1) / 2;
       if (startOf(middle) <= position) {
         number = middle;
@@ -152,10 +152,10 @@ final class JoinedBlob implements BlobReader {
     part.select(position - start, Math.min(end, partEnd) - position);
   }
 
-  private long startOf(long number) throws IOException {
-    return number == 0
+  private long startOf(long partIndex) throws IOException {
+    return partIndex == 0
         ? 0
-        : BlobFile.readFully(index, (number - 1) * ENTRY_BYTES, Long.BYTES).getLong();
+        : BlobFile.readFully(index, (partIndex - 1) * ENTRY_BYTES, Long.BYTES).getLong();
   }
 
   private void closePart() throws IOException {

@@ -22,7 +22,7 @@ final class MissingBlobs {
 
   /** Adds a value at the end, unless it is listed already; returns false when there is no room. */
   synchronized boolean add(BlobContent blob) {
-    if (room() == 0 && !missing.containsKey(blob.id())) {
+    if (remainingCapacity() == 0 && !missing.containsKey(blob.id())) {
       return false;
     }
     missing.putIfAbsent(blob.id(), blob);
@@ -45,7 +45,7 @@ final class MissingBlobs {
   }
 
   /** How many more values can be added. */
-  synchronized int room() {
+  synchronized int remainingCapacity() {
     return limit - missing.size();
   }
 

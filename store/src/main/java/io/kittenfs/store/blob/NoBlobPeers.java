@@ -38,12 +38,12 @@ final class NoBlobPeers implements BlobPeers {
   }
 
   @Override
-  public boolean isLost(BlobId id, boolean exceptOne) {
+  public boolean isLost(BlobId id, boolean allowsOneSilentMember) {
     return false;
   }
 
   @Override
-  public boolean isDropped(BlobId id, LogPosition named) {
+  public boolean isDropped(BlobId id, LogPosition referencedAt) {
     return false;
   }
 

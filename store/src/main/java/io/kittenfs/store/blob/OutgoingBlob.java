@@ -21,7 +21,7 @@ public interface OutgoingBlob {
   long expectedSize();
 
   /** The number of bytes that the file has so far. */
-  long written();
+  long writtenBytes();
 
   /** The digest and the size of the file; empty until its last byte is written. */
   Optional<BlobContent> content();
@@ -33,7 +33,7 @@ public interface OutgoingBlob {
   InputStream open() throws IOException;
 
   /** A file that is complete. */
-  record Whole(BlobContent blob, Optional<ValueSource> source, BlobPeers.Source bytes)
+  record CompleteBlob(BlobContent blob, Optional<ValueSource> source, BlobPeers.Source bytes)
       implements OutgoingBlob {
     @Override
     public BlobId id() {
@@ -51,7 +51,7 @@ public interface OutgoingBlob {
     }
 
     @Override
-    public long written() {
+    public long writtenBytes() {
       return blob.size();
     }
 

@@ -13,36 +13,36 @@ public final class ParallelDigest {
   private static final int BLOCK_BYTES = 256 << 10;
 
   private final MessageDigest digest;
-  private final Semaphore cores;
+  private final Semaphore corePermits;
   private long bytesHashedInline;
 
   /**
    * The block that is being filled; the next field is the block that the hashing task reads. Null
    * while this digest has no permit to use another core.
    */
-  private byte[] filling;
+  private byte[] blockBeingFilled;
 
-  private byte[] digesting;
-  private int filled;
+  private byte[] blockBeingHashed;
+  private int filledBytes;
 
   /** The task that hashes the last full block; null before the first. */
   private ForkJoinTask<?> task;
 
   /**
-   * @param cores limits how many values have buffers at a time; see {@link #release}
+   * @param corePermits limits how many values have buffers at a time; see {@link #release}
    */
-  public ParallelDigest(MessageDigest digest, Semaphore cores) {
-    this.cores = cores;
+  public ParallelDigest(MessageDigest digest, Semaphore corePermits) {
+    this.corePermits = corePermits;
     this.digest = digest;
   }
 
   /** Adds the next bytes. */
   public void update(byte[] bytes, int offset, int length) {
-    if (filling == null && bytesHashedInline >= BLOCK_BYTES && cores.tryAcquire()) {
-      filling = new byte[BLOCK_BYTES];
-      digesting = new byte[BLOCK_BYTES];
+    if (blockBeingFilled == null && bytesHashedInline >= BLOCK_BYTES && corePermits.tryAcquire()) {
+      blockBeingFilled = new byte[BLOCK_BYTES];
+      blockBeingHashed = new byte[BLOCK_BYTES];
     }
-    if (filling == null) {
+    if (blockBeingFilled == null) {
       digest.update(bytes, offset, length);
       bytesHashedInline += length;
     } else {
@@ -52,16 +52,16 @@ public final class ParallelDigest {
 
   private void collect(byte[] bytes, int offset, int length) {
     for (int done = 0; done < length; ) {
-      int count = Math.min(length - done, BLOCK_BYTES - filled);
-      System.arraycopy(bytes, offset + done, filling, filled, count);
-      filled += count;
+      int count = Math.min(length - done, BLOCK_BYTES - filledBytes);
+      System.arraycopy(bytes, offset + done, blockBeingFilled, filledBytes, count);
+      filledBytes += count;
       done += count;
-      if (filled == BLOCK_BYTES) {
+      if (filledBytes == BLOCK_BYTES) {
         awaitTask();
-        byte[] full = filling;
-        filling = digesting;
-        digesting = full;
-        filled = 0;
+        byte[] full = blockBeingFilled;
+        blockBeingFilled = blockBeingHashed;
+        blockBeingHashed = full;
+        filledBytes = 0;
         task = ForkJoinTask.adapt(() -> digest.update(full)).fork();
       }
     }
@@ -77,8 +77,8 @@ public final class ParallelDigest {
   /** The digest, after the last write. */
   public byte[] digest() {
     awaitTask();
-    if (filling != null) {
-      digest.update(filling, 0, filled);
+    if (blockBeingFilled != null) {
+      digest.update(blockBeingFilled, 0, filledBytes);
     }
     return digest.digest();
   }
@@ -88,9 +88,9 @@ public final class ParallelDigest {
    * this at the end, also after a failure. Idempotent.
    */
   public void release() {
-    if (filling != null) {
-      filling = null;
-      cores.release();
+    if (blockBeingFilled != null) {
+      blockBeingFilled = null;
+      corePermits.release();
     }
   }
 }

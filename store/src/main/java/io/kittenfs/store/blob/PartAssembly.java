@@ -17,14 +17,14 @@ import java.util.concurrent.Semaphore;
 public final class PartAssembly {
 
   /** The most joins that fetch parts at a time, since each holds a request thread. */
-  private static final int MAX_FETCHING = 4;
+  private static final int MAX_FETCHING_JOINS = 4;
 
   private final BlobFiles files;
   private final IncomingBlobs incoming;
   private final BlobPeers peers;
   private final BlobReaper reaper;
   private final Scheduler scheduler;
-  private final Semaphore fetching = new Semaphore(MAX_FETCHING);
+  private final Semaphore fetchPermits = new Semaphore(MAX_FETCHING_JOINS);
 
   public PartAssembly(
       BlobFiles files,
@@ -63,7 +63,7 @@ public final class PartAssembly {
   }
 
   private void fetchMissing(BlobContent whole, List<BlobContent> parts, List<BlobId> fetched) {
-    if (parts.stream().allMatch(part -> files.has(part.id())) || !fetching.tryAcquire()) {
+    if (parts.stream().allMatch(part -> files.has(part.id())) || !fetchPermits.tryAcquire()) {
       return;
     }
     try (Fetches fetches = new Fetches(scheduler)) {
@@ -78,7 +78,7 @@ public final class PartAssembly {
         }
       }
     } finally {
-      fetching.release();
+      fetchPermits.release();
     }
   }
 

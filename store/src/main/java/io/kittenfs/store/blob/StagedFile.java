@@ -22,7 +22,7 @@ final class StagedFile implements AutoCloseable {
 
   private BlobId id;
   private CompletableFuture<Void> sync = CompletableFuture.completedFuture(null);
-  private long unsynced;
+  private long unsyncedBytes;
   private boolean isComplete;
 
   StagedFile(BlobFiles files, BlobId id, Scheduler scheduler) throws IOException {
@@ -39,9 +39,9 @@ final class StagedFile implements AutoCloseable {
   void append(byte[] bytes, int offset, int length) throws IOException {
     trailer.update(bytes, offset, length);
     write(ByteBuffer.wrap(bytes, offset, length));
-    unsynced += length;
-    if (unsynced >= BYTES_PER_SYNC) {
-      unsynced = 0;
+    unsyncedBytes += length;
+    if (unsyncedBytes >= BYTES_PER_SYNC) {
+      unsyncedBytes = 0;
       syncMeanwhile();
     }
   }
@@ -82,9 +82,9 @@ final class StagedFile implements AutoCloseable {
   }
 
   /** Gives the file another id, before it is complete. */
-  void rename(BlobId other) throws IOException {
-    files.renameStaged(id, other);
-    id = other;
+  void rename(BlobId newId) throws IOException {
+    files.renameStaged(id, newId);
+    id = newId;
   }
 
   /** Ends the file, and makes it a blob that survives a loss of power. */

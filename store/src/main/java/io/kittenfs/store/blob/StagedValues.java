@@ -28,7 +28,7 @@ public final class StagedValues {
 
   private final int inlineMax;
   private final BlobFiles files;
-  private final ValueWriter.Room room;
+  private final ValueWriter.DiskSpace room;
   private final InstantSource clock;
   private final RandomGenerator random;
   private final BlobPeers peers;
@@ -47,7 +47,7 @@ public final class StagedValues {
   public StagedValues(
       int inlineMax,
       BlobFiles files,
-      ValueWriter.Room room,
+      ValueWriter.DiskSpace room,
       InstantSource clock,
       RandomGenerator random,
       BlobPeers peers,
@@ -85,22 +85,22 @@ public final class StagedValues {
     return writer(0);
   }
 
-  private ValueWriter writer(int inMemory) {
+  private ValueWriter writer(int maxInlineBytes) {
     return new ValueWriter(
-        inMemory,
+        maxInlineBytes,
         () -> new StagedFile(files, BlobId.random(random), scheduler),
-        peers.hasOthers() ? new Sending() : ValueWriter.Listener.NONE,
+        peers.hasOthers() ? new ReplicatingListener() : ValueWriter.Listener.NONE,
         clock,
         room);
   }
 
   /** Sends a file to the other copies while it is written. */
-  private final class Sending implements ValueWriter.Listener {
+  private final class ReplicatingListener implements ValueWriter.Listener {
     private FollowedFile file;
     private BlobPeers.Replication replication;
 
     @Override
-    public void created(BlobId id, ValueWriter.Plan plan) {
+    public void created(BlobId id, ValueWriter.ExpectedValue plan) {
       file = new FollowedFile(id, plan, files, scheduler);
       replication = peers.replicate(file);
       replications.put(id, replication);
@@ -145,7 +145,7 @@ public final class StagedValues {
       replications.put(
           whole.id(),
           peers.replicate(
-              new OutgoingBlob.Whole(
+              new OutgoingBlob.CompleteBlob(
                   BlobContent.of(whole),
                   Optional.of(new ValueSource.Joined(Lists.transform(parts, BlobContent::asPart))),
                   () -> files.read(whole.id()).stream())));

@@ -38,16 +38,16 @@ public final class ValueWriter extends OutputStream {
   private final NewFile newFile;
   private final Listener listener;
   private final InstantSource clock;
-  private final Room room;
+  private final DiskSpace room;
 
   private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
-  private int buffered;
+  private int bufferedBytes;
 
   /** Null while the value is in memory. */
   private StagedFile file;
 
   private boolean hasSha256 = true;
-  private Semaphore cores = new Semaphore(0);
+  private Semaphore corePermits = new Semaphore(0);
 
   /** Null before the first byte. */
   private ParallelDigest digest;
@@ -64,7 +64,7 @@ public final class ValueWriter extends OutputStream {
 
   /** The space on the disk. */
   @FunctionalInterface
-  public interface Room {
+  public interface DiskSpace {
     /**
      * Returns when there is room for this many more bytes.
      *
@@ -79,8 +79,8 @@ public final class ValueWriter extends OutputStream {
      * An implementation that asks the disk's space guard to make room, and reports failed writes to
      * it.
      */
-    static Room of(SpaceGuard space, Scheduler scheduler) {
-      return new Room() {
+    static DiskSpace of(SpaceGuard space, Scheduler scheduler) {
+      return new DiskSpace() {
         @Override
         public void require(long bytes) {
           space.makeRoom(bytes, scheduler);
@@ -99,13 +99,13 @@ public final class ValueWriter extends OutputStream {
    *
    * @param size 0 if it is unknown
    */
-  record Plan(long size, boolean hasSha256, Optional<ValueSource> source) {}
+  record ExpectedValue(long size, boolean hasSha256, Optional<ValueSource> source) {}
 
   /** Is notified as the file of a value grows. */
   interface Listener {
     Listener NONE = new Listener() {};
 
-    default void created(BlobId id, Plan plan) {}
+    default void created(BlobId id, ExpectedValue plan) {}
 
     /** Called when the file has this many bytes. May block. */
     default void grewTo(long size) {}
@@ -125,7 +125,8 @@ public final class ValueWriter extends OutputStream {
   /**
    * @param inlineMax the maximum number of bytes that are kept in memory
    */
-  ValueWriter(int inlineMax, NewFile newFile, Listener listener, InstantSource clock, Room room) {
+  ValueWriter(
+      int inlineMax, NewFile newFile, Listener listener, InstantSource clock, DiskSpace room) {
     this.listener = listener;
     this.inlineMax = inlineMax;
     this.newFile = newFile;
@@ -189,22 +190,23 @@ public final class ValueWriter extends OutputStream {
   }
 
   /** Sets where other copies may have the bytes already. Call this before the first byte. */
-  public void setSource(ValueSource where) {
-    source = Optional.of(where);
+  public void setSource(ValueSource valueSource) {
+    source = Optional.of(valueSource);
   }
 
   /**
    * Allows the SHA-256 of a large value to be computed on one of these cores. Call this before the
    * first byte.
    */
-  public void digestOnOtherCores(Semaphore others) {
-    cores = others;
+  public void digestOnOtherCores(Semaphore permits) {
+    corePermits = permits;
   }
 
   private ParallelDigest begunDigest() {
     if (digest == null) {
       digest =
-          new ParallelDigest(ValueDigests.begin(hasSha256), hasSha256 ? cores : new Semaphore(0));
+          new ParallelDigest(
+              ValueDigests.newDigest(hasSha256), hasSha256 ? corePermits : new Semaphore(0));
     }
     return digest;
   }
@@ -222,8 +224,8 @@ public final class ValueWriter extends OutputStream {
     if (size > buffer.length) {
       buffer = Arrays.copyOf(buffer, (int) Math.min(inlineMax, Math.max(size, 2L * buffer.length)));
     }
-    System.arraycopy(bytes, offset, buffer, buffered, length);
-    buffered += length;
+    System.arraycopy(bytes, offset, buffer, bufferedBytes, length);
+    bufferedBytes += length;
   }
 
   private void appendToFile(byte[] bytes, int offset, int length) {
@@ -235,8 +237,8 @@ public final class ValueWriter extends OutputStream {
       }
       if (file == null) {
         file = newFile.create();
-        listener.created(file.id(), new Plan(expectedSize, hasSha256, source));
-        file.append(buffer, 0, buffered);
+        listener.created(file.id(), new ExpectedValue(expectedSize, hasSha256, source));
+        file.append(buffer, 0, bufferedBytes);
         buffer = new byte[0];
       }
       file.append(bytes, offset, length);
@@ -254,7 +256,7 @@ public final class ValueWriter extends OutputStream {
    */
   public StagedValue finish() {
     if (file == null) {
-      return new InlineValue(buffer, 0, buffered, digest());
+      return new InlineValue(buffer, 0, bufferedBytes, digest());
     }
     try {
       listener.ended(new BlobContent(file.id(), HashCode.fromBytes(digest()), size));

@@ -136,7 +136,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     boolean hasFormat6 = transaction.view().hasFormat6();
     Optional<HistoryEntry> known = findExistingEntry(history.entries(), saved.metadata());
     if (known.isPresent()) {
-      Metadata there = history.entries().withBytes(known.get()).readable().metadata();
+      Metadata there = history.entries().withBytes(known.get()).recordForReaders().metadata();
       if (hasFormat6) {
         raiseLock(history, known.get(), ObjectLock.of(saved.metadata()));
       }
@@ -179,7 +179,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     }
     assert history.isConsistent() : value.key();
     Optional<StoredRecord> present =
-        history.present().filter(record -> record.metadata().id() == id);
+        history.present().filter(record -> record.metadata().historyId() == id);
     return new PutOutcome(
         present.orElse(saved).metadata(), isNewest && givenVersion().ended().isEmpty());
   }
@@ -188,10 +188,13 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
    * Extends the object lock of a history entry that exists already, because a later backup may have
    * a longer lock or a legal hold for the same version.
    */
-  private static void raiseLock(History history, HistoryEntry known, ObjectLock saved) {
-    ObjectLock own = ObjectLock.of(known.metadata());
-    if (!known.isForUndo() && !own.governsBeyond(saved) && !own.atLeast(saved).equals(own)) {
-      history.rewrite(known, known.record().with(own.atLeast(saved)));
+  private static void raiseLock(
+      History history, HistoryEntry existingEntry, ObjectLock backupLock) {
+    ObjectLock own = ObjectLock.of(existingEntry.metadata());
+    if (!existingEntry.isForUndo()
+        && !own.governanceOutlastsComplianceOf(backupLock)
+        && !own.atLeast(backupLock).equals(own)) {
+      history.rewrite(existingEntry, existingEntry.record().with(own.atLeast(backupLock)));
     }
   }
 
@@ -202,7 +205,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
   private void requireNoLockBelow(History history, LockGuard locks) {
     if (history
         .entries()
-        .below(givenVersion().id().value(), KeyHistory.VERSION_LAYERS)
+        .entriesOlderThan(givenVersion().id().value(), KeyHistory.VERSION_LAYERS)
         .anyMatch(older -> locks.protects(older.layer(), older.metadata()))) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
@@ -234,9 +237,9 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
   }
 
   /**
-   * @param next the id for a delete marker above the saved version
+   * @param deleteMarkerId the id for a delete marker above the saved version
    */
-  private void insertNewest(History history, StoredRecord saved, long next) {
+  private void insertNewest(History history, StoredRecord saved, long deleteMarkerId) {
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
     if (givenVersion().ended().isEmpty()) {
       history.insertNewest(saved);
@@ -248,18 +251,22 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     if (!saved.metadata().isMarker()) {
       history.add(
           Layer.VERSIONS,
-          StoredRecord.marker(
+          StoredRecord.deleteMarker(
               saved.metadata().key(),
-              next,
-              new Origin(next, Set.of(Trait.HAS_ID), "", ""),
-              saved.metadata().hasOwnDates() ? saved.metadata().stored() : Metadata.timeOf(next)));
+              deleteMarkerId,
+              new Origin(deleteMarkerId, Set.of(Trait.HAS_ID), "", ""),
+              saved.metadata().hasOwnDates()
+                  ? saved.metadata().stored()
+                  : Metadata.timeOf(deleteMarkerId)));
     }
   }
 
   private StoredRecord asOldVersion(StoredRecord saved, Instant ended) {
     long version = LongMath.saturatedMultiply(ended.toEpochMilli(), Metadata.VERSIONS_PER_MILLI);
     StoredRecord old =
-        saved.withVersion(Math.max(version, saved.metadata().id())).withExpiry(Optional.empty());
+        saved
+            .withVersion(Math.max(version, saved.metadata().historyId()))
+            .withExpiry(Optional.empty());
     if (!saved.metadata().hasOwnDates()) {
       return old;
     }
@@ -287,26 +294,26 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
                     Set.of(),
                     given.storedBy(),
                     given.endedBy(),
-                    Timeline.PLAIN.closed(spansBefore(state.founded())),
+                    Timeline.UNINTERRUPTED.presentOnlyIn(spansBefore(state.founded())),
                     0,
-                    new Origin.Added(author, value.nowMillis()),
-                    Origin.Dates.NONE))
+                    new Origin.BackupRestore(author, value.nowMillis()),
+                    Origin.WriteTimes.NONE))
         .orElseGet(() -> new Origin(id, Set.of(), author, ""))
         .with(Trait.HAS_ID, !isHeld && !givenVersion().isNull())
         .with(Trait.HELD, isHeld || isHeldVersion)
         .with(Trait.UNDONE, given.undone() && givenVersion().kind() == GivenVersion.Kind.MARKER);
   }
 
-  private List<Span> spansBefore(long founded) {
+  private List<Span> spansBefore(long foundedMillis) {
     List<Span> spans =
         givenVersion().origin().spans().isEmpty()
             ? List.of(
                 new Span(
                     idMillis(),
-                    givenVersion().ended().map(Instant::toEpochMilli).orElse(Span.OPEN)))
+                    givenVersion().ended().map(Instant::toEpochMilli).orElse(Span.OPEN_END_MILLIS)))
             : givenVersion().origin().spans();
     return spans.stream()
-        .map(span -> span.before(founded))
+        .map(span -> span.before(foundedMillis))
         .filter(span -> !span.isEmpty())
         .toList();
   }
@@ -315,7 +322,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
     long id = givenVersion().id().value();
     Instant modified = times.modified().orElse(Instant.ofEpochMilli(date));
     return givenVersion().kind() == GivenVersion.Kind.MARKER
-        ? StoredRecord.marker(value.key(), id, origin, Instant.ofEpochMilli(date))
+        ? StoredRecord.deleteMarker(value.key(), id, origin, Instant.ofEpochMilli(date))
         : value
             .record(id, modified, modified, times.expires())
             .withOrigin(origin)
@@ -364,7 +371,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
                     || !entries.entryWithBytesOf(entry).metadata().digest().equals(saved.digest()))
         .isPresent()) {
       throw new PreconditionFailedException(
-          Optional.of(known.get().readable().metadata().etag()),
+          Optional.of(known.get().recordForReaders().metadata().etag()),
           "The key has another value as this version. Nothing was stored.");
     }
     return known;

@@ -28,13 +28,13 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
       throw state.conflict(slot, "be assigned with epoch " + epoch);
     }
     if (state.role() == SlotRole.OWNED) {
-      transaction.putSlot(slot, state.withEpoch(epoch).withMove(0, SlotState.NOBODY));
+      transaction.putSlot(slot, state.withEpoch(epoch).withMove(0, SlotState.NO_GROUP));
       return null;
     }
     if (state.role() != SlotRole.NONE) {
       transaction.dropGeneration(slot, state.generation());
     }
-    if (epoch >= EpochSteps.WITH_REMAINING_DATA) {
+    if (epoch >= EpochSteps.INCREASE_WITH_REMAINING_DATA) {
       transaction.gaps().recordUnknownLoss();
     }
     transaction.reportSlotArrival(slot);
@@ -44,7 +44,7 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
             .withNewGeneration(slot, state, GenerationState.Status.VISIBLE)
             .withRole(SlotRole.OWNED)
             .withEpoch(epoch)
-            .withMove(0, SlotState.NOBODY));
+            .withMove(0, SlotState.NO_GROUP));
     return null;
   }
 }

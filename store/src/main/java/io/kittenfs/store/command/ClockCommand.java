@@ -33,7 +33,7 @@ public final class ClockCommand {
       if (!state.equals(before)) {
         transaction.put(state);
         if (isBelieved && last.isAheadOf(nowMillis)) {
-          transaction.put(last.datedBy(nowMillis));
+          transaction.put(last.datedByClock(nowMillis));
         }
       }
       return null;
@@ -70,7 +70,7 @@ public final class ClockCommand {
             slot, layer.generationNumber(state.generation()), hash, found.get(), right);
         transaction.logChange(slot, state, hash);
         if (KeyHistory.ALL_LAYERS.contains(layer)) {
-          transaction.gaps().redated(right.metadata().key(), dates.unknown());
+          transaction.gaps().recordChangeAtUnknownTime(right.metadata().key(), dates.unknown());
         }
       }
     }
@@ -102,7 +102,8 @@ public final class ClockCommand {
     public Void apply(StoreTransaction transaction) {
       LastVersion last = transaction.view().lastVersion();
       if (version > last.version()) {
-        transaction.put(last.datedBy(Math.max(nowMillis, last.millis())).raisedTo(version));
+        transaction.put(
+            last.datedByClock(Math.max(nowMillis, last.lastChangeMillis())).raisedTo(version));
       }
       return null;
     }

@@ -334,7 +334,7 @@ final class CommandParts {
    * value.
    */
   static int weightOfRecord(Key key, RepresentationFields fields, StagedValue value) {
-    return Integer.BYTES + StoredRecord.weight(key, fields, value);
+    return Integer.BYTES + StoredRecord.maxEncodedBytes(key, fields, value);
   }
 
   static void putIncoming(ByteBuffer out, IncomingRecord incoming) {

@@ -43,7 +43,7 @@ final class EventRecorder {
         slot,
         object.key(),
         creationEventType,
-        () -> EventRows.created(creationEventType, object),
+        () -> EventRows.encodeCreation(creationEventType, object),
         nowMillis);
   }
 
@@ -58,7 +58,7 @@ final class EventRecorder {
         slot,
         key,
         type,
-        () -> EventRows.removed(type, key, id.map(VersionId::text).orElse(""), author),
+        () -> EventRows.encodeRemoval(type, key, id.map(VersionId::text).orElse(""), author),
         nowMillis);
   }
 

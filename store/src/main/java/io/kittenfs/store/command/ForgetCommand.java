@@ -26,7 +26,7 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
     // would send an old event after newer ones.
     boolean isExact =
         layer == Layer.EVENTS
-            || (Layer.FORMER.contains(layer) && transaction.view().hasFormat5Rows());
+            || (Layer.WITH_FORMER_VALUES.contains(layer) && transaction.view().hasFormat5Rows());
     if (isExact && state.role() == SlotRole.FROZEN) {
       return null;
     }

@@ -74,7 +74,7 @@ public final class Format4Commands {
   public record KeepingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
     @Override
     public R apply(StoreTransaction transaction) {
-      return change.apply(transaction.with(Retention.ofFormat4(Layer.KEPT)));
+      return change.apply(transaction.withRetention(Retention.ofFormat4(Layer.KEPT)));
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class Format4Commands {
   public record HoldingCommand<R>(StoreCommand<R> change) implements StoreCommand<R> {
     @Override
     public R apply(StoreTransaction transaction) {
-      return change.apply(transaction.with(Retention.ofFormat4(Layer.HELD)));
+      return change.apply(transaction.withRetention(Retention.ofFormat4(Layer.HELD)));
     }
 
     @Override
@@ -132,7 +132,7 @@ public final class Format4Commands {
       }
       History history =
           History.of(
-              transaction.with(Retention.ofFormat4(Layer.KEPT)),
+              transaction.withRetention(Retention.ofFormat4(Layer.KEPT)),
               slot,
               kept.get().metadata().key(),
               nowMillis);

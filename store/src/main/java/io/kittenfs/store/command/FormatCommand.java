@@ -22,7 +22,7 @@ public record FormatCommand(int slots, boolean owned) implements StoreCommand<Vo
       transaction.putFormat(
           ByteBuffer.allocate(1 + Integer.BYTES).put(FORMAT).putInt(slots).array());
       for (int slot = 0; slot < slots && !owned; slot++) {
-        transaction.putSlot(slot, SlotState.ELSEWHERE);
+        transaction.putSlot(slot, SlotState.NEVER_OWNED);
       }
       return null;
     }

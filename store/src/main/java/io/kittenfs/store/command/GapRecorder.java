@@ -81,7 +81,7 @@ final class GapRecorder {
   private static void visit(HistoryEntry entry, Consumer<KeySpan> visitor) {
     Key key = entry.metadata().key();
     if (hasHistory(key)) {
-      entry.spans().forEach(span -> visitor.accept(new KeySpan(key, span)));
+      entry.spansWhenPresent().forEach(span -> visitor.accept(new KeySpan(key, span)));
       if (!entry.timeline().lost().isEmpty()) {
         visitor.accept(new KeySpan(key, entry.timeline().lost()));
       }
@@ -96,7 +96,7 @@ final class GapRecorder {
     if (removed.isEmpty() || !view.hasFormat6()) {
       return;
     }
-    long now = view.lastVersion().millis();
+    long now = view.lastVersion().lastChangeMillis();
     for (KeySpan gone : removed) {
       Span past = gone.span().before(now);
       if (written.stream()
@@ -115,10 +115,10 @@ final class GapRecorder {
    * Records a gap for the span in which a key changed at an unknown time. It replaces the gaps that
    * this command has left so far.
    */
-  void redated(Key key, Span unknown) {
+  void recordChangeAtUnknownTime(Key key, Span changeSpan) {
     removed.clear();
     if (hasHistory(key) && view.hasFormat6()) {
-      add(key, unknown);
+      add(key, changeSpan);
     }
   }
 
@@ -145,7 +145,7 @@ final class GapRecorder {
   private void redate(byte[] row, List<Gap> gaps, Redating dates) {
     List<Gap> right = List.of();
     for (Gap gap : gaps) {
-      right = Gap.add(right, Gap.of(gap.prefix(), dates.widened(gap.span())));
+      right = Gap.add(right, Gap.of(gap.prefix(), dates.widenedToPossibleTimes(gap.span())));
     }
     if (!right.isEmpty() && !right.equals(gaps)) {
       txn.put(row, GapRows.encode(right));
@@ -185,7 +185,7 @@ final class GapRecorder {
     List<Gap> oldest =
         GapRows.all(txn.residentRows())
             .map(gaps -> Collections.max(gaps, byEnd))
-            .filter(last -> !view.hasVersionsBelow(last.prefix()))
+            .filter(last -> !view.isInVersionedBucket(last.prefix()))
             .sorted(byEnd.reversed())
             .skip(MAX_FOLDERS)
             .toList();
@@ -206,7 +206,7 @@ final class GapRecorder {
    * incomplete.
    */
   void recordUnknownLoss() {
-    view.gapState().ifPresent(state -> put(state.withLoss(Span.OPEN, 0)));
+    view.gapState().ifPresent(state -> put(state.withLoss(Span.OPEN_END_MILLIS, 0)));
   }
 
   void put(GapState state) {

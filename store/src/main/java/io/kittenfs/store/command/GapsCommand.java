@@ -28,7 +28,7 @@ public final class GapsCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       long last = transaction.view().lastVersion().version();
-      long now = Math.max(nowMillis, transaction.view().lastVersion().millis());
+      long now = Math.max(nowMillis, transaction.view().lastVersion().lastChangeMillis());
       Optional<GapState> state = transaction.view().gapState();
       if (state.isEmpty()) {
         boolean isNew = last == 0 && recoveries == 0;
@@ -53,7 +53,7 @@ public final class GapsCommand {
      * copy records no gaps, or has accounted for this recovery already.
      */
     public static Optional<Recovered> of(StoreView survivor, long recoveries, long nowMillis) {
-      long last = survivor.lastVersion().millis();
+      long last = survivor.lastVersion().lastChangeMillis();
       Gap lost = Gap.of("", new Span(last, Math.max(nowMillis, last + 1)));
       return survivor
           .gapState()

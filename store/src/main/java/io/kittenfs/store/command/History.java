@@ -96,7 +96,7 @@ final class History {
         view.record(slot, view.requireWritable(slot).generation(), key.hash());
     History history = new History(transaction, slot, key, row, time);
     if (row.isPresent() && history.present().isEmpty() && history.hasVersions()) {
-      new History(transaction.with(Retention.NONE), slot, key, row, time)
+      new History(transaction.withRetention(Retention.NONE), slot, key, row, time)
           .delete(transaction.nextVersion(time.millis()));
       history.row = Optional.empty();
       transaction.removals().ignoreRemovalsSoFar();
@@ -137,7 +137,7 @@ final class History {
    * this change.
    */
   StoredRecord store(StoredRecord value, boolean isRestored) {
-    return store(value, isRestored, Timeline.PLAIN);
+    return store(value, isRestored, Timeline.UNINTERRUPTED);
   }
 
   private StoredRecord store(StoredRecord value, boolean isRestored, Timeline timeline) {
@@ -167,8 +167,8 @@ final class History {
 
   private Timeline resumedTimeline(HistoryEntry former, long version) {
     return view.hasFormat6()
-        ? former.timeline().resumed(former.spans(), transaction.dateOf(version))
-        : Timeline.PLAIN;
+        ? former.timeline().resumed(former.spansWhenPresent(), transaction.dateOf(version))
+        : Timeline.UNINTERRUPTED;
   }
 
   /** Restores an old version by adding a new present value that shares its bytes (a twin). */
@@ -220,7 +220,7 @@ final class History {
    * ETag changes and the feed reports it.
    */
   void revisePresent(HistoryEntry present, StoredRecord changed) {
-    Origin origin = changed.metadata().origin().withEnd(present.id(), "");
+    Origin origin = changed.metadata().origin().withIdAndEndedBy(present.id(), "");
     replace(
         present,
         transaction.withDatesOfCommand(
@@ -314,7 +314,7 @@ final class History {
   StoredRecord addDeleteMarker(long version) {
     Origin origin = new Origin(version, Set.of(), retention.author(), "");
     StoredRecord marker =
-        StoredRecord.marker(
+        StoredRecord.deleteMarker(
             key,
             version,
             origin.with(Trait.HAS_ID, versioning == Versioning.ENABLED || hasNullVersion()),
@@ -371,12 +371,16 @@ final class History {
    */
   private StoredRecord withClosedSpans(HistoryEntry entry) {
     return view.hasFormat6()
-        ? entry.record().with(entry.timeline().closed(entry.spans()))
+        ? entry.record().with(entry.timeline().presentOnlyIn(entry.spansWhenPresent()))
         : entry.record();
   }
 
   private StoredRecord withEndAt(StoredRecord value, long version) {
-    Origin origin = value.metadata().origin().withEnd(value.metadata().id(), retention.author());
+    Origin origin =
+        value
+            .metadata()
+            .origin()
+            .withIdAndEndedBy(value.metadata().historyId(), retention.author());
     return transaction.withDatesOfCommand(
         value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version));
   }
@@ -411,7 +415,9 @@ final class History {
             .metadata()
             .origin()
             .timeline()
-            .withLostSpan(old.spans().stream().reduce(old.timeline().lost(), Span::hull)));
+            .withLostSpan(
+                old.spansWhenPresent().stream()
+                    .reduce(old.timeline().lost(), Span::enclosingSpan)));
   }
 
   /**
@@ -469,7 +475,7 @@ final class History {
   }
 
   private Optional<HistoryEntry> nextVersionBelow(HistoryEntry entry) {
-    return entries().next(entry.id(), Set.of(Layer.VERSIONS));
+    return entries().newestOlderThan(entry.id(), Set.of(Layer.VERSIONS));
   }
 
   /**
@@ -477,7 +483,7 @@ final class History {
    * the feed reports it.
    */
   private void promote(HistoryEntry old) {
-    if (old.spans().size() > Timeline.MAX_SPANS
+    if (old.spansWhenPresent().size() > Timeline.MAX_SPANS
         && transaction.locks().protects(old.layer(), old.metadata())) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
@@ -494,7 +500,7 @@ final class History {
         transaction.withDatesOfCommand(
             value
                 .withOrigin(
-                    was.withEnd(was.born(), "")
+                    was.withIdAndEndedBy(was.born(), "")
                         .with(Trait.HELD, false)
                         .withTimeline(resumedTimeline(old, version).expiringFrom(0)))
                 .withVersion(version)));
@@ -508,7 +514,7 @@ final class History {
   void insertNewest(StoredRecord saved) {
     dropPresent();
     if (saved.metadata().isMarker()) {
-      add(Layer.VERSIONS, saved.withVersion(saved.metadata().id()));
+      add(Layer.VERSIONS, saved.withVersion(saved.metadata().historyId()));
     } else {
       long version = transaction.nextVersion(time.millis());
       create(
@@ -526,7 +532,7 @@ final class History {
     }
     HistoryEntry newest = entries().newest(Set.of(Layer.VERSIONS)).orElseThrow();
     return row.map(StoredRecord::metadata)
-        .map(value -> value.id() > newest.id() && (value.hasId() || !hasNullVersion()))
+        .map(value -> value.historyId() > newest.id() && (value.hasId() || !hasNullVersion()))
         .orElse(newest.isMarker());
   }
 }

@@ -19,7 +19,7 @@ public record HorizonCommand(int from, int to, boolean isAfterLoss, long recover
   @Override
   public Void apply(StoreTransaction transaction) {
     if (recoveries > 0) {
-      if (recoveries <= transaction.view().recoveries()) {
+      if (recoveries <= transaction.view().recoveryCount()) {
         return null;
       }
       transaction.putRecoveries(recoveries);

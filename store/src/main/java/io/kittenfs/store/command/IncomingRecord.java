@@ -39,6 +39,6 @@ public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer 
 
   /** An upper bound of this change's size in a command, in bytes. */
   public int weight() {
-    return 1 + record.map(it -> Integer.BYTES + it.weight()).orElse(KeyHash.BYTES);
+    return 1 + record.map(it -> Integer.BYTES + it.maxEncodedBytes()).orElse(KeyHash.BYTES);
   }
 }

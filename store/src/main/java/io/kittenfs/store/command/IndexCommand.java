@@ -17,7 +17,7 @@ public final class IndexCommand {
 
     @Override
     public Void apply(StoreTransaction transaction) {
-      if (transaction.view().indexes() == IndexState.NONE) {
+      if (transaction.view().indexState() == IndexState.NONE) {
         transaction.putIndexes(transaction.isEmpty() ? IndexState.COMPLETE : IndexState.BUILDING);
       }
       return null;
@@ -34,7 +34,7 @@ public final class IndexCommand {
 
     @Override
     public Void apply(StoreTransaction transaction) {
-      if (transaction.view().indexes() == IndexState.BUILDING) {
+      if (transaction.view().indexState() == IndexState.BUILDING) {
         former.forEach(transaction.indexes()::indexIfDeleted);
         uploads.forEach(transaction.indexes()::addUpload);
       }
@@ -47,7 +47,7 @@ public final class IndexCommand {
 
     @Override
     public Void apply(StoreTransaction transaction) {
-      if (transaction.view().indexes() == IndexState.BUILDING) {
+      if (transaction.view().indexState() == IndexState.BUILDING) {
         transaction.putIndexes(IndexState.COMPLETE);
       }
       return null;

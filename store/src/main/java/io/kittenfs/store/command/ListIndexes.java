@@ -32,7 +32,7 @@ record ListIndexes(Transaction txn, StoreView view) {
    */
   void changed(
       int slot, int generation, Optional<StoredRecord> before, Optional<StoredRecord> after) {
-    if (view.indexes() == IndexState.NONE) {
+    if (view.indexState() == IndexState.NONE) {
       return;
     }
     Key key = before.or(() -> after).orElseThrow().metadata().key();
@@ -47,9 +47,11 @@ record ListIndexes(Transaction txn, StoreView view) {
       if (existsWithoutExpiry(before) != existsWithoutExpiry(after)) {
         setDeleted(slot, generation, key, !existsWithoutExpiry(after));
       }
-    } else if (Layer.FORMER.contains(layer) && before.isPresent() != after.isPresent()) {
+    } else if (Layer.WITH_FORMER_VALUES.contains(layer)
+        && before.isPresent() != after.isPresent()) {
       boolean hasAny =
-          after.isPresent() || (layer != Layer.KEPT && view.formerName(slot, key).isIn(generation));
+          after.isPresent()
+              || (layer != Layer.KEPT && view.formerValuesIndexEntry(slot, key).isIn(generation));
       boolean isDeleted = hasAny && isDeleted(slot, generation, key);
       setInIndexRow(RowKeys.deletedName(key.utf8()), slot, generation, isDeleted);
     }
@@ -70,7 +72,7 @@ record ListIndexes(Transaction txn, StoreView view) {
   /** Adds a key to the index of uploads, if its record describes a multipart upload. */
   void addUpload(Key key) {
     forEachGeneration(
-        RowKeys.name(key.utf8()),
+        RowKeys.nameIndexKey(key.utf8()),
         (slot, generation) ->
             view.record(slot, generation, key.hash())
                 .flatMap(ListIndexes::uploadRow)
@@ -78,32 +80,36 @@ record ListIndexes(Transaction txn, StoreView view) {
   }
 
   private void forEachGeneration(byte[] name, BiConsumer<Integer, Integer> slotAndGeneration) {
-    view.name(name)
+    view.nameIndexEntry(name)
         .ifPresent(
             entry ->
                 Arrays.stream(entry.generations())
                     .forEach(generation -> slotAndGeneration.accept(entry.slot(), generation)));
   }
 
-  private boolean isDeleted(int slot, int ofFormer, Key key) {
-    return !existsWithoutExpiry(view.record(slot, Layer.valuesOf(ofFormer), key.hash()));
+  private boolean isDeleted(int slot, int formerGeneration, Key key) {
+    return !existsWithoutExpiry(
+        view.record(slot, Layer.generationOfPresentValues(formerGeneration), key.hash()));
   }
 
   private static boolean existsWithoutExpiry(Optional<StoredRecord> present) {
     return present.filter(record -> record.metadata().expires().isEmpty()).isPresent();
   }
 
-  private void setDeleted(int slot, int ofValues, Key key, boolean isDeleted) {
-    for (Layer layer : Layer.FORMER) {
-      if (view.hasEntryIn(layer, slot, ofValues, key)) {
+  private void setDeleted(int slot, int valuesGeneration, Key key, boolean isDeleted) {
+    for (Layer layer : Layer.WITH_FORMER_VALUES) {
+      if (view.hasEntryIn(layer, slot, valuesGeneration, key)) {
         setInIndexRow(
-            RowKeys.deletedName(key.utf8()), slot, layer.generationNumber(ofValues), isDeleted);
+            RowKeys.deletedName(key.utf8()),
+            slot,
+            layer.generationNumber(valuesGeneration),
+            isDeleted);
       }
     }
   }
 
   private static Optional<byte[]> uploadRow(StoredRecord record) {
-    Optional<String> id = UploadName.idIn(record.metadata().key());
+    Optional<String> id = UploadName.uploadIdIn(record.metadata().key());
     if (id.isEmpty() || !(record.value() instanceof InlineValue value)) {
       return Optional.empty();
     }
@@ -116,12 +122,13 @@ record ListIndexes(Transaction txn, StoreView view) {
    * Adds a generation to the set of generations that an index row lists, or removes it. A row that
    * lists none is deleted.
    */
-  private void setInIndexRow(byte[] row, int slot, int generation, boolean isIn) {
-    NameEntry entry = view.name(row).orElseGet(() -> NameEntry.empty(slot));
-    if (entry.isIn(generation) == isIn) {
+  private void setInIndexRow(byte[] row, int slot, int generation, boolean isListed) {
+    NameEntry entry = view.nameIndexEntry(row).orElseGet(() -> NameEntry.empty(slot));
+    if (entry.isIn(generation) == isListed) {
       return;
     }
-    NameEntry changed = isIn ? entry.with(generation) : entry.without(generation);
+    NameEntry changed =
+        isListed ? entry.withRecordAddedIn(generation) : entry.withRecordRemovedFrom(generation);
     if (changed.generations().length == 0) {
       txn.delete(row);
     } else {

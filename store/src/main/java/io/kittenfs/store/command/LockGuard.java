@@ -30,10 +30,10 @@ final class LockGuard {
   private final StoreView view;
 
   /** The locked versions that the command has touched, as they were before it. */
-  private final Map<Version, Place> lockedBefore = new LinkedHashMap<>();
+  private final Map<Version, LockedEntry> lockedBefore = new LinkedHashMap<>();
 
   /** The locked versions that the command has written, and not removed again. */
-  private final Map<Version, Place> lockedAfter = new HashMap<>();
+  private final Map<Version, LockedEntry> lockedAfter = new HashMap<>();
 
   private LockTimes times = LockTimes.UNKNOWN;
   private boolean bypassesGovernance;
@@ -42,11 +42,11 @@ final class LockGuard {
 
   private record Version(Key key, long id) {
     Version(Metadata value) {
-      this(value.key(), value.id());
+      this(value.key(), value.historyId());
     }
   }
 
-  private record Place(Layer layer, Metadata value, ObjectLock lock) {
+  private record LockedEntry(Layer layer, Metadata value, ObjectLock lock) {
     boolean isPresent() {
       return layer == Layer.VALUES;
     }
@@ -56,8 +56,8 @@ final class LockGuard {
     this.view = view;
   }
 
-  void setLockTimes(LockTimes ofCommand) {
-    times = ofCommand;
+  void setLockTimes(LockTimes commandTimes) {
+    times = commandTimes;
   }
 
   LockTimes times() {
@@ -102,22 +102,22 @@ final class LockGuard {
    * Returns the layer, metadata and lock of a record. Empty if the record has no lock, or is not a
    * version in a slot that this store owns.
    */
-  private Optional<Place> lockedEntryOf(int slot, int generation, StoredRecord record) {
+  private Optional<LockedEntry> lockedEntryOf(int slot, int generation, StoredRecord record) {
     ObjectLock lock = ObjectLock.of(record.metadata());
     if (lock.isNone() || !KeyHistory.VERSION_LAYERS.contains(Layer.of(generation))) {
       return Optional.empty();
     }
     SlotState state = view.slot(slot);
-    return Optional.of(new Place(Layer.of(generation), record.metadata(), lock))
+    return Optional.of(new LockedEntry(Layer.of(generation), record.metadata(), lock))
         .filter(any -> state.ownsVisibleGeneration(generation));
   }
 
   /** Whether a lock forbids this command to remove an entry. */
   boolean protects(Layer layer, Metadata value) {
-    return protects(new Place(layer, value, ObjectLock.of(value)));
+    return protects(new LockedEntry(layer, value, ObjectLock.of(value)));
   }
 
-  private boolean protects(Place place) {
+  private boolean protects(LockedEntry place) {
     if (ignoresAllLocks) {
       return false;
     }
@@ -127,7 +127,7 @@ final class LockGuard {
   }
 
   /** The retention period that binds this command; empty if it has ended or is bypassed. */
-  private Optional<ObjectLock.Period> bindingPeriod(Place place) {
+  private Optional<ObjectLock.RetentionPeriod> bindingPeriod(LockedEntry place) {
     return place
         .lock()
         .periodAt(Instant.ofEpochMilli(times.passed()))
@@ -144,22 +144,23 @@ final class LockGuard {
         });
   }
 
-  private boolean isLockPreserved(Place was, Place is) {
-    if (is == null) {
+  private boolean isLockPreserved(LockedEntry entryBefore, LockedEntry entryAfter) {
+    if (entryAfter == null) {
       return false;
     }
-    Optional<ObjectLock.Period> next = is.lock().period();
+    Optional<ObjectLock.RetentionPeriod> next = entryAfter.lock().period();
     // Of several versions that share their bytes (twins), only one stores them, and the others are
     // links to it. A command may move the bytes to another twin, so the digest of a link is not
     // compared.
     boolean isLink =
-        is.value().origin().is(Origin.Trait.LINK) || was.value().origin().is(Origin.Trait.LINK);
-    return (isLink || is.value().digest().equals(was.value().digest()))
-        && (is.lock().isHeld() || !was.lock().isHeld() || mayReleaseLegalHolds)
-        && is.lock().daysAfter() >= was.lock().daysAfter()
-        && (was.lock().daysAfter() == 0
+        entryAfter.value().origin().is(Origin.Trait.LINK)
+            || entryBefore.value().origin().is(Origin.Trait.LINK);
+    return (isLink || entryAfter.value().digest().equals(entryBefore.value().digest()))
+        && (entryAfter.lock().isHeld() || !entryBefore.lock().isHeld() || mayReleaseLegalHolds)
+        && entryAfter.lock().daysAfter() >= entryBefore.lock().daysAfter()
+        && (entryBefore.lock().daysAfter() == 0
             || next.filter(it -> it.mode() == ObjectLock.Mode.COMPLIANCE).isPresent())
-        && bindingPeriod(was)
+        && bindingPeriod(entryBefore)
             .map(
                 period ->
                     next.filter(

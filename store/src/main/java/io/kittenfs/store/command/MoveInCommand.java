@@ -39,7 +39,7 @@ public final class MoveInCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
+      if (state.hasRoleInMove(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         return null;
       }
       boolean isReleased = state.role() == SlotRole.RELEASED && state.epoch() == epoch;
@@ -110,7 +110,8 @@ public final class MoveInCommand {
     private void take(StoreTransaction transaction, int generation, IncomingRecord incoming) {
       KeyHash hash = incoming.hash();
       if (incoming.layer() == Layer.VALUES) {
-        Layer.FORMER.forEach(layer -> transaction.remove(layer, slot, generation, hash));
+        Layer.WITH_FORMER_VALUES.forEach(
+            layer -> transaction.remove(layer, slot, generation, hash));
         transaction.remove(Layer.EVENTS, slot, generation, hash);
       }
       if (incoming.record().isPresent()) {
@@ -165,7 +166,7 @@ public final class MoveInCommand {
 
     private boolean apply(StoreTransaction transaction, long horizon) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
+      if (state.hasRoleInMove(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         if (transaction.view().generation(slot, state.generation()).status()
             != GenerationState.Status.VISIBLE) {
           new Abandon(slot, epoch, move).apply(transaction);
@@ -210,9 +211,9 @@ public final class MoveInCommand {
       if (state.role().isOwner() && state.epoch() >= epoch) {
         throw state.conflict(slot, "abandon this move");
       }
-      if (state.isIn(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
+      if (state.hasRoleInMove(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         transaction.dropGeneration(slot, state.generation());
-        transaction.putSlot(slot, state.withRole(SlotRole.NONE).withMove(move, SlotState.NOBODY));
+        transaction.putSlot(slot, state.withRole(SlotRole.NONE).withMove(move, SlotState.NO_GROUP));
       } else {
         fence(transaction, slot, epoch, move);
       }
@@ -229,7 +230,7 @@ public final class MoveInCommand {
         transaction.dropGeneration(slot, state.generation());
       }
       transaction.putSlot(
-          slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(move, SlotState.NOBODY));
+          slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(move, SlotState.NO_GROUP));
     }
   }
 }

@@ -66,9 +66,9 @@ public final class MoveOutCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.MOVING, move)) {
+      if (state.hasRoleInMove(SlotRole.MOVING, move)) {
         transaction.putSlot(slot, state.withRole(SlotRole.FROZEN));
-      } else if (!state.isIn(SlotRole.FROZEN, move)) {
+      } else if (!state.hasRoleInMove(SlotRole.FROZEN, move)) {
         throw state.conflict(slot, "be frozen");
       }
       return null;
@@ -85,9 +85,10 @@ public final class MoveOutCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.MOVING, move) || state.isIn(SlotRole.FROZEN, move)) {
+      if (state.hasRoleInMove(SlotRole.MOVING, move)
+          || state.hasRoleInMove(SlotRole.FROZEN, move)) {
         transaction.putSlot(slot, state.withRole(SlotRole.OWNED));
-      } else if (!state.isIn(SlotRole.OWNED, move)) {
+      } else if (!state.hasRoleInMove(SlotRole.OWNED, move)) {
         throw state.conflict(slot, "abandon this move");
       }
       return null;
@@ -105,9 +106,9 @@ public final class MoveOutCommand {
     @Override
     public Long apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.FROZEN, move)) {
+      if (state.hasRoleInMove(SlotRole.FROZEN, move)) {
         transaction.putSlot(slot, state.withRole(SlotRole.RELEASED).withEpoch(state.epoch() + 1));
-      } else if (!state.isIn(SlotRole.RELEASED, move)) {
+      } else if (!state.hasRoleInMove(SlotRole.RELEASED, move)) {
         throw state.conflict(slot, "be released");
       }
       return transaction.view().lastVersion().version();
@@ -124,7 +125,7 @@ public final class MoveOutCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.RELEASED, move)) {
+      if (state.hasRoleInMove(SlotRole.RELEASED, move)) {
         transaction.dropGeneration(slot, state.generation());
         transaction.putSlot(slot, state.withRole(SlotRole.NONE));
       } else if (state.role() != SlotRole.NONE && state.role() != SlotRole.IMPORTING) {
@@ -145,9 +146,9 @@ public final class MoveOutCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (state.isIn(SlotRole.RELEASED, move)) {
+      if (state.hasRoleInMove(SlotRole.RELEASED, move)) {
         transaction.putSlot(slot, state.withRole(SlotRole.OWNED).withEpoch(state.epoch() + 1));
-      } else if (!state.isIn(SlotRole.OWNED, move)) {
+      } else if (!state.hasRoleInMove(SlotRole.OWNED, move)) {
         throw state.conflict(slot, "be taken back");
       }
       return null;

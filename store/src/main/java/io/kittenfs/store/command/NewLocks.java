@@ -31,19 +31,20 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
     return asked.with(
         new ObjectLock(
             Optional.of(
-                new ObjectLock.Period(rule.mode(), times.endOfNewPeriod(rule.length(), nowMillis))),
+                new ObjectLock.RetentionPeriod(
+                    rule.mode(), times.endOfNewPeriod(rule.defaultRetention(), nowMillis))),
             lock.legalHold(),
             rule.renews() ? rule.days() : 0));
   }
 
-  private ObjectLock lockOf(LockRule wanted) {
-    return wanted.lockUntil(times.endOfNewPeriod(wanted.length(), nowMillis));
+  private ObjectLock lockOf(LockRule lockRule) {
+    return lockRule.lockUntil(times.endOfNewPeriod(lockRule.defaultRetention(), nowMillis));
   }
 
   /** Raises the lock of a value to a minimum. */
   static StoredRecord withAtLeast(StoredRecord value, ObjectLock minimum) {
     ObjectLock own = ObjectLock.of(value.metadata());
-    if (own.governsBeyond(minimum)) {
+    if (own.governanceOutlastsComplianceOf(minimum)) {
       throw new Refusal(
           ErrorCode.INVALID_REQUEST,
           "This bucket locks each object in the mode compliance, so a longer lock needs that mode, too. Nothing was changed.");
@@ -59,7 +60,7 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
   StoredRecord lockRestoredVersion(StoredRecord old) {
     int days = ObjectLock.of(old.metadata()).daysAfter();
     return days > (rule.renews() ? rule.days() : 0)
-        ? old.with(lockOf(LockRule.renewing(days)))
+        ? old.with(lockOf(LockRule.withRenewingRetention(days)))
         : lockNewValue(old.with(ObjectLock.NONE));
   }
 
@@ -131,6 +132,7 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
     return lock.periodAt(end).isPresent()
         ? value
         : value.with(
-            lock.with(Optional.of(new ObjectLock.Period(ObjectLock.Mode.COMPLIANCE, end))));
+            lock.with(
+                Optional.of(new ObjectLock.RetentionPeriod(ObjectLock.Mode.COMPLIANCE, end))));
   }
 }

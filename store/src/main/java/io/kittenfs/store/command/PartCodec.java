@@ -41,12 +41,12 @@ record PartCodec<T>(
 
   /** The encoding of a record class: its components, one after the other. */
   static <R extends Record> PartCodec<R> ofRecord(
-      Class<R> type, Function<Type, PartCodec<?>> partOf) {
+      Class<R> type, Function<Type, PartCodec<?>> codecForType) {
     RecordComponent[] components = type.getRecordComponents();
     List<PartCodec<?>> parts =
         Stream.of(components)
             .map(RecordComponent::getGenericType)
-            .<PartCodec<?>>map(partOf)
+            .<PartCodec<?>>map(codecForType)
             .toList();
     Class<?>[] types = Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
     Constructor<R> constructor = call(() -> type.getConstructor(types));

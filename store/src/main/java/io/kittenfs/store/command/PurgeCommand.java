@@ -44,15 +44,17 @@ public record PurgeCommand(int slot, Key key, Removal removal, long below, long 
   }
 
   Step purge(History history) {
-    Set<Layer> layers = removal.kind() == Removal.Kind.HELD ? Set.of(Layer.HELD) : Layer.FORMER;
-    List<HistoryEntry> found = history.entries().below(below, layers).limit(MAX_ENTRIES).toList();
+    Set<Layer> layers =
+        removal.kind() == Removal.Kind.HELD ? Set.of(Layer.HELD) : Layer.WITH_FORMER_VALUES;
+    List<HistoryEntry> found =
+        history.entries().entriesOlderThan(below, layers).limit(MAX_ENTRIES).toList();
     List<HistoryEntry> unwanted =
         found.stream()
             .filter(entry -> !entry.metadata().modified().isBefore(removal.since()))
             .toList();
     unwanted.forEach(history::destroy);
     return new Step(
-        unwanted.stream().findFirst().map(HistoryEntry::readable),
+        unwanted.stream().findFirst().map(HistoryEntry::recordForReaders),
         found.size() < MAX_ENTRIES ? 0 : Iterables.getLast(found).id());
   }
 }

@@ -118,9 +118,9 @@ public record RemoveCommand(
                     removal.kind() == Removal.Kind.VERSION
                         || isRemovableByLifecycle(locks, history, found));
     condition.require(
-        entry.filter(found -> !found.isMarker()).map(found -> found.readable().metadata()));
+        entry.filter(found -> !found.isMarker()).map(found -> found.recordForReaders().metadata()));
     entry.ifPresent(history::removeVersion);
-    return entry.map(HistoryEntry::readable);
+    return entry.map(HistoryEntry::recordForReaders);
   }
 
   /**
@@ -135,7 +135,7 @@ public record RemoveCommand(
             .filter(found -> !found.metadata().origin().sender().isEmpty());
     locks.ignoreAllLocks();
     entry.ifPresent(history::removeVersion);
-    return entry.map(HistoryEntry::readable);
+    return entry.map(HistoryEntry::recordForReaders);
   }
 
   /**

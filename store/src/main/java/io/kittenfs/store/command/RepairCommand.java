@@ -42,7 +42,7 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
     History history = History.of(transaction, right.slot(), right.key(), right.nowMillis());
     KeyHistory entries = history.entries();
     HistoryEntry entry = find(entries);
-    Metadata wrong = entries.withBytes(entry).readable().metadata();
+    Metadata wrong = entries.withBytes(entry).recordForReaders().metadata();
     if (wrong.size() != right.value().size()) {
       throw new Refusal(
           ErrorCode.CONFLICT, "A repair cannot change the size of a version. Nothing was stored.");
@@ -51,7 +51,7 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
       return new PutOutcome(wrong, false, true);
     }
     transaction.locks().ignoreAllLocks();
-    List<HistoryEntry> sharing = new ArrayList<>(entries.twins(entry));
+    List<HistoryEntry> sharing = new ArrayList<>(entries.versionsSharingBytesWith(entry));
     sharing.add(entry);
     for (HistoryEntry member : sharing) {
       StoredRecord repaired = repaired(member, right);
@@ -63,7 +63,7 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
     }
     assert history.isConsistent() : right.key();
     KeyHistory after = history.entries();
-    return new PutOutcome(after.withBytes(find(after)).readable().metadata(), false);
+    return new PutOutcome(after.withBytes(find(after)).recordForReaders().metadata(), false);
   }
 
   private HistoryEntry find(KeyHistory entries) {
@@ -76,16 +76,16 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
                     ErrorCode.NOT_FOUND, "The key has no such version. Nothing was stored."));
   }
 
-  private static StoredRecord repaired(HistoryEntry member, PutCommand right) {
-    Map<String, String> fields = new HashMap<>(member.metadata().fields().values());
+  private static StoredRecord repaired(HistoryEntry entryToRepair, PutCommand correctPut) {
+    Map<String, String> fields = new HashMap<>(entryToRepair.metadata().fields().values());
     for (String digest : List.of(RepresentationFields.MD5, RepresentationFields.S3_CHECKSUM)) {
-      fields.computeIfPresent(digest, right.fields().values()::getOrDefault);
+      fields.computeIfPresent(digest, correctPut.fields().values()::getOrDefault);
     }
     StoredRecord described =
         new StoredRecord(
-            member.metadata().withFields(new RepresentationFields(fields)),
-            member.record().value());
-    return member.isLink() ? described : described.withBytes(right.value());
+            entryToRepair.metadata().withFields(new RepresentationFields(fields)),
+            entryToRepair.record().value());
+    return entryToRepair.isLink() ? described : described.withBytes(correctPut.value());
   }
 
   @Override

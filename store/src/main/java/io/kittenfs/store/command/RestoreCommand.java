@@ -53,26 +53,27 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
     return Optional.of(restored.metadata());
   }
 
-  private StoredRecord restore(StoreTransaction transaction, History history, HistoryEntry wanted) {
-    if (wanted.layer() == Layer.VALUES) {
-      return wanted.record();
+  private StoredRecord restore(
+      StoreTransaction transaction, History history, HistoryEntry entryToRestore) {
+    if (entryToRestore.layer() == Layer.VALUES) {
+      return entryToRestore.record();
     }
     boolean hasFormat6 = transaction.view().hasFormat6();
-    if (wanted.isForUndo()) {
+    if (entryToRestore.isForUndo()) {
       if (hasFormat6) {
         transaction.usage().enforceQuotasOfUndo();
       } else {
         transaction.usage().enforceQuotas();
       }
-      return history.restoreFromUndo(wanted, transaction.nextVersion(nowMillis));
+      return history.restoreFromUndo(entryToRestore, transaction.nextVersion(nowMillis));
     }
     if (!hasFormat6
-        || wanted.isMarker()
+        || entryToRestore.isMarker()
         || !Twins.mayRestoreWithoutCopy(
-            history.entries(), wanted, transaction.retention().author())) {
+            history.entries(), entryToRestore, transaction.retention().author())) {
       throw changedMeanwhile();
     }
-    return history.restoreVersion(wanted, transaction.nextVersion(nowMillis));
+    return history.restoreVersion(entryToRestore, transaction.nextVersion(nowMillis));
   }
 
   /** The refusal of a restore that was prepared for another state of its key. */

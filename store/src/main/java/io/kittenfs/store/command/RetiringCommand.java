@@ -16,7 +16,7 @@ public record RetiringCommand<R>(Layer keptIn, String author, StoreCommand<R> ch
   @Override
   public R apply(StoreTransaction transaction) {
     return change.apply(
-        transaction.with(
+        transaction.withRetention(
             new Retention(
                 Optional.of(keptIn).filter(layer -> layer != Layer.VALUES), author, false)));
   }

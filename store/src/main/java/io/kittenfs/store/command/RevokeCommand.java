@@ -26,7 +26,7 @@ public record RevokeCommand(List<SlotRange> ranges) implements StoreCommand<Void
     if (state.role().isOwner() && state.epoch() < epoch) {
       transaction.dropGeneration(slot, state.generation());
       transaction.putSlot(
-          slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(0, SlotState.NOBODY));
+          slot, state.withRole(SlotRole.NONE).withEpoch(epoch).withMove(0, SlotState.NO_GROUP));
     }
   }
 }

@@ -33,7 +33,7 @@ public record SavedObjectCommand(String storedBy, StoreCommand<PutOutcome> put)
           record
               .metadata()
               .origin()
-              .withBackupOrigin(storedBy, new Origin.Added(sender, value.nowMillis()));
+              .withBackupOrigin(storedBy, new Origin.BackupRestore(sender, value.nowMillis()));
       transaction.writeKeepingValue(
           value.slot(), generation, value.hash(), record, record.withOrigin(origin));
     }

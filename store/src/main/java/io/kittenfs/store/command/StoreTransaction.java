@@ -96,8 +96,8 @@ final class StoreTransaction {
    * Returns a view of this transaction with another rule for whether a deleted or replaced value is
    * dropped, kept for undo, or held.
    */
-  StoreTransaction with(Retention other) {
-    return new StoreTransaction(txn, listener, usage, locks, gaps, removals, events, other);
+  StoreTransaction withRetention(Retention newRetention) {
+    return new StoreTransaction(txn, listener, usage, locks, gaps, removals, events, newRetention);
   }
 
   Retention retention() {
@@ -127,7 +127,7 @@ final class StoreTransaction {
   }
 
   void putIndexes(IndexState state) {
-    txn.put(RowKeys.indexes(), state.encode());
+    txn.put(RowKeys.indexState(), state.encode());
   }
 
   UsageChanges usage() {
@@ -155,7 +155,7 @@ final class StoreTransaction {
   }
 
   void putOverheadCounted() {
-    txn.put(RowKeys.overheadCounted(), new byte[0]);
+    txn.put(RowKeys.overheadCountedMarker(), new byte[0]);
   }
 
   void putRules(WriteRules rules) {
@@ -176,7 +176,7 @@ final class StoreTransaction {
     for (String bucket : rules.buckets()) {
       byte[] row = BucketRows.encode(rules, bucket);
       if (!Arrays.equals(row, txn.get(RowKeys.bucketRules(bucket)))) {
-        boolean hadVersions = view.hasVersionsBelow(bucket + "/");
+        boolean hadVersions = view.isInVersionedBucket(bucket + "/");
         txn.put(RowKeys.bucketRules(bucket), row);
         if (!hadVersions && rules.versioning().containsKey(bucket)) {
           gaps.beginVersions(bucket);
@@ -190,13 +190,13 @@ final class StoreTransaction {
    * Visits the rows with a prefix in key order, starting at {@code from}, until the visitor returns
    * false; see {@link Transaction#scan}.
    */
-  void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> row) {
-    txn.scan(prefix, from, row);
+  void scan(byte[] prefix, byte[] from, BiPredicate<byte[], byte[]> rowVisitor) {
+    txn.scan(prefix, from, rowVisitor);
   }
 
   /**
    * Returns the first row with a prefix at or after {@code from}; null if there is none. Implements
-   * {@link KeyHistory.Seek#first}.
+   * {@link KeyHistory.RowSeeker#first}.
    */
   byte[] firstRowFrom(byte[] prefix, byte[] from) {
     AtomicReference<byte[]> found = new AtomicReference<>();
@@ -211,7 +211,7 @@ final class StoreTransaction {
 
   /** Marks the store as dissolved, permanently. */
   void dissolve() {
-    txn.put(RowKeys.dissolved(), new byte[0]);
+    txn.put(RowKeys.dissolvedMarker(), new byte[0]);
   }
 
   void putRegistry(long version, byte[] content) {
@@ -260,7 +260,7 @@ final class StoreTransaction {
 
   /** The time of a version that this command has allocated, in milliseconds since 1970. */
   long dateOf(long version) {
-    return view.lastVersion().dateOf(version);
+    return view.lastVersion().dateMillisOf(version);
   }
 
   /**
@@ -270,7 +270,7 @@ final class StoreTransaction {
   StoredRecord withDatesOfCommand(StoredRecord record) {
     Metadata of = record.metadata();
     long now = dateOf(of.version());
-    return record.withDates(of.id() == of.version() ? now : of.stored().toEpochMilli(), now);
+    return record.withDates(of.historyId() == of.version() ? now : of.stored().toEpochMilli(), now);
   }
 
   /** Starts an empty generation; returns the state of the slot with it, which the caller stores. */
@@ -329,7 +329,7 @@ final class StoreTransaction {
   }
 
   void putRecoveries(long count) {
-    txn.put(RowKeys.recoveries(), Longs.toByteArray(count));
+    txn.put(RowKeys.recoveryCount(), Longs.toByteArray(count));
   }
 
   void removeRow(byte[] databaseKey) {
@@ -493,12 +493,13 @@ final class StoreTransaction {
 
   private void addToTimeIndex(int slot, int generation, KeyHash hash, StoredRecord record) {
     indexedTime(generation, record)
-        .ifPresent(when -> txn.put(RowKeys.time(slot, generation, when, hash), new byte[0]));
+        .ifPresent(
+            when -> txn.put(RowKeys.timeIndexKey(slot, generation, when, hash), new byte[0]));
   }
 
   private void removeFromTimeIndex(int slot, int generation, KeyHash hash, StoredRecord record) {
     indexedTime(generation, record)
-        .ifPresent(when -> txn.delete(RowKeys.time(slot, generation, when, hash)));
+        .ifPresent(when -> txn.delete(RowKeys.timeIndexKey(slot, generation, when, hash)));
   }
 
   /** The time under which the record is listed in an index by time; empty if it is in none. */
@@ -513,7 +514,7 @@ final class StoreTransaction {
   /** The row of a key in the index of the generation's layer; empty if the layer has none. */
   private static Optional<byte[]> nameRow(Key key, int generation) {
     return switch (Layer.of(generation)) {
-      case VALUES -> Optional.of(RowKeys.name(key.utf8()));
+      case VALUES -> Optional.of(RowKeys.nameIndexKey(key.utf8()));
       case KEPT, HELD, VERSIONS -> Optional.of(RowKeys.formerName(key.utf8()));
       case MARKS -> Optional.of(RowKeys.markName(key.utf8()));
       case EVENTS -> Optional.of(RowKeys.eventName(key.utf8()));
@@ -525,8 +526,8 @@ final class StoreTransaction {
     nameRow(key, generation)
         .ifPresent(
             name -> {
-              NameEntry entry = view.name(name).orElseGet(() -> NameEntry.empty(slot));
-              txn.put(name, entry.with(generation).encode());
+              NameEntry entry = view.nameIndexEntry(name).orElseGet(() -> NameEntry.empty(slot));
+              txn.put(name, entry.withRecordAddedIn(generation).encode());
             });
   }
 
@@ -536,7 +537,8 @@ final class StoreTransaction {
 
   private void removeName(byte[] name, int generation) {
     NameEntry left =
-        Formats.decode(txn.get(name), row -> NameEntry.decode(row).without(generation));
+        Formats.decode(
+            txn.get(name), row -> NameEntry.decode(row).withRecordRemovedFrom(generation));
     if (left.generations().length == 0) {
       txn.delete(name);
     } else {

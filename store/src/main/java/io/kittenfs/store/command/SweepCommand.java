@@ -61,7 +61,8 @@ public final class SweepCommand {
     @Override
     public Void apply(StoreTransaction transaction) {
       SlotState state = transaction.view().slot(slot);
-      if (!state.isIn(SlotRole.MOVING, move) && !state.isIn(SlotRole.FROZEN, move)) {
+      if (!state.hasRoleInMove(SlotRole.MOVING, move)
+          && !state.hasRoleInMove(SlotRole.FROZEN, move)) {
         databaseKeys.forEach(transaction::removeRow);
       }
       return null;

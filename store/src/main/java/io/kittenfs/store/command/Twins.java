@@ -31,7 +31,7 @@ public final class Twins {
 
   /** Whether a token may restore a version without a copy of its bytes. */
   public static boolean mayRestoreWithoutCopy(KeyHistory entries, HistoryEntry old, String author) {
-    return Stream.concat(Stream.of(old), entries.twins(old).stream())
+    return Stream.concat(Stream.of(old), entries.versionsSharingBytesWith(old).stream())
             .sorted(Comparator.comparingLong(HistoryEntry::id))
             .skip(1)
             .filter(copy -> copy.metadata().origin().storedBy().equals(author))
@@ -43,11 +43,14 @@ public final class Twins {
    * Links a new version into the ring of versions that share the bytes of {@code member}, and
    * returns its record. The caller adds that record to the history.
    */
-  StoredRecord joinRing(HistoryEntry member, StoredRecord added) {
-    history.replace(member, member.record().withTwin(added.metadata().id()));
-    return added
-        .asLink()
-        .withTwin(member.hasTwins() ? member.metadata().origin().twin() : member.id());
+  StoredRecord joinRing(HistoryEntry member, StoredRecord newVersion) {
+    history.replace(member, member.record().withTwin(newVersion.metadata().historyId()));
+    return newVersion
+        .asLinkWithoutBytes()
+        .withTwin(
+            member.sharesBytesWithOtherVersions()
+                ? member.metadata().origin().twin()
+                : member.id());
   }
 
   /**
@@ -56,7 +59,7 @@ public final class Twins {
    */
   StoredRecord moveBytes(HistoryEntry holder, StoredRecord link) {
     HistoryEntry current = reread(holder);
-    history.replace(current, current.record().asLink());
+    history.replace(current, current.record().asLinkWithoutBytes());
     return link.withBytesOf(current.record());
   }
 
@@ -64,10 +67,14 @@ public final class Twins {
    * Removes an entry with the given action, and closes the ring of its twins. If the entry has the
    * bytes, a twin gets them.
    */
-  void removeFromRing(HistoryEntry listed, Consumer<HistoryEntry> removal) {
+  void removeFromRing(HistoryEntry entryToRemove, Consumer<HistoryEntry> removal) {
     // Read the entry again: the removal of another twin may have changed it.
-    HistoryEntry entry = listed.hasTwins() ? reread(listed) : listed;
-    List<HistoryEntry> others = entry.hasTwins() ? history.entries().twins(entry) : List.of();
+    HistoryEntry entry =
+        entryToRemove.sharesBytesWithOtherVersions() ? reread(entryToRemove) : entryToRemove;
+    List<HistoryEntry> others =
+        entry.sharesBytesWithOtherVersions()
+            ? history.entries().versionsSharingBytesWith(entry)
+            : List.of();
     removal.accept(entry);
     if (!others.isEmpty()) {
       HistoryEntry previous = Iterables.getLast(others);

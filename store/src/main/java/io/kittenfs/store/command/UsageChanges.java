@@ -36,7 +36,7 @@ final class UsageChanges {
 
   /**
    * The bytes that the quota check deducts from the bucket's usage when this command stores a part
-   * of an upload; see {@link PartKey#withCredit}.
+   * of an upload; see {@link PartKey#withQuotaCredit}.
    */
   private long quotaCreditBytes;
 
@@ -108,7 +108,7 @@ final class UsageChanges {
       return;
     }
     if (isAdded && view.hasFormat6()) {
-      quotaCreditBytes = PartKey.creditOf(record.metadata().key(), record.metadata().fields());
+      quotaCreditBytes = PartKey.quotaCreditOf(record.metadata().key(), record.metadata().fields());
     }
     add(BucketShare.NO_BUCKET, Usage.of(isAdded ? 1 : -1, 0));
     // A part that arrives after its upload was joined belongs to no object.

@@ -56,10 +56,10 @@ public final class Damage {
    * @param asVersion the address of the record among the old versions of its key; it lies there if
    *     it is an old version now, or once it is replaced
    */
-  private record Place(KeyHash hash, KeyHash asVersion) {}
+  private record RecordAddress(KeyHash hash, KeyHash asVersion) {}
 
   /** The ids of the damaged records, by their addresses in the database. */
-  private final Map<Place, Long> values = new ConcurrentHashMap<>();
+  private final Map<RecordAddress, Long> values = new ConcurrentHashMap<>();
 
   /**
    * Reads whether damage was known when the store was last open.
@@ -110,7 +110,7 @@ public final class Damage {
   }
 
   /** A description of the damage; empty if none was found. */
-  public Optional<String> found() {
+  public Optional<String> description() {
     return Optional.ofNullable(found)
         .or(
             () ->
@@ -124,11 +124,11 @@ public final class Damage {
   }
 
   /** Records a problem with rows, unless there is one already. */
-  public synchronized void found(String what) {
+  public synchronized void recordDamage(String problem) {
     if (found == null) {
-      found = what;
+      found = problem;
       updateMark();
-      LOGGER.error("The data on the disk is damaged: {}", what);
+      LOGGER.error("The data on the disk is damaged: {}", problem);
     }
   }
 
@@ -136,7 +136,8 @@ public final class Damage {
   public void recordDamagedValue(StoredRecord record) {
     Metadata damaged = record.metadata();
     if (addIfNew(
-        new Place(damaged.key().hash(), Layer.VERSIONS.addressOf(damaged)), damaged.id())) {
+        new RecordAddress(damaged.key().hash(), Layer.VERSIONS.addressOf(damaged)),
+        damaged.historyId())) {
       LOGGER.error(
           "The value of the key {} is damaged on the disk. {}",
           keyForLog(record),
@@ -155,8 +156,8 @@ public final class Damage {
   /** Whether the value of a record is known to be damaged. */
   public boolean has(StoredRecord record) {
     Metadata value = record.metadata();
-    return Long.valueOf(value.id())
-        .equals(values.get(new Place(value.key().hash(), Layer.VERSIONS.addressOf(value))));
+    return Long.valueOf(value.historyId())
+        .equals(values.get(new RecordAddress(value.key().hash(), Layer.VERSIONS.addressOf(value))));
   }
 
   /** The key of a record, encoded for log lines. */
@@ -166,7 +167,7 @@ public final class Damage {
 
   /** Records that the record of a key cannot be read. */
   public void recordUnreadable(Key key) {
-    if (addIfNew(new Place(key.hash(), key.hash()), UNKNOWN_ID)) {
+    if (addIfNew(new RecordAddress(key.hash(), key.hash()), UNKNOWN_ID)) {
       LOGGER.error(
           "The record of the key {} cannot be read: the disk is damaged. {}",
           PercentEncoding.encodePath(key.text()),
@@ -174,7 +175,7 @@ public final class Damage {
     }
   }
 
-  private boolean addIfNew(Place place, long version) {
+  private boolean addIfNew(RecordAddress place, long version) {
     boolean isNew =
         values.size() < MAX_VALUES && !Long.valueOf(version).equals(values.put(place, version));
     updateMark();
@@ -187,20 +188,20 @@ public final class Damage {
    *
    * @param records finds the record at an address
    */
-  public long values(BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
+  public long countDamagedValues(BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
     values.entrySet().removeIf(value -> !exists(value.getKey(), value.getValue(), records));
     updateMark();
     return Math.max(values.size(), found != null || isUnverified ? 1 : 0);
   }
 
   private static boolean exists(
-      Place place, long id, BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
+      RecordAddress place, long id, BiFunction<Layer, KeyHash, Optional<StoredRecord>> records) {
     try {
       return Stream.of(
               records.apply(Layer.VALUES, place.hash()),
               records.apply(Layer.VERSIONS, place.asVersion()))
           .flatMap(Optional::stream)
-          .anyMatch(it -> it.metadata().id() == id);
+          .anyMatch(it -> it.metadata().historyId() == id);
     } catch (KittenException e) {
       return true;
     }
@@ -221,7 +222,7 @@ public final class Damage {
       throw e;
     } catch (KittenException e) {
       if (e.code() == ErrorCode.INTERNAL) {
-        found(e.getCause() == null ? e.getMessage() : e.getMessage() + " " + e.getCause());
+        recordDamage(e.getCause() == null ? e.getMessage() : e.getMessage() + " " + e.getCause());
       }
       throw e;
     }

@@ -9,21 +9,21 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class ExportPins {
   /** The command index before the first command. A pin at this index keeps every blob. */
-  static final long ALL = 0;
+  static final long INDEX_PINNING_ALL_BLOBS = 0;
 
   private final Collection<Long> pins = new ConcurrentLinkedQueue<>();
 
   /** Keeps every blob that is dropped after this index, until {@link #release}. */
-  void pin(long index) {
-    pins.add(index);
+  void pin(long commandIndex) {
+    pins.add(commandIndex);
   }
 
-  void release(long index) {
-    pins.remove(index);
+  void release(long commandIndex) {
+    pins.remove(commandIndex);
   }
 
   /** Whether no open export can need a blob that the command at this index dropped. */
-  public boolean allowsRemovalOf(long droppedAt) {
-    return pins.stream().allMatch(pin -> droppedAt <= pin);
+  public boolean allowsRemovalOf(long droppedAtCommandIndex) {
+    return pins.stream().allMatch(pin -> droppedAtCommandIndex <= pin);
   }
 }

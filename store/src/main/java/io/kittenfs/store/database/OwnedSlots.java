@@ -9,13 +9,13 @@ import java.util.OptionalLong;
  */
 public final class OwnedSlots {
   private final SlotReader reader;
-  private volatile Counted last = new Counted(OptionalLong.empty(), 0);
+  private volatile CachedCount cachedCount = new CachedCount(OptionalLong.empty(), 0);
 
   /**
    * A cached number of owned slots, with the version that the slots' rows had when they were
    * counted.
    */
-  private record Counted(OptionalLong version, int slots) {}
+  private record CachedCount(OptionalLong version, int slots) {}
 
   public OwnedSlots(SlotReader reader) {
     this.reader = reader;
@@ -23,15 +23,15 @@ public final class OwnedSlots {
 
   public int count() {
     OptionalLong version = reader.database().versionOf(RowKeys.slots()[0]);
-    Counted known = last;
+    CachedCount known = cachedCount;
     if (version.isEmpty() || !version.equals(known.version())) {
       known =
-          new Counted(
+          new CachedCount(
               version,
               reader.overview().owned().stream()
                   .mapToInt(range -> range.to() - range.from() + 1)
                   .sum());
-      last = known;
+      cachedCount = known;
     }
     return known.slots();
   }

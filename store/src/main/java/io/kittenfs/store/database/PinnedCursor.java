@@ -26,10 +26,11 @@ public final class PinnedCursor implements Closeable {
    * Opens a view of the current content of this database, and passes it to a function that creates
    * its owner. The owner closes the view.
    */
-  public static <T> T open(Database database, ExportPins pins, Function<PinnedCursor, T> owner) {
+  public static <T> T open(
+      Database database, ExportPins pins, Function<PinnedCursor, T> createOwner) {
     PinnedCursor pinned = open(database, pins);
     try {
-      return owner.apply(pinned);
+      return createOwner.apply(pinned);
     } catch (RuntimeException e) {
       pinned.close();
       throw e;
@@ -39,11 +40,11 @@ public final class PinnedCursor implements Closeable {
   private static PinnedCursor open(Database database, ExportPins pins) {
     // The index of a view can only be read from the view itself; until it is open, every blob is
     // pinned.
-    pins.pin(ExportPins.ALL);
+    pins.pin(ExportPins.INDEX_PINNING_ALL_BLOBS);
     try {
       Cursor cursor = database.cursor();
       try {
-        long position = BatchApplier.index(cursor::get);
+        long position = BatchApplier.lastCommandIndex(cursor::get);
         pins.pin(position);
         return new PinnedCursor(cursor, pins, position);
       } catch (RuntimeException e) {
@@ -51,7 +52,7 @@ public final class PinnedCursor implements Closeable {
         throw e;
       }
     } finally {
-      pins.release(ExportPins.ALL);
+      pins.release(ExportPins.INDEX_PINNING_ALL_BLOBS);
     }
   }
 

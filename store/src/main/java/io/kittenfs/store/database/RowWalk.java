@@ -21,49 +21,49 @@ public final class RowWalk {
   private final byte[] prefix;
 
   /** The key at which the next step begins; null after the last row. */
-  private byte[] next;
+  private byte[] nextRowKey;
 
   public RowWalk(Database database, byte[] prefix) {
     this.database = database;
     this.prefix = prefix;
-    this.next = prefix;
+    this.nextRowKey = prefix;
   }
 
   /** Skips the rows up to and including a key. */
   public void skipThrough(byte[] key) {
     byte[] after = Bytes.concat(key, new byte[1]);
-    if (next != null && Arrays.compareUnsigned(after, next) > 0) {
-      next = after;
+    if (nextRowKey != null && Arrays.compareUnsigned(after, nextRowKey) > 0) {
+      nextRowKey = after;
     }
   }
 
   /** Another walk from the same place. */
   public RowWalk copy() {
     RowWalk copy = new RowWalk(database, prefix);
-    copy.next = next;
+    copy.nextRowKey = nextRowKey;
     return copy;
   }
 
   public boolean hasEnded() {
-    return next == null;
+    return nextRowKey == null;
   }
 
   /**
    * Reads the next rows.
    *
-   * @param row reads the row under a cursor, and returns whether this step goes on
+   * @param rowVisitor reads the row under a cursor, and returns whether this step goes on
    */
-  public void step(Predicate<Cursor> row) {
+  public void step(Predicate<Cursor> rowVisitor) {
     try (Cursor cursor = database.cursor()) {
-      cursor.seek(next);
+      cursor.seek(nextRowKey);
       for (int rows = 0; rows < MAX_ROWS_PER_STEP; rows++) {
         if (!cursor.nextWithin(prefix)) {
-          next = null;
+          nextRowKey = null;
           return;
         }
         // The first possible key after this one.
-        next = Bytes.concat(cursor.key(), new byte[1]);
-        if (!row.test(cursor)) {
+        nextRowKey = Bytes.concat(cursor.key(), new byte[1]);
+        if (!rowVisitor.test(cursor)) {
           return;
         }
       }

@@ -32,7 +32,7 @@ public record SavedDeadBytes(StoreDatabases databases, Database database) {
     } catch (IOException e) {
       return false;
     }
-    if (saved.remaining() != size(families) || saved.getLong() != commands()) {
+    if (saved.remaining() != size(families) || saved.getLong() != appliedCommandIndex()) {
       return false;
     }
     for (byte family : families) {
@@ -45,7 +45,7 @@ public record SavedDeadBytes(StoreDatabases databases, Database database) {
   public void save() {
     byte[] families = RowKeys.diskFamilies();
     try {
-      ByteBuffer counts = ByteBuffer.allocate(size(families)).putLong(commands());
+      ByteBuffer counts = ByteBuffer.allocate(size(families)).putLong(appliedCommandIndex());
       for (byte family : families) {
         counts.putLong(database.deadBytes().of(family));
       }
@@ -55,8 +55,8 @@ public record SavedDeadBytes(StoreDatabases databases, Database database) {
     }
   }
 
-  private long commands() {
-    return BatchApplier.index(database::get);
+  private long appliedCommandIndex() {
+    return BatchApplier.lastCommandIndex(database::get);
   }
 
   private static int size(byte[] families) {

@@ -28,8 +28,8 @@ public final class SlotReader {
   private final Database database;
   private final int slots;
   private final StoreView view;
-  private volatile Summary summary =
-      new Summary(
+  private volatile AllSlotsSummary summary =
+      new AllSlotsSummary(
           Optional.empty(), new SlotOverview(List.of(), List.of()), List.of(), Counters.ZERO);
 
   /**
@@ -38,10 +38,10 @@ public final class SlotReader {
    * @param rows the rows from which the other components were read; nothing has changed while the
    *     database returns the same object
    */
-  private record Summary(
+  private record AllSlotsSummary(
       Optional<NavigableMap<byte[], byte[]>> rows,
       SlotOverview overview,
-      List<Reading> readings,
+      List<SlotSnapshot> readings,
       Counters held) {
     @SuppressWarnings("ReferenceEquality")
     boolean isOf(NavigableMap<byte[], byte[]> others) {
@@ -50,7 +50,7 @@ public final class SlotReader {
   }
 
   /** What was read of one slot. */
-  private record Reading(SlotState state, Counters counters, SlotStatus status) {}
+  private record SlotSnapshot(SlotState state, Counters counters, SlotStatus status) {}
 
   public SlotReader(Database database, StoreView view, int slots) {
     this.database = database;
@@ -68,7 +68,7 @@ public final class SlotReader {
   }
 
   public SlotStatus status(int slot) {
-    return atOneMoment(
+    return withStateAndCounters(
         slot, (state, counters) -> status(slot, state, counters, view.recordsInOtherLayers(slot)));
   }
 
@@ -76,7 +76,7 @@ public final class SlotReader {
    * Applies a function to the state of a slot and the counters of its generation, both as of one
    * moment.
    */
-  public <T> T atOneMoment(int slot, BiFunction<SlotState, Counters, T> use) {
+  public <T> T withStateAndCounters(int slot, BiFunction<SlotState, Counters, T> use) {
     while (true) {
       SlotState state = view.slot(slot);
       Counters counters = view.generation(slot, state.generation()).counters();
@@ -96,9 +96,9 @@ public final class SlotReader {
     return summary().held();
   }
 
-  private Summary summary() {
+  private AllSlotsSummary summary() {
     NavigableMap<byte[], byte[]> rows = database.residentRows();
-    Summary last = summary;
+    AllSlotsSummary last = summary;
     if (!last.isOf(rows)) {
       last = summary(rows, last);
       summary = last;
@@ -110,15 +110,15 @@ public final class SlotReader {
    * Builds a summary from these rows, and reuses the earlier summary for slots that have not
    * changed. That keeps it cheap, because each step of a slot's move asks for a new summary.
    */
-  private Summary summary(NavigableMap<byte[], byte[]> rows, Summary earlier) {
+  private AllSlotsSummary summary(NavigableMap<byte[], byte[]> rows, AllSlotsSummary earlier) {
     StoreView now = new StoreView(rows::get);
     IntPredicate changed =
         earlier.rows().map(before -> changedSlots(before, rows)).orElse(slot -> true);
-    List<Reading> readings = new ArrayList<>(slots);
+    List<SlotSnapshot> readings = new ArrayList<>(slots);
     List<SlotStatus> all = new ArrayList<>(slots);
     Counters held = Counters.ZERO;
     for (int slot = 0; slot < slots; slot++) {
-      Reading reading = changed.test(slot) ? read(now, slot) : earlier.readings().get(slot);
+      SlotSnapshot reading = changed.test(slot) ? read(now, slot) : earlier.readings().get(slot);
       readings.add(reading);
       if (reading.state().role() != SlotRole.NONE || reading.state().epoch() > 0) {
         all.add(reading.status());
@@ -127,21 +127,22 @@ public final class SlotReader {
         held = held.plus(reading.counters());
       }
     }
-    SlotStates states = SlotStates.of(Lists.transform(readings, Reading::state));
-    return new Summary(Optional.of(rows), new SlotOverview(all, states.owned()), readings, held);
+    SlotStates states = SlotStates.of(Lists.transform(readings, SlotSnapshot::state));
+    return new AllSlotsSummary(
+        Optional.of(rows), new SlotOverview(all, states.owned()), readings, held);
   }
 
   /** The slots with a row that differs. The database returns the same array until a row changes. */
   private IntPredicate changedSlots(
-      NavigableMap<byte[], byte[]> before, NavigableMap<byte[], byte[]> now) {
+      NavigableMap<byte[], byte[]> oldRows, NavigableMap<byte[], byte[]> newRows) {
     // The format row decides the state of every slot that has no row, so if it has changed, any
     // slot may have changed.
-    if (before.get(RowKeys.format()) != now.get(RowKeys.format())) {
+    if (oldRows.get(RowKeys.format()) != newRows.get(RowKeys.format())) {
       return slot -> true;
     }
     BitSet changed = new BitSet(slots);
-    Iterator<Map.Entry<byte[], byte[]>> olds = before.entrySet().iterator();
-    Iterator<Map.Entry<byte[], byte[]>> news = now.entrySet().iterator();
+    Iterator<Map.Entry<byte[], byte[]>> olds = oldRows.entrySet().iterator();
+    Iterator<Map.Entry<byte[], byte[]>> news = newRows.entrySet().iterator();
     Map.Entry<byte[], byte[]> old = Iterators.getNext(olds, null);
     Map.Entry<byte[], byte[]> fresh = Iterators.getNext(news, null);
     while (old != null || fresh != null) {
@@ -159,17 +160,18 @@ public final class SlotReader {
     return changed::get;
   }
 
-  private static Reading read(StoreView now, int slot) {
-    SlotState state = now.slot(slot);
-    Counters counters = now.generation(slot, state.generation()).counters();
-    return new Reading(
-        state, counters, status(slot, state, counters, now.recordsInOtherLayers(slot)));
+  private static SlotSnapshot read(StoreView currentView, int slot) {
+    SlotState state = currentView.slot(slot);
+    Counters counters = currentView.generation(slot, state.generation()).counters();
+    return new SlotSnapshot(
+        state, counters, status(slot, state, counters, currentView.recordsInOtherLayers(slot)));
   }
 
-  private static SlotStatus status(int slot, SlotState state, Counters held, long aside) {
+  private static SlotStatus status(
+      int slot, SlotState state, Counters generationCounters, long recordsInOtherLayers) {
     boolean holds = state.role() != SlotRole.NONE;
     boolean moves = holds && state.role() != SlotRole.OWNED;
-    Counters counters = holds ? held : Counters.ZERO;
+    Counters counters = holds ? generationCounters : Counters.ZERO;
     return new SlotStatus(
         slot,
         state.role(),
@@ -178,6 +180,6 @@ public final class SlotReader {
         state.peer(),
         counters.keys(),
         counters.bytes(),
-        holds ? aside : 0);
+        holds ? recordsInOtherLayers : 0);
   }
 }

@@ -12,14 +12,14 @@ import java.util.OptionalLong;
  */
 public final class SlotStatesCache {
 
-  private final int slots;
-  private volatile Optional<Cached> last = Optional.empty();
+  private final int slotCount;
+  private volatile Optional<CachedStates> last = Optional.empty();
 
-  private record Cached(long version, SlotStates states) {}
+  private record CachedStates(long version, SlotStates states) {}
 
   /** For a store with this many slots. */
-  public SlotStatesCache(int slots) {
-    this.slots = slots;
+  public SlotStatesCache(int slotCount) {
+    this.slotCount = slotCount;
   }
 
   /**
@@ -28,15 +28,15 @@ public final class SlotStatesCache {
    */
   public SlotStates of(Cursor cursor) {
     OptionalLong version = cursor.versionOf(RowKeys.slots()[0]);
-    Optional<Cached> known = last.filter(it -> version.equals(OptionalLong.of(it.version())));
+    Optional<CachedStates> known = last.filter(it -> version.equals(OptionalLong.of(it.version())));
     if (known.isPresent()) {
       return known.get().states();
     }
-    SlotStates states = SlotStates.read(cursor, slots);
+    SlotStates states = SlotStates.read(cursor, slotCount);
     // Cache only once the format row exists: it is set once, and decides the state of a slot
     // without a row.
     if (version.isPresent() && cursor.get(RowKeys.format()) != null) {
-      last = Optional.of(new Cached(version.getAsLong(), states));
+      last = Optional.of(new CachedStates(version.getAsLong(), states));
     }
     return states;
   }

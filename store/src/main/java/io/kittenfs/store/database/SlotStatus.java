@@ -35,6 +35,6 @@ public record SlotStatus(
 
   /** Whether the store gave the slot to the {@link #peer}, which has it or will get it. */
   public boolean isGivenAway() {
-    return (role == SlotRole.RELEASED || role == SlotRole.NONE) && peer != SlotState.NOBODY;
+    return (role == SlotRole.RELEASED || role == SlotRole.NONE) && peer != SlotState.NO_GROUP;
   }
 }

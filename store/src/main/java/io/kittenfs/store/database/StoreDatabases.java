@@ -43,7 +43,7 @@ public final class StoreDatabases {
   private final Engine engine;
 
   /** A database that is not live yet. */
-  public record Next(Path directory, Database database) {}
+  public record NextDatabase(Path directory, Database database) {}
 
   /** The databases of the store in this directory. */
   public StoreDatabases(Path store, Engine engine) {
@@ -96,7 +96,7 @@ public final class StoreDatabases {
    * Checks the files of a store that is not open, and changes nothing. Returns whether it has a
    * database.
    */
-  public static boolean check(Path store) throws IOException {
+  public static boolean checkFilesAndHasDatabase(Path store) throws IOException {
     if (!Files.isDirectory(store)) {
       return false;
     }
@@ -172,7 +172,7 @@ public final class StoreDatabases {
   }
 
   /** Creates an empty database. */
-  public Next openNext() throws IOException {
+  public NextDatabase openNext() throws IOException {
     int last = 0;
     for (Path directory : all()) {
       Matcher later = LATER_DATABASE_NAME.matcher(directory.getFileName().toString());
@@ -181,7 +181,7 @@ public final class StoreDatabases {
     Path directory = store.resolve(FIRST_DATABASE_NAME + "-" + (last + 1));
     Directories.create(directory);
     try {
-      return new Next(directory, open(directory));
+      return new NextDatabase(directory, open(directory));
     } catch (IOException | RuntimeException e) {
       remove(directory);
       throw e;
@@ -194,7 +194,7 @@ public final class StoreDatabases {
    * @param live the open database that has been live until now
    * @throws IOException as {@link Database#replace}
    */
-  public void switchTo(Next next, Database live) throws IOException {
+  public void switchTo(NextDatabase next, Database live) throws IOException {
     next.database().sync();
     Directories.sync(next.directory());
     // Written before the switch, so that nothing has changed if the disk is full.
@@ -213,7 +213,7 @@ public final class StoreDatabases {
    * Closes the next database, makes it the live one permanently, and ends any quarantine. Use this
    * instead of {@link #switchTo(Next, Database)} while the store is not open.
    */
-  public void switchTo(Next next) throws IOException {
+  public void switchTo(NextDatabase next) throws IOException {
     next.database().close();
     Directories.sync(next.directory());
     byte[] name = next.directory().getFileName().toString().getBytes(StandardCharsets.ISO_8859_1);
@@ -226,7 +226,7 @@ public final class StoreDatabases {
    * Discards a database that is not live. If the disk failed while switching to it, it is unknown
    * which database is live: then both stay.
    */
-  public void discard(Next next) {
+  public void discard(NextDatabase next) {
     try {
       next.database().close();
     } catch (IOException e) {

@@ -50,27 +50,30 @@ final class ChangedKeys {
    * Adds a key if it has changed since a version. An expired value is reported as present until it
    * is removed.
    *
-   * @param above only changes with a higher version are added; 0 adds any key that has a value
-   * @param isKnown whether the key is known to have changed, even if no change mark records that. A
-   *     change mark is the row that records a deletion, an expiry, or a change of tags or time to
-   *     live
+   * @param afterVersion only changes with a higher version are added; 0 adds any key that has a
+   *     value
+   * @param isKnownToHaveChanged whether the key is known to have changed, even if no change mark
+   *     records that. A change mark is the row that records a deletion, an expiry, or a change of
+   *     tags or time to live
    */
-  void add(StoreView view, int generation, Key key, long above, boolean isKnown) {
+  void add(
+      StoreView view, int generation, Key key, long afterVersion, boolean isKnownToHaveChanged) {
     Optional<StoredRecord> value = view.record(key.slot(), generation, key.hash());
-    Predicate<StoredRecord> isNew = record -> record.metadata().version() > above;
+    Predicate<StoredRecord> isNew = record -> record.metadata().version() > afterVersion;
     if (value.filter(isNew).isPresent()) {
       add(present(value.get().metadata()));
       return;
     }
     Optional<StoredRecord> mark =
-        above == 0 && !isKnown
+        afterVersion == 0 && !isKnownToHaveChanged
             ? Optional.empty()
             : view.record(Layer.MARKS, key.slot(), generation, key.hash());
-    if (!isKnown && mark.filter(isNew).isEmpty()) {
+    if (!isKnownToHaveChanged && mark.filter(isNew).isEmpty()) {
       return;
     }
     if (value.isEmpty()) {
-      Instant earliest = mark.map(it -> it.metadata().written()).orElse(Metadata.timeOf(above));
+      Instant earliest =
+          mark.map(it -> it.metadata().written()).orElse(Metadata.timeOf(afterVersion));
       hasClosedDeletion |=
           BucketName.of(key)
               .map(deletionsHiddenUntil::get)
@@ -79,7 +82,7 @@ final class ChangedKeys {
       add(
           reportsObjectChanges
               ? removal(view, generation, key, mark)
-              : ListedKey.ofRemoved(key, mark.filter(ChangeMark.EXPIRED::isIn).isPresent()));
+              : ListedKey.ofRemoved(key, mark.filter(ChangeMark.EXPIRED::isStoredIn).isPresent()));
     } else if (!reportsObjectChanges) {
       add(present(value.get().metadata()));
     }
@@ -131,7 +134,7 @@ final class ChangedKeys {
             sequence,
             null,
             Map.of(),
-            marker.map(it -> new VersionId(it.hasId() ? it.id() : 0).text()).orElse(null),
+            marker.map(it -> new VersionId(it.hasId() ? it.historyId() : 0).text()).orElse(null),
             author,
             mark.map(it -> dateOf(it.metadata())).orElse(null))
         .toListedKey();

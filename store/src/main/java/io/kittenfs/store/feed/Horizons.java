@@ -28,7 +28,7 @@ public record Horizons(CommandLog log, StoreView view, StoreOptions options, Sto
    */
   public void invalidateCursorsAfterRecovery() {
     long recoveries = log.status().term() / LogStatus.TERMS_PER_RECOVERY;
-    if (recoveries > view.recoveries()
+    if (recoveries > view.recoveryCount()
         && IntStream.range(0, options.slots()).anyMatch(slot -> view.slot(slot).horizon() > 0)) {
       submit(true, recoveries);
     }

@@ -30,14 +30,14 @@ record NameWalk(Cursor cursor, String prefix) {
   /**
    * Visits some names, and returns the last one; empty at the end.
    *
-   * @param after empty text to begin
+   * @param afterKey empty text to begin
    * @param visitor gets a name and its slot, may move the cursor, and returns whether it wants more
    */
-  Optional<Key> step(String after, BiPredicate<Key, Integer> visitor) {
-    String last = after;
+  Optional<Key> step(String afterKey, BiPredicate<Key, Integer> visitor) {
+    String last = afterKey;
     for (int visited = 0; visited < NAMES_PER_STEP; visited += NAMES_IN_MEMORY) {
       SortedMap<Key, Integer> names = new TreeMap<>();
-      read(RowKeys::name, last, names);
+      read(RowKeys::nameIndexKey, last, names);
       read(RowKeys::markName, last, names);
       // Visit only the first names of the union: beyond them, one index may have names that were
       // not read yet.
@@ -54,10 +54,12 @@ record NameWalk(Cursor cursor, String prefix) {
     return Optional.of(Key.of(last));
   }
 
-  private void read(UnaryOperator<byte[]> index, String after, Map<Key, Integer> names) {
-    byte[] within = index.apply(prefix.getBytes(StandardCharsets.UTF_8));
+  private void read(UnaryOperator<byte[]> toIndexRowKey, String afterKey, Map<Key, Integer> names) {
+    byte[] within = toIndexRowKey.apply(prefix.getBytes(StandardCharsets.UTF_8));
     cursor.seek(
-        after.isEmpty() ? within : index.apply((after + '\0').getBytes(StandardCharsets.UTF_8)));
+        afterKey.isEmpty()
+            ? within
+            : toIndexRowKey.apply((afterKey + '\0').getBytes(StandardCharsets.UTF_8)));
     for (int count = 0; count < NAMES_IN_MEMORY && cursor.nextWithin(within); count++) {
       names.put(
           Key.ofUtf8(RowKeys.withoutFamily(cursor.key())),

@@ -133,7 +133,8 @@ final class PageReader {
             .mapToLong(slot -> positions[slot].version())
             .min()
             .orElse(newestVersion);
-    RecentChanges.Tail tail = recent.between(RecentChanges.Entry::version, oldest, newestVersion);
+    RecentChanges.LatestEntries tail =
+        recent.between(RecentChanges.Entry::version, oldest, newestVersion);
     BitSet covered =
         slots(slot -> positions[slot].version() >= Math.min(newestVersion, tail.lost().version()));
     List<RecentChanges.Entry> unseen =
@@ -192,16 +193,16 @@ final class PageReader {
     return newestVersion;
   }
 
-  private void requireUnchanged(int slot, SlotState now) {
-    if (!now.role().isOwner()
-        || !now.hasSameEpochAndGeneration(states[slot])
-        || hasLostChanges(slot, now)) {
+  private void requireUnchanged(int slot, SlotState currentState) {
+    if (!currentState.role().isOwner()
+        || !currentState.hasSameEpochAndGeneration(states[slot])
+        || hasLostChanges(slot, currentState)) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "Slot " + slot + " changed while it was read. Try again.");
     }
   }
 
-  private List<ListedKey> walk(BitSet slots, String after) {
+  private List<ListedKey> walk(BitSet slots, String afterKey) {
     ChangedKeys changes = new ChangedKeys(request);
     try (Cursor cursor = database.cursor()) {
       SlotStates then = slotStates.of(cursor);
@@ -210,7 +211,7 @@ final class PageReader {
       Optional<Key> last =
           new NameWalk(cursor, request.prefix())
               .step(
-                  after,
+                  afterKey,
                   (key, slot) -> {
                     if (slots.get(slot)) {
                       changes.add(

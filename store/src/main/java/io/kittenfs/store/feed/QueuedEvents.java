@@ -61,7 +61,7 @@ public record QueuedEvents(
     StoreView view = new StoreView(database::get);
     ListMultimap<Integer, KeyHash> bySlot = MultimapBuilder.treeKeys().arrayListValues().build();
     for (Key name : Lists.transform(names, Key::of)) {
-      view.name(RowKeys.eventName(name.utf8()))
+      view.nameIndexEntry(RowKeys.eventName(name.utf8()))
           .ifPresent(entry -> bySlot.put(entry.slot(), name.hash()));
     }
     List<CompletableFuture<Void>> results =

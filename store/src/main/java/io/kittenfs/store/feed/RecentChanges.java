@@ -41,10 +41,10 @@ public final class RecentChanges implements ChangeListener {
    *
    * @param lost has the index and the version of the newest change that is no longer in memory
    */
-  record Tail(List<Entry> entries, Entry lost) {}
+  record LatestEntries(List<Entry> entries, Entry lost) {}
 
   private final Database database;
-  private final Queue<CompletableFuture<Void>> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<CompletableFuture<Void>> commitWaiters = new ConcurrentLinkedQueue<>();
   private final Deque<Entry> entries = new ArrayDeque<>();
   private int bytes;
   private Entry newestDropped;
@@ -60,7 +60,7 @@ public final class RecentChanges implements ChangeListener {
     bytes = 0;
     newestDropped =
         new Entry(
-            BatchApplier.index(database::get),
+            BatchApplier.lastCommandIndex(database::get),
             new StoreView(database::get).lastVersion().version(),
             0,
             new byte[0]);
@@ -88,34 +88,36 @@ public final class RecentChanges implements ChangeListener {
 
   @Override
   public void committed() {
-    if (!waiting.isEmpty()) {
+    if (!commitWaiters.isEmpty()) {
       // Iterate over a copy, so that waiters that are added meanwhile are not woken.
-      List.copyOf(waiting).forEach(this::wake);
+      List.copyOf(commitWaiters).forEach(this::wake);
     }
   }
 
   /** Completes with the next command that is written, or by {@link #wake}. */
   CompletableFuture<Void> nextCommit() {
     CompletableFuture<Void> next = new CompletableFuture<>();
-    waiting.add(next);
+    commitWaiters.add(next);
     return next;
   }
 
   void wake(CompletableFuture<Void> next) {
-    waiting.removeIf(each -> each == next);
+    commitWaiters.removeIf(each -> each == next);
     next.complete(null);
   }
 
   /**
-   * Returns the entries whose position is greater than {@code above} and at most {@code upTo}. The
-   * function {@code place} selects what counts as the position: the log index or the version.
+   * Returns the entries whose position is greater than {@code afterPosition} and at most {@code
+   * upToPosition}. The function {@code positionOf} selects what counts as the position: the log
+   * index or the version.
    */
-  synchronized Tail between(ToLongFunction<Entry> place, long above, long upTo) {
-    return new Tail(
+  synchronized LatestEntries between(
+      ToLongFunction<Entry> positionOf, long afterPosition, long upToPosition) {
+    return new LatestEntries(
         Lists.reverse(
             Streams.stream(entries.descendingIterator())
-                .takeWhile(entry -> place.applyAsLong(entry) > above)
-                .filter(entry -> place.applyAsLong(entry) <= upTo)
+                .takeWhile(entry -> positionOf.applyAsLong(entry) > afterPosition)
+                .filter(entry -> positionOf.applyAsLong(entry) <= upToPosition)
                 .toList()),
         newestDropped);
   }

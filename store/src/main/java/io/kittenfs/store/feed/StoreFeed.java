@@ -62,25 +62,26 @@ public final class StoreFeed {
    * Returns which keys have changed, and which slots have arrived, after this log index. The future
    * completes as soon as there is a later command, or after a second. Does not block.
    */
-  public CompletableFuture<ChangeHints> hints(long after) {
+  public CompletableFuture<ChangeHints> hints(long afterLogIndex) {
     log.requireLeader();
     CompletableFuture<Void> next = recent.nextCommit();
     Scheduler.Timer timeout =
         horizons.clock().scheduler().after(ChangeHints.MAX_WAIT, () -> recent.wake(next));
-    if (log.commandIndex() != after) {
+    if (log.commandIndex() != afterLogIndex) {
       recent.wake(next);
     }
     return next.thenApply(
         nothing -> {
           timeout.cancel();
-          return hintsNow(after);
+          return hintsNow(afterLogIndex);
         });
   }
 
-  private ChangeHints hintsNow(long after) {
+  private ChangeHints hintsNow(long afterLogIndex) {
     long index = log.commandIndex();
-    RecentChanges.Tail tail = recent.between(RecentChanges.Entry::index, after, index);
-    if (after < tail.lost().index() || after > index) {
+    RecentChanges.LatestEntries tail =
+        recent.between(RecentChanges.Entry::index, afterLogIndex, index);
+    if (afterLogIndex < tail.lost().index() || afterLogIndex > index) {
       return new ChangeHints(index, List.of(), List.of(), true);
     }
     return new ChangeHints(

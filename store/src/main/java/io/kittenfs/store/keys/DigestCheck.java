@@ -55,7 +55,7 @@ final class DigestCheck implements AutoCloseable {
     this.digestThreadPermits = digestThreadPermits;
     this.claims = options.digests();
     this.wantsMd5 = options.wantsMd5();
-    this.checksum = options.fields().wantedChecksum().map(Checksum::of);
+    this.checksum = options.fields().requestedChecksumAlgorithm().map(Checksum::of);
   }
 
   /** Wraps the body to compute its digests. It must be read to its end. */

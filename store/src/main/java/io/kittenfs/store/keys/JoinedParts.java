@@ -37,7 +37,7 @@ final class JoinedParts extends ReplayableBody {
   public void writeTo(OutputStream out) throws IOException {
     for (ValuePart part : parts) {
       try (OpenValue value = store.get(Key.of(part.key())).orElseThrow(part::changedError)) {
-        part.require(value.metadata());
+        part.requireUnchanged(value.metadata());
         value.writeTo(out, 0, value.metadata().size());
       }
     }

@@ -34,14 +34,14 @@ record StoreCalls(Store store, BodyRules bodies, KeyOperations singly) {
    * Throws if this store does not serve the key of the first call.
    */
   List<KeyOutcome> runAll(List<? extends KeyCall> calls) {
-    List<QuotaGuard.Demand> demands =
+    List<QuotaGuard.QuotaDemand> demands =
         calls.stream().flatMap(call -> quotaDemandOf(call).stream()).toList();
     try (Admission admission = store.buckets().quotas().admit(demands)) {
       return runAll(calls, admission);
     }
   }
 
-  private Optional<QuotaGuard.Demand> quotaDemandOf(KeyCall call) {
+  private Optional<QuotaGuard.QuotaDemand> quotaDemandOf(KeyCall call) {
     QuotaGuard quotas = store.buckets().quotas();
     if (call instanceof KeyCall.Put put) {
       return quotas

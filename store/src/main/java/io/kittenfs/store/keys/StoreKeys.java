@@ -58,7 +58,7 @@ public final class StoreKeys implements KeyOperations {
    * Creates the key operations for a store. Its stale reads do not report which worker answered.
    */
   public StoreKeys(StoreAccess stores, BodyRules bodies) {
-    this(stores, bodies, new FrozenSlots(), () -> SlotTable.NOBODY);
+    this(stores, bodies, new FrozenSlots(), () -> SlotTable.NO_OWNER);
   }
 
   private StoreKeys(
@@ -188,7 +188,7 @@ public final class StoreKeys implements KeyOperations {
   public WriteResult join(Key key, PutOptions options, List<ValuePart> parts) {
     boolean needsBytes =
         options.wantsMd5()
-            || options.fields().wantedChecksum().isPresent()
+            || options.fields().requestedChecksumAlgorithm().isPresent()
             || !options.digests().ofValue().isEmpty()
             || options.fields().contentType().isEmpty();
     Optional<Key> part = parts.stream().findFirst().map(first -> Key.of(first.key()));
@@ -214,13 +214,16 @@ public final class StoreKeys implements KeyOperations {
   }
 
   private PutOutcome store(
-      Store store, Key key, PutOptions options, ReplayableBody body, Optional<Key> joins)
+      Store store, Key key, PutOptions options, ReplayableBody body, Optional<Key> joinedPartKey)
       throws IOException {
     // Check before the body is requested: it may be large, and after a refusal it can still go to
     // another worker.
     checkPut(store, key, options.change());
-    try (QuotaGuard.Arrival arrival =
-            store.buckets().quotas().arrival(key, options.fields(), options.change().holds());
+    try (QuotaGuard.IncomingBodyCheck arrival =
+            store
+                .buckets()
+                .quotas()
+                .beginIncomingBodyCheck(key, options.fields(), options.change().holds());
         ValueWriter writer = store.newValue()) {
       writer.useSha256(PartDigests.needsSha256(key, options, body.contentLength()));
       store
@@ -229,12 +232,12 @@ public final class StoreKeys implements KeyOperations {
           .ofPut(key, options.fields(), 0, options.change().holds())
           .filter(
               any ->
-                  joins.isEmpty()
+                  joinedPartKey.isEmpty()
                       && !options.times().isRepair()
                       && !isRepeat(store, key, options.change()))
           .ifPresent(any -> writer.checkSizeWith(arrival::expect));
       RepresentationFields fields = bodies.write(key, options, body, writer);
-      return commit(store, key, request(writer.finish(), fields, options, joins));
+      return commit(store, key, request(writer.finish(), fields, options, joinedPartKey));
     }
   }
 
@@ -243,7 +246,7 @@ public final class StoreKeys implements KeyOperations {
    * request gets its first result, even if its bucket is full by now.
    */
   static boolean isRepeat(Store store, Key key, ChangeOptions change) {
-    return change.idempotencyKey().filter(once -> store.remembers(key, once)).isPresent();
+    return change.idempotencyKey().filter(once -> store.hasResultFor(key, once)).isPresent();
   }
 
   /**
@@ -278,11 +281,11 @@ public final class StoreKeys implements KeyOperations {
    * What a put needs of its bucket's quota. Completing an upload adds no bytes, because its parts
    * count already.
    */
-  private static Optional<QuotaGuard.Demand> demand(Store store, Key key, PutRequest request) {
+  private static Optional<QuotaGuard.QuotaDemand> demand(Store store, Key key, PutRequest request) {
     if (request.times().isRepair()) {
       return Optional.empty();
     }
-    if (UploadName.idIn(key).isPresent()) {
+    if (UploadName.uploadIdIn(key).isPresent()) {
       return store
           .buckets()
           .quotas()
@@ -293,12 +296,12 @@ public final class StoreKeys implements KeyOperations {
         .buckets()
         .quotas()
         .ofPut(key, request.fields(), size, request.holds())
-        .filter(any -> request.once().filter(once -> store.remembers(key, once)).isEmpty());
+        .filter(any -> request.once().filter(once -> store.hasResultFor(key, once)).isEmpty());
   }
 
   /** Runs a write if the quota of its bucket has room for it. */
   private static <T> T runWithinQuota(
-      Store store, Key key, Optional<QuotaGuard.Demand> demand, Supplier<T> write) {
+      Store store, Key key, Optional<QuotaGuard.QuotaDemand> demand, Supplier<T> write) {
     try (Admission admission = store.buckets().quotas().admit(demand.stream().toList())) {
       admission.require(key);
       return write.get();
@@ -324,7 +327,7 @@ public final class StoreKeys implements KeyOperations {
 
   private static CompletableFuture<Optional<WriteReceipt>> tryCommit(
       Store store, Key key, PutRequest request) {
-    Optional<QuotaGuard.Demand> demand = demand(store, key, request);
+    Optional<QuotaGuard.QuotaDemand> demand = demand(store, key, request);
     Optional<Admission> admission = demand.flatMap(store.buckets().quotas()::tryAdmit);
     if (demand.isPresent() && admission.isEmpty()) {
       return CompletableFuture.completedFuture(Optional.empty());
@@ -342,7 +345,10 @@ public final class StoreKeys implements KeyOperations {
   }
 
   static PutRequest request(
-      StagedValue value, RepresentationFields fields, PutOptions options, Optional<Key> joins) {
+      StagedValue value,
+      RepresentationFields fields,
+      PutOptions options,
+      Optional<Key> joinedPartKey) {
     ChangeOptions change = options.change();
     return new PutRequest(
         value,
@@ -352,7 +358,7 @@ public final class StoreKeys implements KeyOperations {
         change.idempotencyKey(),
         options.times(),
         change.holds(),
-        joins,
+        joinedPartKey,
         change.author(),
         change.event());
   }
@@ -372,7 +378,7 @@ public final class StoreKeys implements KeyOperations {
   }
 
   /** What a change adds to a bucket with a quota; empty if it needs no room there. */
-  static Optional<QuotaGuard.Demand> demandOf(Store store, KeyCall.Change change) {
+  static Optional<QuotaGuard.QuotaDemand> demandOf(Store store, KeyCall.Change change) {
     if (change instanceof KeyCall.Undo undo) {
       return store
           .demandOfUndo(undo.key(), undo.id(), undo.change().author())

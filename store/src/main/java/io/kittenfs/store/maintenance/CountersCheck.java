@@ -26,8 +26,8 @@ public final class CountersCheck {
 
   private final Database database;
   private final BooleanSupplier closed;
-  private final Map<Generation, Tally> tallies = new TreeMap<>();
-  private long blobs;
+  private final Map<Generation, GenerationTally> tallies = new TreeMap<>();
+  private long blobCount;
 
   /**
    * Creates a check, to be run once.
@@ -48,18 +48,18 @@ public final class CountersCheck {
     }
   }
 
-  private static final class Tally {
-    private Counters counted = Counters.ZERO;
-    private Counters records = Counters.ZERO;
-    private long names;
-    private long blobs;
+  private static final class GenerationTally {
+    private Counters storedCounters = Counters.ZERO;
+    private Counters countersFromRecords = Counters.ZERO;
+    private long nameCount;
+    private long blobCount;
 
     boolean agrees() {
-      return counted.equals(records) && names == records.keys();
+      return storedCounters.equals(countersFromRecords) && nameCount == countersFromRecords.keys();
     }
   }
 
-  private interface Row {
+  private interface RowVisitor {
     void read(byte[] key, byte[] value);
   }
 
@@ -73,7 +73,7 @@ public final class CountersCheck {
     if (disagreements.isEmpty()) {
       LOGGER.info(
           "The counters of {} keys match their records after the loss of power",
-          tallies.values().stream().mapToLong(tally -> tally.records.keys()).sum());
+          tallies.values().stream().mapToLong(tally -> tally.countersFromRecords.keys()).sum());
     } else {
       LOGGER.error(
           "After the loss of power, the counters do not match the records: {}",
@@ -87,8 +87,8 @@ public final class CountersCheck {
       readRows(
           cursor,
           RowKeys.generations(),
-          (key, value) -> tally(key).counted = GenerationState.decode(value).counters());
-      readRows(cursor, RowKeys.liveBlobs(), (key, value) -> blobs++);
+          (key, value) -> tally(key).storedCounters = GenerationState.decode(value).counters());
+      readRows(cursor, RowKeys.liveBlobs(), (key, value) -> blobCount++);
       readRows(cursor, RowKeys.names(), (key, value) -> addNames(NameEntry.decode(value)));
       readRows(cursor, RowKeys.formerNames(), (key, value) -> addNames(NameEntry.decode(value)));
       for (byte[] index : List.of(RowKeys.markName(new byte[0]), RowKeys.eventName(new byte[0]))) {
@@ -101,14 +101,14 @@ public final class CountersCheck {
             addRecord(tally(key), StoredRecord.decode(value));
             if (Layer.of(RowKeys.generationOf(key)) == Layer.ANSWERS) {
               // Remembered results have no index of names, so count each record as its own name.
-              tally(key).names++;
+              tally(key).nameCount++;
             }
           });
     }
     return closed.getAsBoolean() ? List.of() : disagreements();
   }
 
-  private void readRows(Cursor cursor, byte[] family, Row row) {
+  private void readRows(Cursor cursor, byte[] family, RowVisitor row) {
     cursor.seek(family);
     while (!closed.getAsBoolean() && cursor.nextWithin(family)) {
       row.read(cursor.key(), cursor.value());
@@ -117,21 +117,21 @@ public final class CountersCheck {
 
   private void addNames(NameEntry entry) {
     for (int generation : entry.generations()) {
-      tally(new Generation(entry.slot(), generation)).names += entry.count(generation);
+      tally(new Generation(entry.slot(), generation)).nameCount += entry.recordCountIn(generation);
     }
   }
 
-  private static void addRecord(Tally tally, StoredRecord record) {
-    tally.records = tally.records.plus(record);
-    tally.blobs += record.blob().isPresent() ? 1 : 0;
+  private static void addRecord(GenerationTally tally, StoredRecord record) {
+    tally.countersFromRecords = tally.countersFromRecords.plus(record);
+    tally.blobCount += record.blob().isPresent() ? 1 : 0;
   }
 
-  private Tally tally(byte[] key) {
+  private GenerationTally tally(byte[] key) {
     return tally(new Generation(RowKeys.slotOf(key), RowKeys.generationOf(key)));
   }
 
-  private Tally tally(Generation generation) {
-    return tallies.computeIfAbsent(generation, unseen -> new Tally());
+  private GenerationTally tally(Generation generation) {
+    return tallies.computeIfAbsent(generation, unseen -> new GenerationTally());
   }
 
   private List<String> disagreements() {
@@ -144,17 +144,19 @@ public final class CountersCheck {
                     "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) and %d names found%s",
                     generation.slot(),
                     generation.number(),
-                    tally.counted.keys(),
-                    tally.counted.bytes(),
-                    tally.records.keys(),
-                    tally.records.bytes(),
-                    tally.names,
-                    tally.counted.equals(tally.records) ? "" : ", with a different digest"));
+                    tally.storedCounters.keys(),
+                    tally.storedCounters.bytes(),
+                    tally.countersFromRecords.keys(),
+                    tally.countersFromRecords.bytes(),
+                    tally.nameCount,
+                    tally.storedCounters.equals(tally.countersFromRecords)
+                        ? ""
+                        : ", with a different digest"));
           }
         });
-    long named = tallies.values().stream().mapToLong(tally -> tally.blobs).sum();
-    if (named != blobs) {
-      disagreements.add(named + " records name a blob, " + blobs + " blobs are known");
+    long named = tallies.values().stream().mapToLong(tally -> tally.blobCount).sum();
+    if (named != blobCount) {
+      disagreements.add(named + " records name a blob, " + blobCount + " blobs are known");
     }
     return disagreements;
   }

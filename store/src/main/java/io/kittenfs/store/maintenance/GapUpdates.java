@@ -59,7 +59,7 @@ public record GapUpdates(
                 new StoreGaps(
                     state.founded(),
                     state.completeFrom(),
-                    view.hasVersionsBelow(prefix) ? 0 : state.undoFrom(),
+                    view.isInVersionedBucket(prefix) ? 0 : state.undoFrom(),
                     gaps,
                     view.gapsOfRecoveries()))
         .orElse(StoreGaps.UNKNOWN);

@@ -55,12 +55,14 @@ public final class IndexBuilder {
     hasFailed = false;
     walks.clear();
     walks.add(new RowWalk(database, RowKeys.formerNames()));
-    walks.add(new RowWalk(database, RowKeys.name(PartKey.PREFIX.getBytes(StandardCharsets.UTF_8))));
+    walks.add(
+        new RowWalk(
+            database, RowKeys.nameIndexKey(PartKey.PREFIX.getBytes(StandardCharsets.UTF_8))));
     begin();
   }
 
   private void begin() {
-    if (view.indexes() == IndexState.NONE && !space.isFull()) {
+    if (view.indexState() == IndexState.NONE && !space.isFull()) {
       log.submitAndWait(new IndexCommand.Begin());
     }
   }
@@ -72,7 +74,7 @@ public final class IndexBuilder {
   void run(BooleanSupplier closed) {
     begin();
     for (int step = 0; step < STEPS_PER_RUN && !hasFailed; step++) {
-      if (view.indexes() != IndexState.BUILDING || closed.getAsBoolean() || space.isFull()) {
+      if (view.indexState() != IndexState.BUILDING || closed.getAsBoolean() || space.isFull()) {
         return;
       }
       if (walks.isEmpty()) {
@@ -108,7 +110,7 @@ public final class IndexBuilder {
           Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
           if (cursor.key()[0] == RowKeys.formerNames()[0]) {
             former.add(key);
-          } else if (UploadName.idIn(key).isPresent()) {
+          } else if (UploadName.uploadIdIn(key).isPresent()) {
             uploads.add(key);
           }
           return true;

@@ -171,7 +171,8 @@ public final class Janitor implements Leadership, AutoCloseable {
     usage.begin();
     abortImports();
     endDeadMoves();
-    Job started = new TaskQueue(clock.scheduler(), "store-janitor").job(options.pause(), this::run);
+    Job started =
+        new TaskQueue(clock.scheduler(), "store-janitor").newJob(options.pause(), this::run);
     idle = new IdlePause(database.residentChanges(), options.pause());
     task = started;
     started.start();
@@ -291,7 +292,7 @@ public final class Janitor implements Leadership, AutoCloseable {
    */
   private void correctDates() {
     try {
-      CommandLog.await(clock.scheduler(), watch.check());
+      CommandLog.await(clock.scheduler(), watch.checkForBackwardJump());
       new RedatingPass(database, log, clock, this::isClosed).run();
     } catch (KittenException e) {
       if (!e.getMessage().equals(lastFailure)) {
@@ -305,10 +306,10 @@ public final class Janitor implements Leadership, AutoCloseable {
    * Removes values kept for undo once their retention time is over, or earlier if the disk needs
    * room. Also removes old remembered results of requests.
    */
-  private void purgeUndoValues(Duration keep) {
+  private void purgeUndoValues(Duration retentionTime) {
     SlotSweep sweep = sweep();
-    if (watch.mayEndPeriods()) {
-      clock.millisForDeleting().ifPresent(now -> removeOldRecords(sweep, keep, now));
+    if (watch.mayEndRetentionPeriods()) {
+      clock.millisForDeleting().ifPresent(now -> removeOldRecords(sweep, retentionTime, now));
     }
     long upTo = purgeKeptUpToMillis.get();
     if (upTo != NEVER) {
@@ -327,12 +328,12 @@ public final class Janitor implements Leadership, AutoCloseable {
     }
   }
 
-  private void removeOldRecords(SlotSweep sweep, Duration keep, long now) {
+  private void removeOldRecords(SlotSweep sweep, Duration retentionTime, long now) {
     if (Math.abs(now - lastOldRecordSearchMillis) >= OLD_RECORD_SEARCH_INTERVAL_MILLIS) {
-      removedUndoValues += sweep.removeWrittenUpTo(Layer.KEPT, now - keep.toMillis());
+      removedUndoValues += sweep.removeWrittenUpTo(Layer.KEPT, now - retentionTime.toMillis());
       removedUndoValues +=
           sweep.removeWrittenUpTo(
-              Layer.HELD, clock.millisForReleasing().orElse(0) - keep.toMillis());
+              Layer.HELD, clock.millisForReleasing().orElse(0) - retentionTime.toMillis());
       sweep.removeWrittenUpTo(Layer.ANSWERS, now - IdempotentPut.RESULT_RETENTION.toMillis());
       sweep.removeOldMarks(now);
       removedExpiredKeys += sweep.expireByVersion(now);
@@ -364,7 +365,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     if (!watch.mayBeAhead()) {
       clock.millisForDeleting().ifPresent(millis -> removedExpiredKeys += sweep().expire(millis));
     }
-    sweep().removeChanges();
+    sweep().removeChangesOfEndedMoves();
     sweepGenerations();
     deleteBlobs();
     idleAtCommandIndex = hasNothingToDo() ? now : NEVER;

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Reclaimer implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Reclaimer.class);
-  private static final byte RECORDS = RowKeys.records()[0];
+  private static final byte RECORDS_FAMILY = RowKeys.records()[0];
 
   /**
    * A row family (the rows whose keys have the same first byte) with fewer bytes of dead rows than
@@ -127,7 +127,7 @@ public final class Reclaimer implements AutoCloseable {
     this.scheduler = upkeep.scheduler();
     this.interval = upkeep.pause();
     this.idle = new IdlePause(database.residentChanges(), interval);
-    this.task = new TaskQueue(scheduler, "reclaimer").job(interval, this::run);
+    this.task = new TaskQueue(scheduler, "reclaimer").newJob(interval, this::run);
     this.waitingSince = scheduler.nanoTime();
     this.pauseEndsAt = waitingSince;
     this.measuredAt = waitingSince;
@@ -147,7 +147,7 @@ public final class Reclaimer implements AutoCloseable {
         for (byte family : RowKeys.diskFamilies()) {
           deadBytes.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
         }
-        deadBytes.add(RECORDS, -StoreTotals.of(database.residentRows()).minRecordBytes());
+        deadBytes.add(RECORDS_FAMILY, -StoreTotals.of(database.residentRows()).minRecordBytes());
       }
       measureTables();
     } catch (KittenException e) {
@@ -158,12 +158,12 @@ public final class Reclaimer implements AutoCloseable {
 
   /** The bytes of dead rows that running or due compactions will free soon. */
   public long dueBytes() {
-    return bytesDueWith(passes.isEmpty() ? room() : 0);
+    return bytesDueForCompaction(passes.isEmpty() ? freeBytes() : 0);
   }
 
   /** The bytes that would be freed if the disk were full. */
   long reclaimableBytes() {
-    return bytesDueWith(0);
+    return bytesDueForCompaction(0);
   }
 
   /**
@@ -171,7 +171,7 @@ public final class Reclaimer implements AutoCloseable {
    * or if the database is damaged, because no compaction will run then.
    */
   long backlogBytes() {
-    return hasFailed || damage.found().isPresent() ? 0 : compactor.backlogBytes();
+    return hasFailed || damage.description().isPresent() ? 0 : compactor.backlogBytes();
   }
 
   /**
@@ -196,7 +196,7 @@ public final class Reclaimer implements AutoCloseable {
    */
   public boolean tryMakeRoomForKeptValue() {
 
-    if (deadBytes.of(RECORDS) < MAX_DEAD_SHARE * sizeOf(RECORDS)) {
+    if (deadBytes.of(RECORDS_FAMILY) < MAX_DEAD_SHARE * sizeOf(RECORDS_FAMILY)) {
       return false;
     }
     try {
@@ -207,23 +207,25 @@ public final class Reclaimer implements AutoCloseable {
     }
   }
 
-  private long room() {
-    long room = isWriteWaitingForRoom ? 0 : space.room();
+  private long freeBytes() {
+    long room = isWriteWaitingForRoom ? 0 : space.writableBytes();
     return space.isFull() ? Math.min(0, room) : room;
   }
 
-  private long bytesDueWith(long room) {
-    return familiesDueWith(room).mapToLong(deadBytes::of).sum();
+  private long bytesDueForCompaction(long freeBytes) {
+    return familiesDueForCompaction(freeBytes).mapToLong(deadBytes::of).sum();
   }
 
-  private Stream<Byte> familiesDueWith(long room) {
+  private Stream<Byte> familiesDueForCompaction(long freeBytes) {
     return Bytes.asList(RowKeys.diskFamilies()).stream()
         .filter(family -> !isSuspended() && deadBytes.of(family) >= MIN_DEAD_BYTES)
-        .filter(family -> deadBytes.of(family) >= dueShare(family, room) * sizeOf(family));
+        .filter(
+            family ->
+                deadBytes.of(family) >= deadShareThreshold(family, freeBytes) * sizeOf(family));
   }
 
-  private double dueShare(byte family, long room) {
-    double urgentShare = (double) room / URGENT_ROOM_FACTOR / sizeOf(family);
+  private double deadShareThreshold(byte family, long freeBytes) {
+    double urgentShare = (double) freeBytes / URGENT_ROOM_FACTOR / sizeOf(family);
     return Doubles.constrainToRange(urgentShare, MIN_DEAD_SHARE, MAX_DEAD_SHARE);
   }
 
@@ -260,9 +262,9 @@ public final class Reclaimer implements AutoCloseable {
   private Duration step() {
     long began = scheduler.nanoTime();
     measureTables();
-    boolean yields = isBusy(began) && dueBytes() < room() / URGENT_ROOM_FACTOR;
+    boolean yields = isBusy(began) && dueBytes() < freeBytes() / URGENT_ROOM_FACTOR;
     if (passes.isEmpty()) {
-      plan(began, yields);
+      planCompactions(began, yields);
     }
     boolean advances = !passes.isEmpty() && !(yields && began - pauseEndsAt < 0);
     boolean flushes = space.isLowOnSpace() && compactor.unmergedBytes() > MAX_UNMERGED_BYTES;
@@ -273,12 +275,12 @@ public final class Reclaimer implements AutoCloseable {
           ? idle.nextPause(task)
           : interval;
     }
-    if (compactor.isBlocked()) {
+    if (compactor.isBlockedByCursor()) {
       isStalled = ++cursorPolls > MAX_CURSOR_POLLS;
       return isStalled ? interval : POLL_INTERVAL;
     }
     cursorPolls = 0;
-    if (space.isLowOnSpace() && compactor.isBehind()) {
+    if (space.isLowOnSpace() && compactor.isEngineCompactionBehind()) {
       return POLL_INTERVAL;
     }
     isStalled = !hasRoom();
@@ -287,7 +289,7 @@ public final class Reclaimer implements AutoCloseable {
     }
     try {
       if (advances) {
-        advance(began);
+        runCompactionStep(began);
         return Duration.ZERO;
       }
       if (removes) {
@@ -306,16 +308,16 @@ public final class Reclaimer implements AutoCloseable {
       return false;
     }
     tablesCheckedAt = now;
-    return replacedTables.check();
+    return replacedTables.hasRemovableTables();
   }
 
-  private void advance(long began) throws IOException {
+  private void runCompactionStep(long startNanos) throws IOException {
     if (passes.element().step()) {
       passes.remove();
     }
     long now = scheduler.nanoTime();
     waitingSince = now;
-    pauseEndsAt = now + PAUSE_FACTOR * (now - began);
+    pauseEndsAt = now + PAUSE_FACTOR * (now - startNanos);
   }
 
   private void measureTables() {
@@ -326,25 +328,26 @@ public final class Reclaimer implements AutoCloseable {
     }
   }
 
-  private void plan(long now, boolean yields) {
+  private void planCompactions(long now, boolean yieldsToRequests) {
     capDeadBytesEstimate();
-    long room = room();
+    long room = freeBytes();
     isWriteWaitingForRoom = false;
-    List<Byte> due = familiesDueWith(room).toList();
+    List<Byte> due = familiesDueForCompaction(room).toList();
     if (due.isEmpty()) {
       isStalled = false;
       hasWarned = false;
     }
     if (due.isEmpty() && !database.deadRuns().hasNewSamples()) {
       waitingSince = now;
-    } else if (!yields || now - waitingSince >= MAX_DELAY.toNanos()) {
+    } else if (!yieldsToRequests || now - waitingSince >= MAX_DELAY.toNanos()) {
       // Compact down to half the threshold, so that the dead rows that remain do not trigger the
       // next compaction at once.
-      due.forEach(family -> passes.add(compactor.pass(family, dueShare(family, room) / 2)));
+      due.forEach(
+          family -> passes.add(compactor.newPass(family, deadShareThreshold(family, room) / 2)));
       if (due.isEmpty()) {
         // Long sequences of deleted rows in the indexes of key names take little space, but slow
         // down listings, which must skip them to find their end.
-        database.deadRuns().take().forEach(run -> passes.add(compactor.pass(run)));
+        database.deadRuns().takeNewRuns().forEach(run -> passes.add(compactor.newPass(run)));
         waitingSince = now;
       }
     }
@@ -355,21 +358,21 @@ public final class Reclaimer implements AutoCloseable {
    * by itself.
    */
   private void capDeadBytesEstimate() {
-    long counted = deadBytes.of(RECORDS);
+    long counted = deadBytes.of(RECORDS_FAMILY);
     if (counted >= MIN_DEAD_BYTES) {
       // Read the live bytes before the size of the files, so that concurrent writes cannot make
       // the estimate of dead bytes too small.
       long live = StoreTotals.of(database.residentRows()).minRecordBytes();
       long files = database.diskBytes();
       if (files > 0) {
-        deadBytes.add(RECORDS, Math.min(0, files - live - counted));
+        deadBytes.add(RECORDS_FAMILY, Math.min(0, files - live - counted));
       }
     }
   }
 
   private boolean isBusy(long now) {
     if (now - measuredAt >= interval.toNanos()) {
-      long reads = database.reads();
+      long reads = database.rowsRead();
       wasBusy = (reads - readsAtLastCheck) * 1e9 / (now - measuredAt) >= BUSY_READS_PER_SECOND;
       measuredAt = now;
       readsAtLastCheck = reads;
@@ -382,8 +385,9 @@ public final class Reclaimer implements AutoCloseable {
    * runs out during a compaction.
    */
   private boolean hasRoom() {
-    long free = space.free();
-    long needed = compactor.roomNeeded(Math.max(0, database.diskBytes() - deadBytes.of(RECORDS)));
+    long free = space.freeBytes();
+    long needed =
+        compactor.roomNeeded(Math.max(0, database.diskBytes() - deadBytes.of(RECORDS_FAMILY)));
     boolean lacksRoom = free < needed;
     if (lacksRoom && !hasWarned && !passes.isEmpty()) {
       hasWarned = true;

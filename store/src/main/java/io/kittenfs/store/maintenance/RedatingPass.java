@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 record RedatingPass(Database database, CommandLog log, StoreClock clock, BooleanSupplier closed) {
   private static final Logger LOGGER = LoggerFactory.getLogger(RedatingPass.class);
 
-  private record Place(int slot, Layer layer) {}
+  private record SlotAndLayer(int slot, Layer layer) {}
 
   private StoreView view() {
     return new StoreView(database::get);
@@ -53,7 +53,7 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
         state.unknown().from() > 0 ? state.unknown().from() : lastDateBefore(state.after()) + 1;
     for (RowWalk walk = new RowWalk(database, RowKeys.records());
         !walk.hasEnded() && !closed.getAsBoolean(); ) {
-      redateSome(walk, state, earliest);
+      redateNextRecords(walk, state, earliest);
     }
     if (!closed.getAsBoolean()) {
       log.submitAndWait(new ClockCommand.Settle(earliest));
@@ -74,7 +74,7 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
     LongAccumulator last = new LongAccumulator(Math::max, 0);
     for (RowWalk walk = new RowWalk(database, RowKeys.records());
         !walk.hasEnded() && !closed.getAsBoolean(); ) {
-      step(
+      readNextRecords(
           walk,
           (row, entry) ->
               Stream.of(entry.metadata().stored(), entry.metadata().written())
@@ -85,15 +85,15 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
     return last.get();
   }
 
-  private void redateSome(RowWalk walk, JumpState state, long earliest) {
-    Redating dates = state.redating(earliest, view().lastVersion());
-    ListMultimap<Place, KeyHash> wrong = LinkedListMultimap.create();
-    step(
+  private void redateNextRecords(RowWalk walk, JumpState state, long earliestChangeMillis) {
+    Redating dates = state.redating(earliestChangeMillis, view().lastVersion());
+    ListMultimap<SlotAndLayer, KeyHash> wrong = LinkedListMultimap.create();
+    readNextRecords(
         walk,
         (row, entry) -> {
           Metadata right = dates.corrected(entry).metadata();
           if (!right.equals(entry.metadata())) {
-            wrong.put(new Place(RowKeys.slotOf(row), entry.layer()), RowKeys.hashOf(row));
+            wrong.put(new SlotAndLayer(RowKeys.slotOf(row), entry.layer()), RowKeys.hashOf(row));
           }
         });
     List<CompletableFuture<Void>> results =
@@ -107,13 +107,13 @@ record RedatingPass(Database database, CommandLog log, StoreClock clock, Boolean
                                     it.getKey().slot(),
                                     it.getKey().layer(),
                                     List.copyOf(it.getValue()),
-                                    earliest)))
+                                    earliestChangeMillis)))
                     .toList());
     results.forEach(result -> CommandLog.await(clock.scheduler(), result));
   }
 
   /** Reads the next records of the slots that the store owns. */
-  private void step(RowWalk walk, BiConsumer<byte[], HistoryEntry> reader) {
+  private void readNextRecords(RowWalk walk, BiConsumer<byte[], HistoryEntry> reader) {
     StoreView view = view();
     walk.step(
         cursor -> {

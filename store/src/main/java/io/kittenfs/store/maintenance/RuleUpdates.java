@@ -35,7 +35,7 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
   public long catchUp() {
     ClusterSettings known = options.buckets().rules().get();
     boolean queuesEvents = options.commonFormat().getAsInt() >= Releases.FORMAT;
-    if (known.storeVersion(queuesEvents) > version()) {
+    if (known.writeRulesVersionForStores(queuesEvents) > version()) {
       applyRules(known.writeRulesForStores(queuesEvents));
     }
     return version();

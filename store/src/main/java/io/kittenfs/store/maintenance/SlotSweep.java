@@ -67,37 +67,37 @@ final class SlotSweep {
   private final StoreView view;
   private final CommandLog log;
   private final Scheduler scheduler;
-  private final BooleanSupplier closed;
+  private final BooleanSupplier isClosed;
 
   /**
    * Creates the command that removes the rows to which a batch of index keys refers; empty if no
    * command is needed. All keys of a batch belong to the same generation or move.
    */
   @FunctionalInterface
-  private interface Removal {
+  private interface RemovalCommandFactory {
     Optional<Command<?>> of(List<byte[]> batch);
   }
 
-  SlotSweep(Database database, CommandLog log, Scheduler scheduler, BooleanSupplier closed) {
+  SlotSweep(Database database, CommandLog log, Scheduler scheduler, BooleanSupplier isClosed) {
     this.scheduler = scheduler;
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
-    this.closed = closed;
+    this.isClosed = isClosed;
   }
 
   /** Removes the keys that have expired by a time, and returns their number. */
-  long expire(long now) {
-    long reached = view.expiryTime(now).millis();
+  long expire(long nowMillis) {
+    long reached = view.expiryTime(nowMillis).millis();
     return sweep(
         RowKeys.expiries(),
-        SlotSweep::generation,
-        key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
-        batch -> Optional.of(expireCommand(batch, now)));
+        SlotSweep::generationPrefixOf,
+        key -> RowKeys.timeMillisOf(key) <= reached && isWritable(key, Layer.VALUES),
+        batch -> Optional.of(expireCommand(batch, nowMillis)));
   }
 
-  private static Command<?> expireCommand(List<byte[]> some, long now) {
-    return new ExpireCommand(RowKeys.slotOf(some.get(0)), hashes(some), now);
+  private static Command<?> expireCommand(List<byte[]> timeKeys, long nowMillis) {
+    return new ExpireCommand(RowKeys.slotOf(timeKeys.get(0)), hashes(timeKeys), nowMillis);
   }
 
   /**
@@ -105,37 +105,37 @@ final class SlotSweep {
    * expiry time, and returns their number. Keys that were written after the clock went back stay,
    * even with the same expiry time, so this reads the record of each key.
    */
-  long expireByVersion(long now) {
-    ExpiryTime time = view.expiryTime(now);
+  long expireByVersion(long nowMillis) {
+    ExpiryTime time = view.expiryTime(nowMillis);
     long reached = time.reached() / Metadata.VERSIONS_PER_MILLI;
     AtomicLong removed = new AtomicLong();
     if (reached > time.millis()) {
       sweep(
           RowKeys.expiries(),
-          SlotSweep::generation,
-          key -> RowKeys.timeOf(key) <= reached && isWritable(key, Layer.VALUES),
+          SlotSweep::generationPrefixOf,
+          key -> RowKeys.timeMillisOf(key) <= reached && isWritable(key, Layer.VALUES),
           batch -> {
             List<byte[]> over =
                 batch.stream()
                     .filter(key -> record(key).filter(time::hasExpired).isPresent())
                     .toList();
             removed.addAndGet(over.size());
-            return over.isEmpty() ? Optional.empty() : Optional.of(expireCommand(over, now));
+            return over.isEmpty() ? Optional.empty() : Optional.of(expireCommand(over, nowMillis));
           });
     }
     return removed.get();
   }
 
   /** Removes the logged changes of moves that have ended. */
-  void removeChanges() {
+  void removeChangesOfEndedMoves() {
     sweep(
         RowKeys.changes(),
-        key -> RowKeys.changes(RowKeys.slotOf(key), RowKeys.moveOf(key)),
+        key -> RowKeys.changes(RowKeys.slotOf(key), RowKeys.moveNumberOf(key)),
         this::hasMoveEnded,
         batch ->
             Optional.of(
                 new SweepCommand.Changes(
-                    RowKeys.slotOf(batch.get(0)), RowKeys.moveOf(batch.get(0)), batch)));
+                    RowKeys.slotOf(batch.get(0)), RowKeys.moveNumberOf(batch.get(0)), batch)));
   }
 
   /**
@@ -151,8 +151,8 @@ final class SlotSweep {
   private long removeWrittenUpTo(Layer layer, long upToMillis, Consumer<byte[]> beforeRemoval) {
     return sweep(
         RowKeys.writeTimes(),
-        SlotSweep::generation,
-        key -> RowKeys.timeOf(key) <= upToMillis && isWritable(key, layer),
+        SlotSweep::generationPrefixOf,
+        key -> RowKeys.timeMillisOf(key) <= upToMillis && isWritable(key, layer),
         some -> {
           some.forEach(beforeRemoval);
           return Optional.of(
@@ -161,11 +161,11 @@ final class SlotSweep {
   }
 
   /**
-   * Removes the kept values that were deleted up to a {@linkplain #cutoffFor cutoff}.
+   * Removes the kept values that were deleted up to a {@linkplain #cutoffMillisToFree cutoff}.
    *
-   * @param gone receives the size of each value that is gone, also if this fails halfway
+   * @param onBytesRemoved receives the size of each value that is gone, also if this fails halfway
    */
-  void purgeKeptValues(long upToMillis, LongConsumer gone) {
+  void purgeKeptValues(long upToMillis, LongConsumer onBytesRemoved) {
     Map<byte[], Long> sizes = new TreeMap<>(Arrays::compareUnsigned);
     try {
       removeWrittenUpTo(
@@ -176,7 +176,7 @@ final class SlotSweep {
       sizes.forEach(
           (key, size) -> {
             if (database.get(key) == null) {
-              gone.accept(size);
+              onBytesRemoved.accept(size);
             }
           });
     }
@@ -191,25 +191,25 @@ final class SlotSweep {
     Map<Integer, AtomicLong> excess = new HashMap<>();
     sweep(
         RowKeys.writeTimes(),
-        SlotSweep::generation,
+        SlotSweep::generationPrefixOf,
         key ->
             isWritable(key, Layer.MARKS)
                 && (excess.computeIfAbsent(RowKeys.slotOf(key), this::excessMarks).getAndDecrement()
                         > 0
-                    || RowKeys.timeOf(key) <= upTo),
+                    || RowKeys.timeMillisOf(key) <= upTo),
         some ->
             Optional.of(
                 new ForgetCommand(
                     RowKeys.slotOf(some.get(0)),
                     Layer.MARKS,
                     hashes(some),
-                    RowKeys.timeOf(Iterables.getLast(some)))));
+                    RowKeys.timeMillisOf(Iterables.getLast(some)))));
   }
 
   private AtomicLong excessMarks(int slot) {
     return new AtomicLong(
         view.counters(slot, Layer.MARKS).keys()
-            - Math.max(ChangeMark.MIN_PER_SLOT, view.counters(slot).keys()));
+            - Math.max(ChangeMark.MIN_KEPT_PER_SLOT, view.counters(slot).keys()));
   }
 
   /**
@@ -217,11 +217,12 @@ final class SlotSweep {
    * milliseconds since 1970. If that would mean reading too many records, returns an earlier time,
    * which frees less. Empty if no value is kept.
    */
-  OptionalLong cutoffFor(long bytes) {
-    Queue<byte[]> oldestOfEachSlot = new PriorityQueue<>(Comparator.comparingLong(RowKeys::timeOf));
+  OptionalLong cutoffMillisToFree(long bytes) {
+    Queue<byte[]> oldestOfEachSlot =
+        new PriorityQueue<>(Comparator.comparingLong(RowKeys::timeMillisOf));
     sweep(
         RowKeys.writeTimes(),
-        SlotSweep::generation,
+        SlotSweep::generationPrefixOf,
         key -> {
           if (isWritable(key, Layer.KEPT)) {
             oldestOfEachSlot.add(key);
@@ -234,10 +235,10 @@ final class SlotSweep {
       long freed = 0;
       for (int i = 0; i < MAX_CUTOFF_RECORDS && freed < bytes && !oldestOfEachSlot.isEmpty(); i++) {
         byte[] key = oldestOfEachSlot.remove();
-        cutoff = OptionalLong.of(RowKeys.timeOf(key));
+        cutoff = OptionalLong.of(RowKeys.timeMillisOf(key));
         freed += StoreTotals.MIN_RECORD_OVERHEAD + valueBytes(key);
         cursor.seek(Arrays.copyOf(key, key.length + 1));
-        if (cursor.nextWithin(generation(key))) {
+        if (cursor.nextWithin(generationPrefixOf(key))) {
           oldestOfEachSlot.add(cursor.key());
         }
       }
@@ -259,8 +260,8 @@ final class SlotSweep {
     }
   }
 
-  private static byte[] generation(byte[] timeKey) {
-    return RowKeys.times(RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey));
+  private static byte[] generationPrefixOf(byte[] timeKey) {
+    return RowKeys.timeIndexPrefix(RowKeys.slotOf(timeKey), RowKeys.generationOf(timeKey));
   }
 
   private static List<KeyHash> hashes(List<byte[]> timeKeys) {
@@ -278,7 +279,7 @@ final class SlotSweep {
   }
 
   /** Submits the commands of all batches before it waits, so that they share their syncs. */
-  private void submit(List<List<byte[]>> batches, Removal removal) {
+  private void submit(List<List<byte[]>> batches, RemovalCommandFactory removal) {
     List<Optional<Command<?>>> commands = batches.stream().map(removal::of).toList();
     List<CompletableFuture<?>> results =
         log.submitTogether(
@@ -308,29 +309,33 @@ final class SlotSweep {
 
   private boolean hasMoveEnded(byte[] changeKey) {
     SlotState state = view.slot(RowKeys.slotOf(changeKey));
-    long move = RowKeys.moveOf(changeKey);
-    return !state.isIn(SlotRole.MOVING, move) && !state.isIn(SlotRole.FROZEN, move);
+    long move = RowKeys.moveNumberOf(changeKey);
+    return !state.hasRoleInMove(SlotRole.MOVING, move)
+        && !state.hasRoleInMove(SlotRole.FROZEN, move);
   }
 
   /**
    * Removes everything in a family that is due, in batches that each belong to one part.
    *
-   * @param partOf the prefix of the part in which a key lies
+   * @param partPrefixOf the prefix of the part in which a key lies
    * @param isDue if it is false for a key, it is also false for the rest of its part
    * @return how many were due
    */
   @CanIgnoreReturnValue
   private long sweep(
-      byte[] family, UnaryOperator<byte[]> partOf, Predicate<byte[]> isDue, Removal removal) {
+      byte[] familyPrefix,
+      UnaryOperator<byte[]> partPrefixOf,
+      Predicate<byte[]> isDue,
+      RemovalCommandFactory removal) {
     long due = 0;
-    byte[] from = family;
-    while (from != null && !closed.getAsBoolean()) {
+    byte[] from = familyPrefix;
+    while (from != null && !isClosed.getAsBoolean()) {
       List<byte[]> step = new ArrayList<>();
-      from = collectDueKeys(step, family, from, partOf, isDue);
+      from = collectDueKeys(step, familyPrefix, from, partPrefixOf, isDue);
       Map<ByteBuffer, List<byte[]>> byPart = new LinkedHashMap<>();
       for (byte[] key : step) {
         byPart
-            .computeIfAbsent(ByteBuffer.wrap(partOf.apply(key)), first -> new ArrayList<>())
+            .computeIfAbsent(ByteBuffer.wrap(partPrefixOf.apply(key)), first -> new ArrayList<>())
             .add(key);
       }
       submit(List.copyOf(byPart.values()), removal);
@@ -340,27 +345,27 @@ final class SlotSweep {
   }
 
   /**
-   * Adds the next due index keys to {@code step}, up to the size of one step. Returns the key at
+   * Adds the next due index keys to {@code dueKeys}, up to the size of one step. Returns the key at
    * which the next step starts, or null if no keys are left.
    */
   private byte[] collectDueKeys(
-      List<byte[]> step,
-      byte[] family,
-      byte[] from,
-      UnaryOperator<byte[]> partOf,
+      List<byte[]> dueKeys,
+      byte[] familyPrefix,
+      byte[] startKey,
+      UnaryOperator<byte[]> partPrefixOf,
       Predicate<byte[]> isDue) {
     // This loop cannot use a RowWalk, because it seeks past the rest of a generation or move as
     // soon as one of its keys is not due.
     try (Cursor cursor = database.cursor()) {
-      cursor.seek(from);
-      while (cursor.nextWithin(family)) {
+      cursor.seek(startKey);
+      while (cursor.nextWithin(familyPrefix)) {
         byte[] key = cursor.key();
-        byte[] part = partOf.apply(key);
-        if (step.size() == RowWalk.MAX_ROWS_PER_STEP) {
+        byte[] part = partPrefixOf.apply(key);
+        if (dueKeys.size() == RowWalk.MAX_ROWS_PER_STEP) {
           return key;
         }
         if (isDue.test(key)) {
-          step.add(key);
+          dueKeys.add(key);
         } else {
           cursor.seek(keyAfterPrefix(part));
         }
@@ -369,9 +374,9 @@ final class SlotSweep {
     }
   }
 
-  private static byte[] keyAfterPrefix(byte[] part) {
-    byte[] after = Arrays.copyOf(part, part.length + MAX_KEY_BYTES);
-    Arrays.fill(after, part.length, after.length, (byte) 0xff);
+  private static byte[] keyAfterPrefix(byte[] prefix) {
+    byte[] after = Arrays.copyOf(prefix, prefix.length + MAX_KEY_BYTES);
+    Arrays.fill(after, prefix.length, after.length, (byte) 0xff);
     return after;
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * of the values kept for undo. Only the leader can remove kept values, so any other copy asks the
  * leader. Thread-safe.
  */
-public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
+public final class StoreReserve implements SpaceGuard.ReclaimableSpace, AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Database database;
@@ -37,8 +37,8 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   private final BlobPeers peers;
   private final SpaceGuard space;
   private final Job task;
-  private final IdlePause idle;
-  private volatile long backlog;
+  private final IdlePause idlePause;
+  private volatile long compactionBacklogBytes;
 
   public StoreReserve(
       Database database,
@@ -57,18 +57,20 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     this.reclaimer = reclaimer;
     this.peers = peers;
     this.space = space;
-    this.idle = new IdlePause(database.residentChanges(), upkeep.pause());
-    this.task = new TaskQueue(upkeep.scheduler(), "kept-values").job(upkeep.pause(), this::run);
+    this.idlePause = new IdlePause(database.residentChanges(), upkeep.pause());
+    this.task = new TaskQueue(upkeep.scheduler(), "kept-values").newJob(upkeep.pause(), this::run);
   }
 
   private Duration run() {
-    backlog = orElse(0L, reclaimer::backlogBytes);
-    return space.freeSpaceInAdvance() || backlog > 0 ? POLL_INTERVAL : idle.nextPause(task);
+    compactionBacklogBytes = readOrDefault(0L, reclaimer::backlogBytes);
+    return space.freeSpaceInAdvance() || compactionBacklogBytes > 0
+        ? POLL_INTERVAL
+        : idlePause.nextPause(task);
   }
 
   @Override
   public long backlogBytes() {
-    return backlog;
+    return compactionBacklogBytes;
   }
 
   public void start() {
@@ -78,18 +80,20 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   @Override
   public long keptBytes() {
-    Counters kept = orElse(Counters.ZERO, () -> StoreTotals.of(database.residentRows()).kept());
+    Counters kept =
+        readOrDefault(Counters.ZERO, () -> StoreTotals.of(database.residentRows()).kept());
     return kept.bytes() + kept.keys() * StoreTotals.MIN_RECORD_OVERHEAD;
   }
 
   @Override
   public boolean holdsValues() {
-    return orElse(false, () -> StoreTotals.of(database.residentRows()).held().keys() > 0);
+    return readOrDefault(false, () -> StoreTotals.of(database.residentRows()).held().keys() > 0);
   }
 
   @Override
   public boolean hasVersions() {
-    return orElse(false, () -> !BucketRows.rules(database.residentRows()).versioning().isEmpty());
+    return readOrDefault(
+        false, () -> !BucketRows.rules(database.residentRows()).versioning().isEmpty());
   }
 
   @Override
@@ -99,7 +103,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
 
   @Override
   public long temporaryBytes() {
-    return orElse(0L, database::temporaryBytes);
+    return readOrDefault(0L, database::temporaryBytes);
   }
 
   @Override
@@ -112,11 +116,11 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
     if (janitor.isPurgingKeptValues()) {
       return true;
     }
-    if (janitor.pinnedBlobs() == 0 && orElse(false, this::hasDeadBlobs)) {
+    if (janitor.pinnedBlobs() == 0 && readOrDefault(false, this::hasDeadBlobs)) {
       janitor.wake();
       return true;
     }
-    return reaper.pending() > 0;
+    return reaper.pendingRemovalCount() > 0;
   }
 
   private boolean hasDeadBlobs() {
@@ -129,7 +133,7 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
   @Override
   public OptionalLong cutoffFor(long bytes) {
     SlotSweep sweep = new SlotSweep(database, log, scheduler, task::isClosed);
-    return orElse(OptionalLong.empty(), () -> sweep.cutoffFor(bytes));
+    return readOrDefault(OptionalLong.empty(), () -> sweep.cutoffMillisToFree(bytes));
   }
 
   @Override
@@ -145,11 +149,11 @@ public final class StoreReserve implements SpaceGuard.Reserve, AutoCloseable {
    * Reads a figure, or returns a default on failure. Writes to other stores ask for these figures,
    * and must not fail because this store is closed or damaged.
    */
-  private static <T> T orElse(T nothing, Supplier<T> reading) {
+  private static <T> T readOrDefault(T defaultValue, Supplier<T> reading) {
     try {
       return reading.get();
     } catch (KittenException e) {
-      return nothing;
+      return defaultValue;
     }
   }
 

@@ -92,7 +92,7 @@ public final class UsageCount {
       LOGGER.error("The buckets are counted again: {}", difference.get());
       log.submitAndWait(new CountCommand.Begin(true));
     } else {
-      difference.ifPresent(damage::found);
+      difference.ifPresent(damage::recordDamage);
     }
   }
 

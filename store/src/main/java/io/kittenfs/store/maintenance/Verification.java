@@ -35,7 +35,7 @@ public final class Verification implements AutoCloseable {
    * The read rate, in bytes per second, at which known damage is verified after a start even if
    * verification is off.
    */
-  private static final long RECHECK_RATE = 8 << 20;
+  private static final long RECHECK_BYTES_PER_SECOND = 8 << 20;
 
   private final Database database;
   private final Damage damage;
@@ -44,7 +44,7 @@ public final class Verification implements AutoCloseable {
   private final VerificationPass pass;
   private final Job task;
   private final LongSupplier nanoTime;
-  private final long started;
+  private final long startedAtNanos;
   private final AtomicBoolean isRequested = new AtomicBoolean();
 
   /**
@@ -69,7 +69,7 @@ public final class Verification implements AutoCloseable {
     this.damage = damage;
     this.isEnabled = options.verifyRate() > 0;
     this.nanoTime = clock.steady();
-    this.started = nanoTime.getAsLong();
+    this.startedAtNanos = nanoTime.getAsLong();
     this.isAfterPowerLoss = database.isAfterPowerLoss();
     this.task = new Upkeep(clock.scheduler(), options.pause()).job("verification", this::run);
     this.progress = new VerificationProgress(databases, damage, clock);
@@ -82,7 +82,7 @@ public final class Verification implements AutoCloseable {
             damage,
             progress,
             checkUsage,
-            isEnabled ? options.verifyRate() : RECHECK_RATE,
+            isEnabled ? options.verifyRate() : RECHECK_BYTES_PER_SECOND,
             task::isClosed);
   }
 
@@ -93,14 +93,14 @@ public final class Verification implements AutoCloseable {
   }
 
   /** Starts a complete verification soon. Does not block. */
-  public void begin() {
+  public void requestFullVerification() {
     isRequested.set(true);
     task.wake();
   }
 
   /** When the last complete verification ended. */
-  public Optional<Instant> finished() {
-    return progress.finished();
+  public Optional<Instant> lastFinishedAt() {
+    return progress.lastFinishedAt();
   }
 
   private boolean run() {
@@ -110,7 +110,7 @@ public final class Verification implements AutoCloseable {
     }
     boolean mayRun =
         damage.isUnverified()
-            || (isEnabled && nanoTime.getAsLong() - started >= DELAY_AFTER_START.toNanos());
+            || (isEnabled && nanoTime.getAsLong() - startedAtNanos >= DELAY_AFTER_START.toNanos());
     if (isRequested.getAndSet(false) && isEnabled) {
       progress.begin();
       pass.run();

@@ -111,17 +111,17 @@ final class VerificationPass {
   }
 
   /** Runs one step of a stage, unless that was done before a restart. */
-  private void step(Stage stage, byte[] place, Runnable work) {
-    if (!isClosed() && !progress.hasPassed(stage, place)) {
+  private void runUnlessPassed(Stage stage, byte[] itemKey, Runnable work) {
+    if (!isClosed() && !progress.hasPassed(stage, itemKey)) {
       work.run();
-      recordProgress(stage, place);
+      recordProgress(stage, itemKey);
     }
   }
 
   /** Records progress, unless the store is closing: the work may then have been interrupted. */
-  private void recordProgress(Stage stage, byte[] place) {
+  private void recordProgress(Stage stage, byte[] itemKey) {
     if (!isClosed()) {
-      progress.markVerifiedUpTo(stage, place);
+      progress.markVerifiedUpTo(stage, itemKey);
     }
   }
 
@@ -145,17 +145,18 @@ final class VerificationPass {
       }
       return true;
     } catch (IOException e) {
-      damage.found("a file of the database cannot be read: " + e);
+      damage.recordDamage("a file of the database cannot be read: " + e);
       return false;
     }
   }
 
   /** Reads a file to its end, or until this is closed. */
-  private void read(ReadableByteChannel file, Consumer<ByteBuffer> piece) throws IOException {
+  private void read(ReadableByteChannel file, Consumer<ByteBuffer> chunkConsumer)
+      throws IOException {
     ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     while (!isClosed() && file.read(buffer) >= 0) {
       double unused = limiter.acquire(Math.max(1, buffer.position()));
-      piece.accept(buffer.flip());
+      chunkConsumer.accept(buffer.flip());
       buffer.clear();
     }
   }
@@ -179,7 +180,7 @@ final class VerificationPass {
 
   private void verifyAllStages() {
     verifyAllCounters();
-    step(Stage.OTHER_ROWS, new byte[] {0}, checkUsage);
+    runUnlessPassed(Stage.OTHER_ROWS, new byte[] {0}, checkUsage);
     readOtherRows();
     verifyValues();
     if (!isClosed()) {
@@ -198,7 +199,8 @@ final class VerificationPass {
                 Formats.decode(cursor.value(), StoredRecord::decode),
                 record -> large.put(cursor.key(), record)),
         () -> {
-          large.forEach((row, record) -> step(Stage.VALUES, row, () -> verifyLargeValue(record)));
+          large.forEach(
+              (row, record) -> runUnlessPassed(Stage.VALUES, row, () -> verifyLargeValue(record)));
           large.clear();
         });
   }
@@ -241,7 +243,7 @@ final class VerificationPass {
   private void verifyAllCounters() {
     for (byte[] row : database.residentRows().keySet()) {
       if (row[0] == RowKeys.generations()[0]) {
-        step(
+        runUnlessPassed(
             Stage.COUNTERS,
             row,
             () -> verifyCounters(RowKeys.slotOf(row), RowKeys.generationOf(row)));
@@ -268,7 +270,7 @@ final class VerificationPass {
         held = held.plus(Formats.decode(cursor.value(), StoredRecord::decode));
       }
       if (!counted.equals(held)) {
-        damage.found(
+        damage.recordDamage(
             String.format(
                 "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) found%s",
                 slot,
@@ -297,9 +299,9 @@ final class VerificationPass {
     }
   }
 
-  private void verifyValue(StoredRecord record, Consumer<StoredRecord> large) {
+  private void verifyValue(StoredRecord record, Consumer<StoredRecord> onLargeValue) {
     if (!(record.value() instanceof InlineValue inline)) {
-      large.accept(record);
+      onLargeValue.accept(record);
     } else if (!inline.isWhole()) {
       damage.recordDamagedValue(record);
     }
@@ -310,18 +312,18 @@ final class VerificationPass {
    * #readInBatches} does, and records the progress after each batch.
    */
   private void readUnverifiedRows(
-      Stage stage, byte[] family, Consumer<Cursor> row, Runnable pause) {
+      Stage stage, byte[] familyPrefix, Consumer<Cursor> rowCheck, Runnable afterBatch) {
     if (progress.hasEnded(stage)) {
       return;
     }
-    RowWalk walk = new RowWalk(database, family);
-    progress.lastPlace(stage).ifPresent(walk::skipThrough);
+    RowWalk walk = new RowWalk(database, familyPrefix);
+    progress.lastVerifiedItemKey(stage).ifPresent(walk::skipThrough);
     AtomicReference<byte[]> last = new AtomicReference<>();
     readInBatches(
         walk,
-        row.andThen(cursor -> last.set(cursor.key())),
+        rowCheck.andThen(cursor -> last.set(cursor.key())),
         () -> {
-          pause.run();
+          afterBatch.run();
           Optional.ofNullable(last.getAndSet(null))
               .ifPresent(place -> recordProgress(stage, place));
         });
@@ -331,18 +333,18 @@ final class VerificationPass {
    * Reads all rows of a walk in small batches. Each batch has its own cursor, so the rows do not
    * come from a single snapshot.
    *
-   * @param row checks the row under a cursor
-   * @param pause runs after every few rows, without an open cursor
+   * @param rowCheck checks the row under a cursor
+   * @param afterBatch runs after every few rows, without an open cursor
    */
-  private void readInBatches(RowWalk walk, Consumer<Cursor> row, Runnable pause) {
+  private void readInBatches(RowWalk walk, Consumer<Cursor> rowCheck, Runnable afterBatch) {
     while (!walk.hasEnded() && !isClosed()) {
       walk.step(
           cursor -> {
             throttleForRow(cursor);
-            row.accept(cursor);
+            rowCheck.accept(cursor);
             return !isClosed();
           });
-      pause.run();
+      afterBatch.run();
     }
   }
 
@@ -384,7 +386,7 @@ final class VerificationPass {
       file.select(from, file.size() - from);
     }
     AtomicLong position = new AtomicLong(from);
-    MessageDigest digest = ValueDigests.begin(ValueDigests.isSha256(blob.digest()));
+    MessageDigest digest = ValueDigests.newDigest(ValueDigests.isSha256(blob.digest()));
     read(
         file,
         piece -> {

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * How far the verification of a store has come, when the last one finished, and when the next one
  * is due. It is saved beside the database, so that a machine which restarts daily still verifies
- * everything. One thread changes it; any may ask for {@link #finished}.
+ * everything. One thread changes it; any may ask for {@link #lastFinishedAt}.
  */
 final class VerificationProgress {
   private static final Logger LOGGER = LoggerFactory.getLogger(VerificationProgress.class);
@@ -62,42 +62,44 @@ final class VerificationProgress {
    *     has found none
    * @param finished when the last complete verification ended; null before the first
    */
-  private record Saved(Instant due, Position position, boolean isCleanRecheck, Instant finished) {}
+  private record SavedProgress(
+      Instant due, Position position, boolean isCleanRecheck, Instant finished) {}
 
   private final StoreDatabases databases;
   private final Damage damage;
   private final StoreClock clock;
-  private volatile Saved state;
+  private volatile SavedProgress state;
 
   /** What the file holds now; null if it has no valid content. */
-  private Saved saved;
+  private SavedProgress stateInFile;
 
-  private long savedAt;
+  private long savedAtNanos;
 
   /**
    * Whether {@link Damage} still knows all damage that the current verification has found. After a
    * restart in the middle of a verification it may not, because those findings are lost.
    */
-  private boolean knowsAllFindings;
+  private boolean knowsAllDamageFound;
 
   /** Reads the file. Without a valid one, the store counts as never verified. */
   VerificationProgress(StoreDatabases databases, Damage damage, StoreClock clock) {
     this.databases = databases;
     this.damage = damage;
     this.clock = clock;
-    this.savedAt = clock.steady().getAsLong();
-    this.saved = read(databases).orElse(null);
+    this.savedAtNanos = clock.steady().getAsLong();
+    this.stateInFile = read(databases).orElse(null);
     this.state =
-        saved != null
-            ? saved
-            : new Saved(clock.source().instant().plus(DELAY_OF_FIRST_RUN), null, false, null);
-    this.knowsAllFindings = state.isCleanRecheck();
+        stateInFile != null
+            ? stateInFile
+            : new SavedProgress(
+                clock.source().instant().plus(DELAY_OF_FIRST_RUN), null, false, null);
+    this.knowsAllDamageFound = state.isCleanRecheck();
   }
 
-  private static Optional<Saved> read(StoreDatabases databases) {
+  private static Optional<SavedProgress> read(StoreDatabases databases) {
     try {
       return Optional.ofNullable(
-              WireJson.read(Files.readAllBytes(databases.verificationFile()), Saved.class))
+              WireJson.read(Files.readAllBytes(databases.verificationFile()), SavedProgress.class))
           .filter(it -> it.due() != null && (it.position() == null || it.position().isValid()));
     } catch (IOException e) {
       LOGGER.debug("No earlier verification is known: {}", e.toString());
@@ -109,7 +111,7 @@ final class VerificationProgress {
    * When the last complete verification ended. Empty if there was none, or if that time lies in the
    * future because the clock was ahead.
    */
-  Optional<Instant> finished() {
+  Optional<Instant> lastFinishedAt() {
     return Optional.ofNullable(state.finished()).filter(time -> !time.isAfter(now()));
   }
 
@@ -131,9 +133,9 @@ final class VerificationProgress {
   }
 
   void begin() {
-    knowsAllFindings = true;
+    knowsAllDamageFound = true;
     state =
-        new Saved(
+        new SavedProgress(
             now().plus(RUN_INTERVAL), Position.START, damage.isUnverified(), state.finished());
   }
 
@@ -147,9 +149,11 @@ final class VerificationProgress {
   }
 
   /** Whether the present verification has already passed a place. */
-  boolean hasPassed(Stage stage, byte[] place) {
+  boolean hasPassed(Stage stage, byte[] itemKey) {
     return hasEnded(stage)
-        || lastPlace(stage).filter(last -> Arrays.compareUnsigned(place, last) <= 0).isPresent();
+        || lastVerifiedItemKey(stage)
+            .filter(last -> Arrays.compareUnsigned(itemKey, last) <= 0)
+            .isPresent();
   }
 
   /** Whether the present verification is in a later stage. */
@@ -158,13 +162,13 @@ final class VerificationProgress {
   }
 
   /** The last place that is verified, if the present verification is in this stage. */
-  Optional<byte[]> lastPlace(Stage stage) {
+  Optional<byte[]> lastVerifiedItemKey(Stage stage) {
     return position().filter(it -> it.stage() == stage).map(it -> HEX.decode(it.place()));
   }
 
   /** How many bytes at the start of a large value are verified. */
-  long verifiedBytes(String file) {
-    return position().filter(it -> it.file().equals(file)).map(Position::bytes).orElse(0L);
+  long verifiedBytes(String blobIdHex) {
+    return position().filter(it -> it.file().equals(blobIdHex)).map(Position::bytes).orElse(0L);
   }
 
   private Optional<Position> position() {
@@ -175,13 +179,13 @@ final class VerificationProgress {
    * Records that a stage has verified everything up to and including a place (a table's file name
    * or a row's key).
    */
-  void markVerifiedUpTo(Stage stage, byte[] place) {
-    moveTo(new Position(stage, HEX.encode(place), "", 0));
+  void markVerifiedUpTo(Stage stage, byte[] itemKey) {
+    moveTo(new Position(stage, HEX.encode(itemKey), "", 0));
   }
 
   /** Notes that so many bytes of the next large value are verified. */
-  void markVerifiedInFile(String file, long bytes) {
-    position().ifPresent(it -> moveTo(new Position(it.stage(), it.place(), file, bytes)));
+  void markVerifiedInFile(String blobIdHex, long bytes) {
+    position().ifPresent(it -> moveTo(new Position(it.stage(), it.place(), blobIdHex, bytes)));
   }
 
   private void moveTo(Position position) {
@@ -189,11 +193,11 @@ final class VerificationProgress {
     saveIfIntervalPassed();
   }
 
-  private Saved stateAt(Position position) {
-    return new Saved(
+  private SavedProgress stateAt(Position position) {
+    return new SavedProgress(
         state.due(),
         position,
-        state.isCleanRecheck() && damage.found().isEmpty(),
+        state.isCleanRecheck() && damage.description().isEmpty(),
         state.finished());
   }
 
@@ -207,17 +211,17 @@ final class VerificationProgress {
     end(state.finished());
   }
 
-  private void end(Instant finished) {
-    if (knowsAllFindings) {
+  private void end(Instant lastFinishedAt) {
+    if (knowsAllDamageFound) {
       damage.verified();
     }
-    state = new Saved(state.due(), null, false, finished);
+    state = new SavedProgress(state.due(), null, false, lastFinishedAt);
     save(state);
   }
 
   /** Writes the file if it is outdated, at most once a minute. */
   void saveIfIntervalPassed() {
-    if (clock.steady().getAsLong() - savedAt >= SAVE_INTERVAL.toNanos()) {
+    if (clock.steady().getAsLong() - savedAtNanos >= SAVE_INTERVAL.toNanos()) {
       save(state);
     }
   }
@@ -228,14 +232,14 @@ final class VerificationProgress {
   }
 
   /** Writes the file. If this fails, the next start only repeats some work. */
-  private void save(Saved content) {
-    if (content.equals(saved)) {
+  private void save(SavedProgress content) {
+    if (content.equals(stateInFile)) {
       return;
     }
-    savedAt = clock.steady().getAsLong();
+    savedAtNanos = clock.steady().getAsLong();
     try {
       SyncedFile.replace(databases.verificationFile(), WireJson.write(content));
-      saved = content;
+      stateInFile = content;
     } catch (IOException e) {
       LOGGER.debug("The progress of the verification cannot be saved", e);
     }

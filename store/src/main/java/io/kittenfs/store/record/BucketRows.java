@@ -69,7 +69,7 @@ public final class BucketRows {
   }
 
   /** Reads the lock rule from the row with a bucket's rules. */
-  public static LockRule lock(byte[] row) {
+  public static LockRule decodeLockRule(byte[] row) {
     if (row == null || row.length <= QUOTA_BYTES + 1) {
       return LockRule.OFF;
     }
@@ -84,7 +84,7 @@ public final class BucketRows {
     if (row == null) {
       return Usage.ZERO;
     }
-    ByteBuffer in = open(row);
+    ByteBuffer in = bufferAfterFormatByte(row);
     LongSupplier next = () -> in.hasRemaining() ? in.getLong() : 0;
     return new Usage(
         in.getLong(),
@@ -101,7 +101,7 @@ public final class BucketRows {
     if (row == null) {
       return Quota.NONE;
     }
-    ByteBuffer in = open(row);
+    ByteBuffer in = bufferAfterFormatByte(row);
     return new Quota(in.getLong(), in.getLong());
   }
 
@@ -116,20 +116,20 @@ public final class BucketRows {
    * Reads the write rules from a store's resident rows, which are the rows that it also keeps in
    * memory.
    */
-  public static WriteRules rules(NavigableMap<byte[], byte[]> resident) {
-    long version = new StoreView(resident::get).rulesVersion();
-    return rules(version, byBucket(resident, RowKeys.bucketRules("")))
+  public static WriteRules rules(NavigableMap<byte[], byte[]> residentRows) {
+    long version = new StoreView(residentRows::get).rulesVersion();
+    return rules(version, rowsByBucket(residentRows, RowKeys.bucketRules("")))
         .withEvents(
             version,
             Maps.transformValues(
-                byBucket(resident, RowKeys.eventFilters("")),
+                rowsByBucket(residentRows, RowKeys.eventFilters("")),
                 row -> Formats.decode(row, EventRows::filters)));
   }
 
-  private static SortedMap<String, byte[]> byBucket(
-      NavigableMap<byte[], byte[]> resident, byte[] prefix) {
+  private static SortedMap<String, byte[]> rowsByBucket(
+      NavigableMap<byte[], byte[]> residentRows, byte[] prefix) {
     SortedMap<String, byte[]> rows = new TreeMap<>();
-    resident
+    residentRows
         .subMap(prefix, Bytes.concat(prefix, new byte[] {(byte) 0xff}))
         .forEach((key, row) -> rows.put(RowKeys.bucketOf(key, prefix), row));
     return rows;
@@ -146,11 +146,11 @@ public final class BucketRows {
             Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::versioning)),
             state -> state != Versioning.OFF),
         Maps.filterValues(
-            Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::lock)),
+            Maps.transformValues(rows, row -> Formats.decode(row, BucketRows::decodeLockRule)),
             LockRule::enabled));
   }
 
-  private static ByteBuffer open(byte[] row) {
+  private static ByteBuffer bufferAfterFormatByte(byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(row);
     Formats.check(in.get(), FORMAT);
     return in;

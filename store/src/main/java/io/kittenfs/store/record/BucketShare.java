@@ -33,7 +33,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
             : Optional.empty();
     Optional<String> upload = ofPart.flatMap(bucket -> PartKey.of(key)).map(PartKey::upload);
     return upload.isPresent()
-        ? new BucketShare(ofPart.orElseThrow(), ofParts(size), upload)
+        ? new BucketShare(ofPart.orElseThrow(), ofUploadParts(size), upload)
         : new BucketShare(
             BucketName.of(key).orElse(NO_BUCKET), Usage.of(1, size), Optional.empty());
   }
@@ -65,7 +65,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
   }
 
   /** The usage of parts with this many bytes. */
-  public static Usage ofParts(long bytes) {
+  public static Usage ofUploadParts(long bytes) {
     return new Usage(0, bytes, 0, bytes);
   }
 }

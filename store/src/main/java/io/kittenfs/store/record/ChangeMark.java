@@ -25,7 +25,7 @@ public enum ChangeMark {
   public static final Duration LIFETIME = Duration.ofDays(7);
 
   /** A slot keeps as many marks as it has keys, but at least this many. */
-  public static final int MIN_PER_SLOT = 1_000;
+  public static final int MIN_KEPT_PER_SLOT = 1_000;
 
   private final byte code;
 
@@ -51,7 +51,7 @@ public enum ChangeMark {
   }
 
   /** Whether a record stores this mark. */
-  public boolean isIn(StoredRecord record) {
+  public boolean isStoredIn(StoredRecord record) {
     return record.value() instanceof InlineValue value && value.array()[value.offset()] == code;
   }
 }

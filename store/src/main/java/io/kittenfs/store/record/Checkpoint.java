@@ -28,10 +28,10 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
    * The checkpoint of these rows. Rows that do not belong to it are skipped.
    *
    * @param rows sorted by key
-   * @param index the index of the command
+   * @param commandIndex the index of the command
    */
-  public static Checkpoint of(long number, Map<byte[], byte[]> rows, long index) {
-    Hasher rest = Hashing.sha256().newHasher().putLong(index);
+  public static Checkpoint of(long checkpointNumber, Map<byte[], byte[]> rows, long commandIndex) {
+    Hasher rest = Hashing.sha256().newHasher().putLong(commandIndex);
     SortedMap<Integer, Hasher> slots = new TreeMap<>();
     rows.forEach(
         (key, value) -> {
@@ -51,7 +51,7 @@ public record Checkpoint(long number, long rest, SortedMap<Integer, Long> slots)
         });
     SortedMap<Integer, Long> digests = new TreeMap<>();
     slots.forEach((slot, hasher) -> digests.put(slot, hasher.hash().asLong()));
-    return new Checkpoint(number, rest.hash().asLong(), digests);
+    return new Checkpoint(checkpointNumber, rest.hash().asLong(), digests);
   }
 
   private static void add(Hasher hasher, byte[] key, byte[] value) {

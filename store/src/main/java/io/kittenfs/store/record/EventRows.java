@@ -50,11 +50,13 @@ public final class EventRows {
 
   /** The row of a bucket: format(1), then a bit for each type(1), target, prefix and suffix. */
   public static byte[] encode(List<EventFilter> filters) {
-    ByteBuffer out = ByteBuffer.allocate(1 + filters.stream().mapToInt(EventFilter::bytes).sum());
+    ByteBuffer out =
+        ByteBuffer.allocate(1 + filters.stream().mapToInt(EventFilter::maxStoredBytes).sum());
     out.put(FORMAT);
     for (EventFilter filter : filters) {
       out.put((byte) filter.types().stream().mapToInt(type -> 1 << codeOf(type)).sum());
-      Stream.of(filter.target(), filter.prefix(), filter.suffix()).forEach(text -> put(out, text));
+      Stream.of(filter.target(), filter.prefix(), filter.suffix())
+          .forEach(text -> writeText(out, text));
     }
     return Arrays.copyOf(out.array(), out.position());
   }
@@ -71,7 +73,7 @@ public final class EventRows {
       int bits = in.get();
       Set<EventType> types =
           Sets.filter(EnumSet.allOf(EventType.class), type -> (bits >> codeOf(type) & 1) != 0);
-      filters.add(new EventFilter(text(in), types, text(in), text(in)));
+      filters.add(new EventFilter(readText(in), types, readText(in), readText(in)));
     }
     return filters;
   }
@@ -79,7 +81,7 @@ public final class EventRows {
   /**
    * The content of an event that stores an object: format(1), type(1), then the object's record.
    */
-  public static byte[] created(EventType type, Metadata object) {
+  public static byte[] encodeCreation(EventType type, Metadata object) {
     BlobValue none = new BlobValue(NO_VALUE, object.size(), object.digest().asBytes(), 0);
     return Bytes.concat(new byte[] {FORMAT, codeOf(type)}, new StoredRecord(object, none).encode());
   }
@@ -87,18 +89,20 @@ public final class EventRows {
   /**
    * The content of a removal: format(1), type(1), key, id and author.
    *
-   * @param id the id of the delete marker, or of the version that was removed; empty text for none
+   * @param versionId the id of the delete marker, or of the version that was removed; empty text
+   *     for none
    */
-  public static byte[] removed(EventType type, Key key, String id, String author) {
-    ByteBuffer out = ByteBuffer.allocate(8 + key.utf8().length + Utf8.encodedLength(id + author));
+  public static byte[] encodeRemoval(EventType type, Key key, String versionId, String author) {
+    ByteBuffer out =
+        ByteBuffer.allocate(8 + key.utf8().length + Utf8.encodedLength(versionId + author));
     out.put(FORMAT).put(codeOf(type));
-    Stream.of(key.text(), id, author).forEach(text -> put(out, text));
+    Stream.of(key.text(), versionId, author).forEach(text -> writeText(out, text));
     return out.array();
   }
 
   /**
-   * The record of an event, with content from {@link #created} or {@link #removed}. The record's
-   * version is the sequence number of the event.
+   * The record of an event, with content from {@link #encodeCreation} or {@link #encodeRemoval}.
+   * The record's version is the sequence number of the event.
    */
   public static StoredRecord record(Key name, long sequence, byte[] content) {
     HashCode digest = Hashing.sha256().hashBytes(content);
@@ -132,12 +136,12 @@ public final class EventRows {
     } else {
       change =
           new ObjectChange(
-              text(in),
+              readText(in),
               event.version(),
               null,
               Map.of(),
-              Strings.emptyToNull(text(in)),
-              text(in),
+              Strings.emptyToNull(readText(in)),
+              readText(in),
               event.written());
     }
     return new EventPage.Entry(event.key().text(), type, change);
@@ -147,12 +151,12 @@ public final class EventRows {
     return (byte) TYPES.indexOf(type);
   }
 
-  private static void put(ByteBuffer out, String text) {
+  private static void writeText(ByteBuffer out, String text) {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     out.putShort((short) utf8.length).put(utf8);
   }
 
-  private static String text(ByteBuffer in) {
+  private static String readText(ByteBuffer in) {
     byte[] utf8 = new byte[Short.toUnsignedInt(in.getShort())];
     in.get(utf8);
     return new String(utf8, StandardCharsets.UTF_8);

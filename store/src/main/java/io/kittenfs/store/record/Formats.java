@@ -33,8 +33,8 @@ public final class Formats {
    *
    * @throws KittenException INTERNAL when it is a different one
    */
-  public static void check(byte format, byte known) {
-    check(format, known, known);
+  public static void check(byte format, byte supportedFormat) {
+    check(format, supportedFormat, supportedFormat);
   }
 
   /**

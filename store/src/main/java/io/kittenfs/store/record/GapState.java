@@ -11,7 +11,8 @@ import java.util.function.LongUnaryOperator;
  * {@code completeFrom} and {@code undoFrom} are times in milliseconds since 1970, and are explained
  * in {@link StoreGaps}. Immutable.
  *
- * @param completeFrom {@link Span#OPEN} after a loss, until the leader has dated the loss
+ * @param completeFrom {@link Span#OPEN_END_MILLIS} after a loss, until the leader has dated the
+ *     loss
  * @param recoveries how many recoveries of the store's group this state reflects
  * @param newRows how many folders have got their first gap since the oldest rows of gaps were last
  *     dropped
@@ -44,7 +45,7 @@ public record GapState(
 
   /** Whether data may have been lost at a time that is not recorded yet. */
   public boolean hasUndatedLoss(long recoveriesOfGroup) {
-    return completeFrom == Span.OPEN || recoveriesOfGroup > recoveries;
+    return completeFrom == Span.OPEN_END_MILLIS || recoveriesOfGroup > recoveries;
   }
 
   /**
@@ -61,20 +62,20 @@ public record GapState(
   }
 
   /** Replaces the time from which the history is complete. */
-  public GapState withLoss(long millis, long recoveriesOfGroup) {
+  public GapState withLoss(long completeFromMillis, long recoveriesOfGroup) {
     return new GapState(
-        founded, millis, undoFrom, Math.max(recoveries, recoveriesOfGroup), newRows);
+        founded, completeFromMillis, undoFrom, Math.max(recoveries, recoveriesOfGroup), newRows);
   }
 
   /**
    * Returns this state with a function applied to {@code founded}, {@code completeFrom} and {@code
    * undoFrom}.
    */
-  public GapState withTimes(LongUnaryOperator other) {
+  public GapState withTimes(LongUnaryOperator timeMapper) {
     return new GapState(
-        other.applyAsLong(founded),
-        other.applyAsLong(completeFrom),
-        other.applyAsLong(undoFrom),
+        timeMapper.applyAsLong(founded),
+        timeMapper.applyAsLong(completeFrom),
+        timeMapper.applyAsLong(undoFrom),
         recoveries,
         newRows);
   }
@@ -84,14 +85,15 @@ public record GapState(
    * record gaps.
    */
   public long surelyReachedMillis() {
-    return founded > 0 || completeFrom == Span.OPEN ? founded : completeFrom;
+    return founded > 0 || completeFrom == Span.OPEN_END_MILLIS ? founded : completeFrom;
   }
 
   /**
    * Returns this state with a new count of {@code newRows}, and with {@code undoFrom} raised to
-   * {@code givenUpTo}, the time up to which rows of gaps were dropped.
+   * {@code gapsDroppedUpToMillis}, the time up to which rows of gaps were dropped.
    */
-  public GapState withNewRows(int count, long givenUpTo) {
-    return new GapState(founded, completeFrom, Math.max(undoFrom, givenUpTo), recoveries, count);
+  public GapState withNewRows(int newRowCount, long gapsDroppedUpToMillis) {
+    return new GapState(
+        founded, completeFrom, Math.max(undoFrom, gapsDroppedUpToMillis), recoveries, newRowCount);
   }
 }

@@ -16,13 +16,13 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
   }
 
   /**
-   * The id of the entry, as {@link Metadata#id}. A former value of an earlier release has only the
-   * version of the value that replaced it, so its id is one less.
+   * The id of the entry, as {@link Metadata#historyId}. A former value of an earlier release has
+   * only the version of the value that replaced it, so its id is one less.
    */
   public long id() {
     return layer != Layer.VALUES && metadata().origin().born() == 0
         ? metadata().version() - 1
-        : metadata().id();
+        : metadata().historyId();
   }
 
   public KeyHash address() {
@@ -39,12 +39,12 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
   }
 
   /** The record as readers get it: a former value has the ETag that it was stored with. */
-  public StoredRecord readable() {
+  public StoredRecord recordForReaders() {
     return layer == Layer.VALUES ? record : record.withVersion(id());
   }
 
   /** Whether the entry shares its bytes with other versions. */
-  public boolean hasTwins() {
+  public boolean sharesBytesWithOtherVersions() {
     return metadata().origin().twin() != 0;
   }
 
@@ -61,19 +61,21 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
   }
 
   /** When readers found this value under its key, the oldest span first. None for a marker. */
-  public List<Span> spans() {
+  public List<Span> spansWhenPresent() {
     if (isMarker()) {
       return List.of();
     }
     Span last =
-        new Span(start(), layer == Layer.VALUES ? Span.OPEN : metadata().written().toEpochMilli())
-            .before(metadata().expires().map(Instant::toEpochMilli).orElse(Span.OPEN));
+        new Span(
+                presentSinceMillis(),
+                layer == Layer.VALUES ? Span.OPEN_END_MILLIS : metadata().written().toEpochMilli())
+            .before(metadata().expires().map(Instant::toEpochMilli).orElse(Span.OPEN_END_MILLIS));
     return last.isEmpty()
         ? timeline().earlier()
         : ImmutableList.<Span>builder().addAll(timeline().earlier()).add(last).build();
   }
 
-  private long start() {
+  private long presentSinceMillis() {
     if (timeline().since() != 0) {
       return timeline().since();
     }
@@ -83,6 +85,6 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
 
   /** Whether the entry was the present value at a time, in milliseconds since 1970. */
   public boolean wasPresentAt(long millis) {
-    return spans().stream().anyMatch(span -> span.contains(millis));
+    return spansWhenPresent().stream().anyMatch(span -> span.contains(millis));
   }
 }

@@ -77,15 +77,15 @@ public record JumpState(
   }
 
   /** The state after comparing the clock with the date of the last change. */
-  public JumpState next(LastVersion last, long nowMillis, boolean isBelieved) {
+  public JumpState next(LastVersion last, long nowMillis, boolean isClockTrusted) {
     if (stage == Stage.REDATING) {
       return this;
     }
     if (last.isAheadOf(nowMillis)) {
-      if (isBelieved) {
+      if (isClockTrusted) {
         return new JumpState(
             Stage.REDATING,
-            last.millis(),
+            last.lastChangeMillis(),
             nowMillis,
             nowMillis,
             new Span(0, nowMillis),
@@ -94,7 +94,7 @@ public record JumpState(
       }
       return stage == Stage.DOUBTED
           ? this
-          : new JumpState(Stage.DOUBTED, last.millis(), nowMillis, 0, Span.NONE, 0, true);
+          : new JumpState(Stage.DOUBTED, last.lastChangeMillis(), nowMillis, 0, Span.NONE, 0, true);
     }
     if (stage == Stage.SETTLED) {
       return this;
@@ -102,7 +102,8 @@ public record JumpState(
     // If the clock is still not trusted and has merely passed the last date, it may have been
     // right ever since the jump. So the unknown period then starts at the time to which the clock
     // jumped.
-    Span unknown = new Span(isBelieved ? from : to, Math.max(nowMillis, last.millis()));
+    Span unknown =
+        new Span(isClockTrusted ? from : to, Math.max(nowMillis, last.lastChangeMillis()));
     return new JumpState(Stage.REDATING, from, to, from - 1, unknown, last.version(), true);
   }
 
@@ -118,10 +119,11 @@ public record JumpState(
   /**
    * Returns the correction that is applied to the dates of records in the stage REDATING.
    *
-   * @param earliest the start of the unknown span
+   * @param earliestChangeMillis the start of the unknown span
    */
-  public Redating redating(long earliest, LastVersion last) {
-    return new Redating(after, new Span(earliest, unknown.to()), lastVersion, last.millis());
+  public Redating redating(long earliestChangeMillis, LastVersion last) {
+    return new Redating(
+        after, new Span(earliestChangeMillis, unknown.to()), lastVersion, last.lastChangeMillis());
   }
 
   /** The clock jump as it is reported to the operator; empty if there is none to report. */

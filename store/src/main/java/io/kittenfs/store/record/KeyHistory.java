@@ -36,7 +36,7 @@ public final class KeyHistory {
 
   /** Looks up rows of the database in the order of their keys. */
   @FunctionalInterface
-  public interface Seek {
+  public interface RowSeeker {
     /**
      * The value of the first row whose key has this prefix and is at least {@code from}; null if
      * there is none.
@@ -44,7 +44,7 @@ public final class KeyHistory {
     byte[] first(byte[] prefix, byte[] from);
 
     /** A seek that uses a cursor, and moves it. */
-    static Seek of(Cursor cursor) {
+    static RowSeeker of(Cursor cursor) {
       return (prefix, from) -> {
         cursor.seek(from);
         return cursor.nextWithin(prefix) ? cursor.value() : null;
@@ -53,48 +53,53 @@ public final class KeyHistory {
   }
 
   private final StoreView view;
-  private final Seek seek;
-  private final NameEntry name;
+  private final RowSeeker seek;
+  private final NameEntry nameEntry;
   private final int generation;
   private final KeyHash hash;
-  private final Map<Layer, Optional<HistoryEntry>> unordered = new EnumMap<>(Layer.class);
+  private final Map<Layer, Optional<HistoryEntry>> entriesAtFixedAddress =
+      new EnumMap<>(Layer.class);
 
   /**
-   * @param name the key's entry in an index of former values
+   * @param nameEntry the key's entry in an index of former values
    * @param generation the generation of the present values
    */
-  public KeyHistory(StoreView view, Seek seek, NameEntry name, int generation, KeyHash hash) {
+  public KeyHistory(
+      StoreView view, RowSeeker seek, NameEntry nameEntry, int generation, KeyHash hash) {
     this.view = view;
     this.seek = seek;
-    this.name = name;
+    this.nameEntry = nameEntry;
     this.generation = generation;
     this.hash = hash;
   }
 
   /** The history of a key in a generation of its slot. */
-  public static KeyHistory of(StoreView view, Seek seek, int slot, int generation, Key key) {
-    return new KeyHistory(view, seek, view.formerName(slot, key), generation, key.hash());
+  public static KeyHistory of(StoreView view, RowSeeker seek, int slot, int generation, Key key) {
+    return new KeyHistory(
+        view, seek, view.formerValuesIndexEntry(slot, key), generation, key.hash());
   }
 
   /** How many former values the key has in a layer. */
   public int count(Layer layer) {
-    return name.count(layer.generationNumber(generation));
+    return nameEntry.recordCountIn(layer.generationNumber(generation));
   }
 
   /** The entries of some layers with an id below this one. Reads each when it is needed. */
-  public Stream<HistoryEntry> below(long id, Set<Layer> layers) {
+  public Stream<HistoryEntry> entriesOlderThan(long id, Set<Layer> layers) {
     return Stream.iterate(
-            next(id, layers), Optional::isPresent, last -> next(last.orElseThrow().id(), layers))
+            newestOlderThan(id, layers),
+            Optional::isPresent,
+            last -> newestOlderThan(last.orElseThrow().id(), layers))
         .map(Optional::orElseThrow);
   }
 
   /** The newest entry of some layers. */
   public Optional<HistoryEntry> newest(Set<Layer> layers) {
-    return next(Long.MAX_VALUE, layers);
+    return newestOlderThan(Long.MAX_VALUE, layers);
   }
 
   /** The newest entry of some layers with an id below this one. */
-  public Optional<HistoryEntry> next(long id, Set<Layer> layers) {
+  public Optional<HistoryEntry> newestOlderThan(long id, Set<Layer> layers) {
     List<HistoryEntry> candidates = new ArrayList<>();
     for (Layer layer : layers) {
       entryAtFixedAddress(layer).filter(entry -> entry.id() < id).ifPresent(candidates::add);
@@ -116,7 +121,7 @@ public final class KeyHistory {
               .or(
                   () ->
                       mayHaveEntriesById(layer) && !id.isNull()
-                          ? at(layer, hash.withId(id.value()))
+                          ? entryAt(layer, hash.withId(id.value()))
                           : Optional.empty());
       if (found.isPresent()) {
         return found;
@@ -127,7 +132,7 @@ public final class KeyHistory {
 
   /** The value that undo brings back: the newest former one that has not expired. */
   public Optional<HistoryEntry> newestRestorable(ExpiryTime time) {
-    return below(Long.MAX_VALUE, Layer.FORMER)
+    return entriesOlderThan(Long.MAX_VALUE, Layer.WITH_FORMER_VALUES)
         .filter(entry -> !entry.isMarker() && !time.hasExpired(entry.record()))
         .findFirst();
   }
@@ -137,13 +142,13 @@ public final class KeyHistory {
    * each has the id of the next; the list is in that order, so its last element points back to the
    * given entry.
    */
-  public List<HistoryEntry> twins(HistoryEntry entry) {
+  public List<HistoryEntry> versionsSharingBytesWith(HistoryEntry entry) {
     List<HistoryEntry> twins = new ArrayList<>();
     for (long id = entry.metadata().origin().twin(); id != 0 && id != entry.id(); ) {
       HistoryEntry next =
           find(new VersionId(id), VERSION_LAYERS)
               .filter(any -> twins.size() <= count(Layer.VERSIONS))
-              .orElseThrow(KeyHistory::brokenRing);
+              .orElseThrow(KeyHistory::damagedHistoryException);
       twins.add(next);
       id = next.metadata().origin().twin();
     }
@@ -153,10 +158,10 @@ public final class KeyHistory {
   /** The entry whose record has the bytes of this one: itself, or a twin. */
   public HistoryEntry entryWithBytesOf(HistoryEntry entry) {
     return entry.isLink()
-        ? twins(entry).stream()
+        ? versionsSharingBytesWith(entry).stream()
             .filter(twin -> !twin.isLink())
             .findAny()
-            .orElseThrow(KeyHistory::brokenRing)
+            .orElseThrow(KeyHistory::damagedHistoryException)
         : entry;
   }
 
@@ -171,7 +176,7 @@ public final class KeyHistory {
         : entry;
   }
 
-  private static KittenException brokenRing() {
+  private static KittenException damagedHistoryException() {
     return new KittenException(
         ErrorCode.INTERNAL, "The history of a key on this node's disk is damaged.");
   }
@@ -185,12 +190,12 @@ public final class KeyHistory {
     if (layer != Layer.VALUES && count(layer) == 0) {
       return Optional.empty();
     }
-    return unordered.computeIfAbsent(
-        layer, first -> at(layer, layer == Layer.VERSIONS ? hash.withId(0) : hash));
+    return entriesAtFixedAddress.computeIfAbsent(
+        layer, first -> entryAt(layer, layer == Layer.VERSIONS ? hash.withId(0) : hash));
   }
 
-  private Optional<HistoryEntry> at(Layer layer, KeyHash address) {
-    return view.record(name.slot(), layer.generationNumber(generation), address)
+  private Optional<HistoryEntry> entryAt(Layer layer, KeyHash address) {
+    return view.record(nameEntry.slot(), layer.generationNumber(generation), address)
         .map(record -> new HistoryEntry(layer, record));
   }
 
@@ -202,26 +207,27 @@ public final class KeyHistory {
     return (layer == Layer.HELD || layer == Layer.VERSIONS) && count(layer) > 0;
   }
 
-  private Optional<HistoryEntry> newestEntryByIdBelow(Layer layer, long below) {
-    if (!mayHaveEntriesById(layer) || below <= 1) {
+  private Optional<HistoryEntry> newestEntryByIdBelow(Layer layer, long exclusiveMaxId) {
+    if (!mayHaveEntriesById(layer) || exclusiveMaxId <= 1) {
       return Optional.empty();
     }
     byte[] from =
-        RowKeys.record(name.slot(), layer.generationNumber(generation), hash.withId(below - 1));
-    Optional<HistoryEntry> found = first(layer, from);
+        RowKeys.record(
+            nameEntry.slot(), layer.generationNumber(generation), hash.withId(exclusiveMaxId - 1));
+    Optional<HistoryEntry> found = firstEntryFrom(layer, from);
     if (found.isEmpty() || found.get().address().equals(hash.withId(found.get().id()))) {
       return found;
     }
     // The row that was found is the unordered entry, whose address lies among the others, so skip
     // it.
     byte[] its =
-        RowKeys.record(name.slot(), layer.generationNumber(generation), found.get().address());
-    return first(layer, Arrays.copyOf(its, its.length + 1));
+        RowKeys.record(nameEntry.slot(), layer.generationNumber(generation), found.get().address());
+    return firstEntryFrom(layer, Arrays.copyOf(its, its.length + 1));
   }
 
-  private Optional<HistoryEntry> first(Layer layer, byte[] from) {
-    byte[] any = RowKeys.record(name.slot(), layer.generationNumber(generation), hash);
-    return Optional.ofNullable(seek.first(Arrays.copyOf(any, any.length - Long.BYTES), from))
+  private Optional<HistoryEntry> firstEntryFrom(Layer layer, byte[] startRowKey) {
+    byte[] any = RowKeys.record(nameEntry.slot(), layer.generationNumber(generation), hash);
+    return Optional.ofNullable(seek.first(Arrays.copyOf(any, any.length - Long.BYTES), startRowKey))
         .map(row -> new HistoryEntry(layer, Formats.decode(row, StoredRecord::decode)));
   }
 }

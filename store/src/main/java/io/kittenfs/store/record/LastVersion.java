@@ -23,7 +23,7 @@ public record LastVersion(long version, long turn, long date) {
   private static final int MAX_CLOCK_DIFFERENCE_MILLIS = 2_000;
 
   /** A value of {@code turn} so early that its time expires no key. */
-  private static final long NOTHING_REACHED = 1;
+  private static final long TURN_THAT_EXPIRES_NOTHING = 1;
 
   static LastVersion decode(byte[] row) {
     if (row == null) {
@@ -42,18 +42,18 @@ public record LastVersion(long version, long turn, long date) {
   }
 
   /** The time of the last change, in milliseconds since 1970. */
-  public long millis() {
-    return dateOf(version);
+  public long lastChangeMillis() {
+    return dateMillisOf(version);
   }
 
   /** The time of a version that the current command has assigned, in milliseconds since 1970. */
-  public long dateOf(long given) {
-    return date == 0 ? given / Metadata.VERSIONS_PER_MILLI : date;
+  public long dateMillisOf(long assignedVersion) {
+    return date == 0 ? assignedVersion / Metadata.VERSIONS_PER_MILLI : date;
   }
 
   /** Whether the last change is dated far later than a clock says. */
   public boolean isAheadOf(long nowMillis) {
-    return new ClockSkew(millis() - nowMillis).isFarAhead();
+    return new ClockSkew(lastChangeMillis() - nowMillis).isFarAhead();
   }
 
   /** The next version at this time. */
@@ -64,7 +64,7 @@ public record LastVersion(long version, long turn, long date) {
     }
     return new LastVersion(
         version + 1,
-        turn == 0 && isFarBehind(nowMillis) ? version : turn,
+        turn == 0 && isClockFarBehind(nowMillis) ? version : turn,
         date == 0 ? 0 : Math.max(date, nowMillis));
   }
 
@@ -72,19 +72,19 @@ public record LastVersion(long version, long turn, long date) {
    * Raises the last version to a higher one, such as that of another store. The store's time rises
    * with it, unless {@code date} is set and so changes are dated by the clock.
    */
-  public LastVersion raisedTo(long higher) {
-    return new LastVersion(higher, date == 0 ? 0 : turn, date);
+  public LastVersion raisedTo(long higherVersion) {
+    return new LastVersion(higherVersion, date == 0 ? 0 : turn, date);
   }
 
   /**
    * Returns a state in which the following changes get their dates from the clock, although the
    * versions are ahead of it. The later time that the versions show no longer expires any key.
    */
-  public LastVersion datedBy(long nowMillis) {
-    return new LastVersion(version, NOTHING_REACHED, nowMillis);
+  public LastVersion datedByClock(long nowMillis) {
+    return new LastVersion(version, TURN_THAT_EXPIRES_NOTHING, nowMillis);
   }
 
-  private boolean isFarBehind(long nowMillis) {
+  private boolean isClockFarBehind(long nowMillis) {
     return version / Metadata.VERSIONS_PER_MILLI - nowMillis > MAX_CLOCK_DIFFERENCE_MILLIS;
   }
 
@@ -95,8 +95,9 @@ public record LastVersion(long version, long turn, long date) {
    *     show the time
    */
   public ExpiryTime expiryTimeAt(long nowMillis) {
-    boolean clockWasSetBack = nowMillis > 0 && (turn > 0 || isFarBehind(nowMillis));
+    boolean clockWasSetBack = nowMillis > 0 && (turn > 0 || isClockFarBehind(nowMillis));
     return new ExpiryTime(
-        clockWasSetBack ? nowMillis : Math.max(nowMillis, millis()), turn > 0 ? turn : version);
+        clockWasSetBack ? nowMillis : Math.max(nowMillis, lastChangeMillis()),
+        turn > 0 ? turn : version);
   }
 }

@@ -40,18 +40,19 @@ public enum Layer {
   EVENTS(1 << 26, 8);
 
   /** The layers with the former values of keys. */
-  public static final ImmutableSet<Layer> FORMER = Sets.immutableEnumSet(KEPT, HELD, VERSIONS);
+  public static final ImmutableSet<Layer> WITH_FORMER_VALUES =
+      Sets.immutableEnumSet(KEPT, HELD, VERSIONS);
 
-  private final int bit;
+  private final int generationBit;
   private final byte code;
 
   /**
-   * @param bit marks the layer in a generation number; generations count up from 0, so none reaches
-   *     this bit
+   * @param generationBit marks the layer in a generation number; generations count up from 0, so
+   *     none reaches this bit
    * @param code identifies the layer's records in a {@link TransferFormat}
    */
-  Layer(int bit, int code) {
-    this.bit = bit;
+  Layer(int generationBit, int code) {
+    this.generationBit = generationBit;
     this.code = (byte) code;
   }
 
@@ -61,21 +62,21 @@ public enum Layer {
    * @param generation the generation of the present values
    */
   public int generationNumber(int generation) {
-    return generation | bit;
+    return generation | generationBit;
   }
 
   /**
    * Returns the generation number of the present values, given the generation number of any layer.
    * The inverse of {@link #generationNumber}.
    */
-  public static int valuesOf(int generation) {
-    return generation & ~of(generation).bit;
+  public static int generationOfPresentValues(int generation) {
+    return generation & ~of(generation).generationBit;
   }
 
   /** The layer that has a generation with this number. */
   public static Layer of(int generation) {
     for (Layer layer : values()) {
-      if (layer != VALUES && (generation & layer.bit) != 0) {
+      if (layer != VALUES && (generation & layer.generationBit) != 0) {
         return layer;
       }
     }
@@ -93,7 +94,7 @@ public enum Layer {
     if (this == VERSIONS) {
       return hash.withId(record.versionId().value());
     }
-    return this == HELD && record.origin().born() != 0 ? hash.withId(record.id()) : hash;
+    return this == HELD && record.origin().born() != 0 ? hash.withId(record.historyId()) : hash;
   }
 
   /** Distinguishes the layers in streams and commands. */

@@ -18,7 +18,7 @@ import java.util.Arrays;
  * @param counts how many records of the key each generation has; shared and never changed
  */
 public record NameEntry(int slot, int[] generations, int[] counts) {
-  private static final int WITH_COUNTS = 1 << 15;
+  private static final int HAS_COUNTS_BIT = 1 << 15;
 
   /** The entry of a key that no generation holds. */
   public static NameEntry empty(int slot) {
@@ -31,13 +31,13 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
   }
 
   /** How many records of the key a generation has. */
-  public int count(int generation) {
+  public int recordCountIn(int generation) {
     int index = Ints.indexOf(generations, generation);
     return index < 0 ? 0 : counts[index];
   }
 
   /** The entry with one more record in a generation. */
-  public NameEntry with(int generation) {
+  public NameEntry withRecordAddedIn(int generation) {
     return isIn(generation)
         ? withCountChangedBy(generation, 1)
         : new NameEntry(
@@ -47,17 +47,17 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
   }
 
   /** The entry with one record less in a generation. */
-  public NameEntry without(int generation) {
-    if (count(generation) > 1) {
+  public NameEntry withRecordRemovedFrom(int generation) {
+    if (recordCountIn(generation) > 1) {
       return withCountChangedBy(generation, -1);
     }
     int[] others = Arrays.stream(generations).filter(held -> held != generation).toArray();
-    return new NameEntry(slot, others, Arrays.stream(others).map(this::count).toArray());
+    return new NameEntry(slot, others, Arrays.stream(others).map(this::recordCountIn).toArray());
   }
 
-  private NameEntry withCountChangedBy(int generation, int more) {
+  private NameEntry withCountChangedBy(int generation, int delta) {
     int[] changed = counts.clone();
-    changed[Ints.indexOf(generations, generation)] += more;
+    changed[Ints.indexOf(generations, generation)] += delta;
     return new NameEntry(slot, generations, changed);
   }
 
@@ -66,7 +66,7 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
     boolean hasCounts = counts.length > 0 && Ints.max(counts) > 1;
     int[] numbers = hasCounts ? Ints.concat(generations, counts) : generations;
     ByteBuffer out = ByteBuffer.allocate(Short.BYTES + numbers.length * Integer.BYTES);
-    out.putShort((short) (hasCounts ? slot | WITH_COUNTS : slot)).asIntBuffer().put(numbers);
+    out.putShort((short) (hasCounts ? slot | HAS_COUNTS_BIT : slot)).asIntBuffer().put(numbers);
     return out.array();
   }
 
@@ -79,7 +79,7 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
   public static NameEntry decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     int head = Short.toUnsignedInt(in.getShort());
-    boolean hasCounts = head >= WITH_COUNTS;
+    boolean hasCounts = head >= HAS_COUNTS_BIT;
     IntBuffer numbers = in.asIntBuffer();
     int[] generations = new int[numbers.remaining() / (hasCounts ? 2 : 1)];
     int[] counts = new int[generations.length];
@@ -89,6 +89,6 @@ public record NameEntry(int slot, int[] generations, int[] counts) {
     } else {
       Arrays.fill(counts, 1);
     }
-    return new NameEntry(head & ~WITH_COUNTS, generations, counts);
+    return new NameEntry(head & ~HAS_COUNTS_BIT, generations, counts);
   }
 }

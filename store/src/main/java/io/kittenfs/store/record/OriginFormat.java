@@ -28,8 +28,8 @@ final class OriginFormat {
           Origin.Trait.LINK,
           Origin.Trait.UNDONE);
 
-  private static final int EXTENDED = 0x80;
-  private static final int DATED = 0x40;
+  private static final int EXTENDED_FLAG = 0x80;
+  private static final int DATED_FLAG = 0x40;
 
   private OriginFormat() {}
 
@@ -47,25 +47,25 @@ final class OriginFormat {
   }
 
   private static boolean isDated(Origin origin) {
-    return !origin.dates().equals(Origin.Dates.NONE);
+    return !origin.dates().equals(Origin.WriteTimes.NONE);
   }
 
   private static boolean isExtended(Origin origin) {
     return origin.twin() != 0
-        || !origin.timeline().equals(Timeline.PLAIN)
-        || !origin.added().equals(Origin.Added.NONE);
+        || !origin.timeline().equals(Timeline.UNINTERRUPTED)
+        || !origin.added().equals(Origin.BackupRestore.NONE);
   }
 
   static byte[] encode(Origin origin) {
     ByteBuffer out = ByteBuffer.allocate(size(origin)).putLong(origin.born());
-    int bits = (isExtended(origin) ? EXTENDED : 0) | (isDated(origin) ? DATED : 0);
+    int bits = (isExtended(origin) ? EXTENDED_FLAG : 0) | (isDated(origin) ? DATED_FLAG : 0);
     for (Origin.Trait trait : origin.traits()) {
       bits |= 1 << TRAITS.indexOf(trait);
     }
     out.put((byte) bits);
     put(out, origin.storedBy());
     put(out, origin.endedBy());
-    if ((bits & EXTENDED) != 0) {
+    if ((bits & EXTENDED_FLAG) != 0) {
       Timeline timeline = origin.timeline();
       out.put((byte) timeline.earlier().size());
       timeline.earlier().forEach(span -> put(out, span));
@@ -73,7 +73,7 @@ final class OriginFormat {
       put(out.putLong(timeline.expiringSince()).putLong(origin.twin()), origin.added().by());
       out.putLong(origin.added().at());
     }
-    if ((bits & DATED) != 0) {
+    if ((bits & DATED_FLAG) != 0) {
       out.putLong(origin.dates().stored()).putLong(origin.dates().written());
     }
     return out.array();
@@ -93,31 +93,35 @@ final class OriginFormat {
     int bits = in.get();
     Set<Origin.Trait> traits = EnumSet.allOf(Origin.Trait.class);
     traits.removeIf(trait -> (bits & (1 << TRAITS.indexOf(trait))) == 0);
-    boolean isExtended = (bits & EXTENDED) != 0;
+    boolean isExtended = (bits & EXTENDED_FLAG) != 0;
     return new Origin(
         born,
         traits,
-        text(in),
-        text(in),
-        isExtended ? timeline(in) : Timeline.PLAIN,
+        readText(in),
+        readText(in),
+        isExtended ? readTimeline(in) : Timeline.UNINTERRUPTED,
         isExtended ? in.getLong() : 0,
-        isExtended ? new Origin.Added(text(in), in.getLong()) : Origin.Added.NONE,
-        (bits & DATED) == 0 ? Origin.Dates.NONE : new Origin.Dates(in.getLong(), in.getLong()));
+        isExtended
+            ? new Origin.BackupRestore(readText(in), in.getLong())
+            : Origin.BackupRestore.NONE,
+        (bits & DATED_FLAG) == 0
+            ? Origin.WriteTimes.NONE
+            : new Origin.WriteTimes(in.getLong(), in.getLong()));
   }
 
-  private static Timeline timeline(ByteBuffer in) {
+  private static Timeline readTimeline(ByteBuffer in) {
     List<Span> earlier = new ArrayList<>();
     for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
-      earlier.add(span(in));
+      earlier.add(readSpan(in));
     }
-    return new Timeline(earlier, in.getLong(), span(in), in.getLong());
+    return new Timeline(earlier, in.getLong(), readSpan(in), in.getLong());
   }
 
-  private static Span span(ByteBuffer in) {
+  private static Span readSpan(ByteBuffer in) {
     return new Span(in.getLong(), in.getLong());
   }
 
-  private static String text(ByteBuffer in) {
+  private static String readText(ByteBuffer in) {
     byte[] bytes = new byte[Byte.toUnsignedInt(in.get())];
     in.get(bytes);
     return new String(bytes, StandardCharsets.US_ASCII);

@@ -24,7 +24,7 @@ public record Overhead(String bucket, long bytes) {
    * The overhead of a record. The key counts twice, because it is in the record and in an index.
    */
   public static long bytesOf(Key key, RepresentationFields fields) {
-    return FIXED_BYTES_PER_RECORD + 2L * key.utf8().length + fields.size();
+    return FIXED_BYTES_PER_RECORD + 2L * key.utf8().length + fields.totalBytes();
   }
 
   public static Overhead of(StoredRecord record) {
@@ -36,7 +36,7 @@ public record Overhead(String bucket, long bytes) {
    * target key, which is the description's value.
    */
   public static Overhead of(Key key, RepresentationFields fields, StagedValue value) {
-    if (value instanceof InlineValue inline && UploadName.idIn(key).isPresent()) {
+    if (value instanceof InlineValue inline && UploadName.uploadIdIn(key).isPresent()) {
       String target =
           new String(inline.array(), inline.offset(), inline.length(), StandardCharsets.UTF_8);
       String bucket = target.substring(0, Math.max(0, target.indexOf('/')));

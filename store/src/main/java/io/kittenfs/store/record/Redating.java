@@ -28,23 +28,25 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
     long written = metadata.written().toEpochMilli();
     Redating exact =
         metadata.version() <= lastVersion ? new Redating(after, unknown, lastVersion, 0) : this;
-    StoredRecord record = entry.record().with(exact.timeline(entry, written));
+    StoredRecord record = entry.record().with(exact.correctedTimeline(entry, written));
     return record.withDates(
         exact.latestPossible(metadata.stored().toEpochMilli()), exact.latestPossible(written));
   }
 
-  private Timeline timeline(HistoryEntry entry, long written) {
+  private Timeline correctedTimeline(HistoryEntry entry, long writtenMillis) {
     Timeline was = entry.timeline();
     boolean hasWrongEnd =
-        Layer.FORMER.contains(entry.layer()) && !entry.isMarker() && isWrong(written);
+        Layer.WITH_FORMER_VALUES.contains(entry.layer())
+            && !entry.isMarker()
+            && isFromWrongClock(writtenMillis);
     return new Timeline(
-        narrowed(hasWrongEnd ? entry.spans() : was.earlier()),
-        hasWrongEnd ? Span.OPEN : latestPossible(was.since()),
-        widened(was.lost()),
+        narrowedToCertainTimes(hasWrongEnd ? entry.spansWhenPresent() : was.earlier()),
+        hasWrongEnd ? Span.OPEN_END_MILLIS : latestPossible(was.since()),
+        widenedToPossibleTimes(was.lost()),
         latestPossible(was.expiringSince()));
   }
 
-  private List<Span> narrowed(List<Span> spans) {
+  private List<Span> narrowedToCertainTimes(List<Span> spans) {
     return spans.stream()
         .map(span -> new Span(latestPossible(span.from()), earliestPossible(span.to())))
         .filter(span -> !span.isEmpty())
@@ -55,27 +57,29 @@ public record Redating(long after, Span unknown, long lastVersion, long lastDate
    * Returns a span that is wide enough to contain the real times of a span whose start or end may
    * be a wrong date.
    */
-  public Span widened(Span span) {
+  public Span widenedToPossibleTimes(Span span) {
     return new Span(earliestPossible(span.from()), latestPossible(span.to()));
   }
 
-  private long earliestPossible(long date) {
-    return isWrong(date) ? unknown.from() : date;
+  private long earliestPossible(long dateMillis) {
+    return isFromWrongClock(dateMillis) ? unknown.from() : dateMillis;
   }
 
   /**
    * The latest real time that a date can stand for: the end of the unknown span if the date is
    * wrong, and otherwise the date itself.
    */
-  public long latestPossible(long date) {
-    return isWrong(date) ? unknown.to() : date;
+  public long latestPossible(long dateMillis) {
+    return isFromWrongClock(dateMillis) ? unknown.to() : dateMillis;
   }
 
   /**
    * Whether a date comes from the wrong clock. A record that was changed since the jump may have
    * right dates after the unknown span.
    */
-  private boolean isWrong(long date) {
-    return date > after && date != Span.OPEN && (date <= unknown.to() || date > lastDate);
+  private boolean isFromWrongClock(long dateMillis) {
+    return dateMillis > after
+        && dateMillis != Span.OPEN_END_MILLIS
+        && (dateMillis <= unknown.to() || dateMillis > lastDate);
   }
 }

@@ -37,8 +37,8 @@ import java.util.Arrays;
  * A generation here is that of a {@link Layer}.
  */
 public final class RowKeys {
-  private static final int MOVE_BYTES = 1 + Short.BYTES + Long.BYTES;
-  private static final int GENERATION_BYTES = 1 + Short.BYTES + Integer.BYTES;
+  private static final int MOVE_PREFIX_BYTES = 1 + Short.BYTES + Long.BYTES;
+  private static final int GENERATION_PREFIX_BYTES = 1 + Short.BYTES + Integer.BYTES;
 
   private RowKeys() {}
 
@@ -76,7 +76,7 @@ public final class RowKeys {
   /**
    * The key of the row that marks the store as dissolved, so that it never accepts a slot again.
    */
-  public static byte[] dissolved() {
+  public static byte[] dissolvedMarker() {
     return "mdissolved".getBytes(StandardCharsets.US_ASCII);
   }
 
@@ -87,56 +87,56 @@ public final class RowKeys {
 
   /** The prefix of the states of all slots. */
   public static byte[] slots() {
-    return family('s');
+    return familyPrefix('s');
   }
 
   /** The prefix of the states of all generations. */
   public static byte[] generations() {
-    return family('g');
+    return familyPrefix('g');
   }
 
   /** The prefix of all records. */
   public static byte[] records() {
-    return family('r');
+    return familyPrefix('r');
   }
 
   /** The prefix of the name index. */
   public static byte[] names() {
-    return family('n');
+    return familyPrefix('n');
   }
 
   /** The prefix of the name index of former values: kept and held ones, and old versions. */
   public static byte[] formerNames() {
-    return family('k');
+    return familyPrefix('k');
   }
 
   /** The prefix of all expiries. */
   public static byte[] expiries() {
-    return family('e');
+    return familyPrefix('e');
   }
 
   /** The prefix of the index by time of the layers other than the present values. */
   public static byte[] writeTimes() {
-    return family('x');
+    return familyPrefix('x');
   }
 
   /** The prefix of all changes during moves. */
   public static byte[] changes() {
-    return family('c');
+    return familyPrefix('c');
   }
 
   /** The prefix of all blobs that records name. */
   public static byte[] liveBlobs() {
-    return family('b');
+    return familyPrefix('b');
   }
 
   /** The prefix of all dropped blobs. */
   public static byte[] deadBlobs() {
-    return family('d');
+    return familyPrefix('d');
   }
 
-  private static byte[] family(char name) {
-    return new byte[] {(byte) name};
+  private static byte[] familyPrefix(char familyByte) {
+    return new byte[] {(byte) familyByte};
   }
 
   /** Whether this is the key of a slot's or a generation's state. */
@@ -151,33 +151,35 @@ public final class RowKeys {
 
   /** The key of a generation's state. */
   public static byte[] generation(int slot, int generation) {
-    return inGeneration('g', slot, generation, GENERATION_BYTES).array();
+    return newGenerationKeyBuffer('g', slot, generation, GENERATION_PREFIX_BYTES).array();
   }
 
   /** The prefix of all records of a generation. */
   public static byte[] records(int slot, int generation) {
-    return inGeneration('r', slot, generation, GENERATION_BYTES).array();
+    return newGenerationKeyBuffer('r', slot, generation, GENERATION_PREFIX_BYTES).array();
   }
 
   /** The key of a record in a generation. */
   public static byte[] record(int slot, int generation, KeyHash hash) {
-    return inGeneration('r', slot, generation, GENERATION_BYTES + KeyHash.BYTES)
+    return newGenerationKeyBuffer('r', slot, generation, GENERATION_PREFIX_BYTES + KeyHash.BYTES)
         .put(hash.bytes())
         .array();
   }
 
   /** The prefix of all expiries of a generation, or of all times in another layer. */
-  public static byte[] times(int slot, int generation) {
-    return inGeneration(timeFamilyOf(generation), slot, generation, GENERATION_BYTES).array();
+  public static byte[] timeIndexPrefix(int slot, int generation) {
+    return newGenerationKeyBuffer(
+            timeFamilyOf(generation), slot, generation, GENERATION_PREFIX_BYTES)
+        .array();
   }
 
   /**
    * The key of a record by the time when it expires, or in another layer when it was written, in
    * whole milliseconds.
    */
-  public static byte[] time(int slot, int generation, Instant time, KeyHash hash) {
-    int bytes = GENERATION_BYTES + Long.BYTES + KeyHash.BYTES;
-    return inGeneration(timeFamilyOf(generation), slot, generation, bytes)
+  public static byte[] timeIndexKey(int slot, int generation, Instant time, KeyHash hash) {
+    int bytes = GENERATION_PREFIX_BYTES + Long.BYTES + KeyHash.BYTES;
+    return newGenerationKeyBuffer(timeFamilyOf(generation), slot, generation, bytes)
         .putLong(time.toEpochMilli())
         .put(hash.bytes())
         .array();
@@ -187,44 +189,46 @@ public final class RowKeys {
     return Layer.of(generation) == Layer.VALUES ? 'e' : 'x';
   }
 
-  /** The milliseconds since 1970 in a key that {@link #time} has made. */
-  public static long timeOf(byte[] databaseKey) {
-    return ByteBuffer.wrap(databaseKey).getLong(GENERATION_BYTES);
+  /** The milliseconds since 1970 in a key that {@link #timeIndexKey} has made. */
+  public static long timeMillisOf(byte[] databaseKey) {
+    return ByteBuffer.wrap(databaseKey).getLong(GENERATION_PREFIX_BYTES);
   }
 
   /** The prefix of all changes during a move. */
-  public static byte[] changes(int slot, long move) {
-    return ofMove(slot, move, MOVE_BYTES).array();
+  public static byte[] changes(int slot, long moveNumber) {
+    return newMoveKeyBuffer(slot, moveNumber, MOVE_PREFIX_BYTES).array();
   }
 
   /**
    * The key from which a scan finds the changes that were logged during a move by the command with
    * this index and all later commands.
    */
-  public static byte[] changesFrom(int slot, long move, long index) {
-    return ofMove(slot, move, MOVE_BYTES + Long.BYTES).putLong(index).array();
+  public static byte[] changesFrom(int slot, long moveNumber, long commandIndex) {
+    return newMoveKeyBuffer(slot, moveNumber, MOVE_PREFIX_BYTES + Long.BYTES)
+        .putLong(commandIndex)
+        .array();
   }
 
   /**
    * The key that logs a key's change by a command during a move.
    *
-   * @param index the index of the command
+   * @param commandIndex the index of the command
    */
-  public static byte[] change(int slot, long move, long index, KeyHash hash) {
-    return ofMove(slot, move, MOVE_BYTES + Long.BYTES + KeyHash.BYTES)
-        .putLong(index)
+  public static byte[] change(int slot, long moveNumber, long commandIndex, KeyHash hash) {
+    return newMoveKeyBuffer(slot, moveNumber, MOVE_PREFIX_BYTES + Long.BYTES + KeyHash.BYTES)
+        .putLong(commandIndex)
         .put(hash.bytes())
         .array();
   }
 
   /** The move in a change's database key. */
-  public static long moveOf(byte[] changeKey) {
+  public static long moveNumberOf(byte[] changeKey) {
     return ByteBuffer.wrap(changeKey).getLong(1 + Short.BYTES);
   }
 
   /** The index of the command in a change's database key. */
-  public static long indexOf(byte[] changeKey) {
-    return ByteBuffer.wrap(changeKey).getLong(MOVE_BYTES);
+  public static long commandIndexOf(byte[] changeKey) {
+    return ByteBuffer.wrap(changeKey).getLong(MOVE_PREFIX_BYTES);
   }
 
   /** The hash at the end of the database key of a record, an expiry or a change. */
@@ -248,21 +252,21 @@ public final class RowKeys {
    *
    * @param utf8 the user's key, or its beginning
    */
-  public static byte[] name(byte[] utf8) {
+  public static byte[] nameIndexKey(byte[] utf8) {
     return prefixed('n', utf8);
   }
 
   /**
    * The database key of a user's key in the index of former values (kept values, held values and
-   * old versions). Like {@link #name}, it also serves as a prefix.
+   * old versions). Like {@link #nameIndexKey}, it also serves as a prefix.
    */
   public static byte[] formerName(byte[] utf8) {
     return prefixed('k', utf8);
   }
 
   /**
-   * The database key of a user's key in the index of deleted keys. Like {@link #name}, it also
-   * serves as a prefix.
+   * The database key of a user's key in the index of deleted keys. Like {@link #nameIndexKey}, it
+   * also serves as a prefix.
    */
   public static byte[] deletedName(byte[] utf8) {
     return prefixed('o', utf8);
@@ -274,13 +278,13 @@ public final class RowKeys {
   }
 
   /** The key of the {@link IndexState}. */
-  public static byte[] indexes() {
+  public static byte[] indexState() {
     return "mindexes".getBytes(StandardCharsets.US_ASCII);
   }
 
   /** The prefix of all counters of buckets and uploads. */
   public static byte[] counters() {
-    return family('a');
+    return familyPrefix('a');
   }
 
   /** The key of a bucket's usage, or the prefix of all such keys. */
@@ -289,8 +293,8 @@ public final class RowKeys {
   }
 
   /** The key of an {@link UploadUsage}. */
-  public static byte[] uploadUsage(String upload, String bucket) {
-    return ascii("au" + upload + bucket);
+  public static byte[] uploadUsage(String uploadId, String bucket) {
+    return ascii("au" + uploadId + bucket);
   }
 
   /** The key of a bucket's quota and versioning, or the prefix of all such keys. */
@@ -350,7 +354,7 @@ public final class RowKeys {
   }
 
   /** The key that exists once a count has begun that includes the overhead of all records. */
-  public static byte[] overheadCounted() {
+  public static byte[] overheadCountedMarker() {
     return ascii("moverhead");
   }
 
@@ -372,7 +376,7 @@ public final class RowKeys {
    * The key of the row that counts for how many recoveries of the store's group the feed's cursors
    * have been invalidated, by raising the horizons of the slots.
    */
-  public static byte[] recoveries() {
+  public static byte[] recoveryCount() {
     return "mrecoveries".getBytes(StandardCharsets.US_ASCII);
   }
 
@@ -391,12 +395,19 @@ public final class RowKeys {
     return Arrays.copyOfRange(databaseKey, 1, databaseKey.length);
   }
 
-  private static ByteBuffer ofMove(int slot, long move, int bytes) {
-    return ByteBuffer.allocate(bytes).put((byte) 'c').putShort((short) slot).putLong(move);
+  private static ByteBuffer newMoveKeyBuffer(int slot, long moveNumber, int keyLength) {
+    return ByteBuffer.allocate(keyLength)
+        .put((byte) 'c')
+        .putShort((short) slot)
+        .putLong(moveNumber);
   }
 
-  private static ByteBuffer inGeneration(char family, int slot, int generation, int bytes) {
-    return ByteBuffer.allocate(bytes).put((byte) family).putShort((short) slot).putInt(generation);
+  private static ByteBuffer newGenerationKeyBuffer(
+      char family, int slot, int generation, int keyLength) {
+    return ByteBuffer.allocate(keyLength)
+        .put((byte) family)
+        .putShort((short) slot)
+        .putInt(generation);
   }
 
   private static byte[] prefixed(char family, byte[] rest) {

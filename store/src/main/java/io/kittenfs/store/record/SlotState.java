@@ -18,7 +18,7 @@ import java.util.OptionalInt;
  * @param epoch the epoch in which this store owns, will own or last knew the slot; see {@link
  *     SlotStatus#epoch}
  * @param move the latest move in this epoch in which this store took part; 0 for none
- * @param peer the id of the other group in that move; {@link #NOBODY} for none
+ * @param peer the id of the other group in that move; {@link #NO_GROUP} for none
  * @param generation the number of the slot's visible generation (its current set of records). In
  *     the role IMPORTING it is the generation being filled; in the role NONE it refers to no
  *     existing generation
@@ -37,7 +37,7 @@ public record SlotState(
     long horizon)
     implements SlotStateBuilder.With {
   /** No group; real ids are 0 or higher. */
-  public static final int NOBODY = -1;
+  public static final int NO_GROUP = -1;
 
   /**
    * The oldest row format, which has no role and implies that the store owns the slot:
@@ -52,12 +52,12 @@ public record SlotState(
   private static final byte FORMAT_WITH_HORIZON = 3;
 
   private static final int ENCODED_BYTES = 2 + 2 * Long.BYTES + 3 * Integer.BYTES;
-  private static final SlotState NEW = new SlotState(SlotRole.OWNED, 0, 0, NOBODY, 0, 1, 0);
+  private static final SlotState NEW = new SlotState(SlotRole.OWNED, 0, 0, NO_GROUP, 0, 1, 0);
 
   /**
    * The state of a slot that this store has never had. Only stores of cluster keys have such slots.
    */
-  public static final SlotState ELSEWHERE = new SlotState(SlotRole.NONE, 0, 0, NOBODY, 0, 1, 0);
+  public static final SlotState NEVER_OWNED = new SlotState(SlotRole.NONE, 0, 0, NO_GROUP, 0, 1, 0);
 
   /** This state after the next generation number was used. */
   public SlotState withNewGeneration() {
@@ -67,20 +67,20 @@ public record SlotState(
   /**
    * This state with another latest move.
    *
-   * @param other the id of the other group; {@link #NOBODY} for none
+   * @param peerGroupId the id of the other group; {@link #NO_GROUP} for none
    */
-  public SlotState withMove(long changed, int other) {
-    return with().move(changed).peer(other).build();
+  public SlotState withMove(long moveNumber, int peerGroupId) {
+    return with().move(moveNumber).peer(peerGroupId).build();
   }
 
   /** Whether a move in this epoch is newer than every one in which this store took part. */
-  public boolean isBefore(long otherEpoch, long otherMove) {
-    return epoch < otherEpoch || (epoch == otherEpoch && move < otherMove);
+  public boolean isBefore(long otherEpoch, long otherMoveNumber) {
+    return epoch < otherEpoch || (epoch == otherEpoch && move < otherMoveNumber);
   }
 
   /** Whether the slot is at this step of this move. */
-  public boolean isIn(SlotRole step, long ofMove) {
-    return role == step && move == ofMove;
+  public boolean hasRoleInMove(SlotRole expectedRole, long moveNumber) {
+    return role == expectedRole && move == moveNumber;
   }
 
   /** Whether data that was read in one of these states is also valid in the other. */
@@ -92,8 +92,8 @@ public record SlotState(
    * Whether this store owns the slot, and the given generation number belongs to a layer of the
    * slot's visible generation.
    */
-  public boolean ownsVisibleGeneration(int ofLayer) {
-    return role.isOwner() && generation == Layer.valuesOf(ofLayer);
+  public boolean ownsVisibleGeneration(int layerGeneration) {
+    return role.isOwner() && generation == Layer.generationOfPresentValues(layerGeneration);
   }
 
   /**
@@ -103,21 +103,21 @@ public record SlotState(
   public NotOwnerException notOwner(int slot) {
     boolean gave = role == SlotRole.RELEASED || role == SlotRole.NONE;
     return new NotOwnerException(
-        slot, epoch, gave && peer != NOBODY ? OptionalInt.of(peer) : OptionalInt.empty());
+        slot, epoch, gave && peer != NO_GROUP ? OptionalInt.of(peer) : OptionalInt.empty());
   }
 
   /**
    * The refusal of a step that does not fit this state.
    *
-   * @param step the end of the sentence "Slot 7 cannot …"
+   * @param refusedAction the end of the sentence "Slot 7 cannot …"
    */
-  public Refusal conflict(int slot, String step) {
+  public Refusal conflict(int slot, String refusedAction) {
     return new Refusal(
         ErrorCode.CONFLICT,
         "Slot "
             + slot
             + " cannot "
-            + step
+            + refusedAction
             + ": its state here is "
             + WireName.of(role)
             + ", epoch "
@@ -157,7 +157,7 @@ public record SlotState(
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte format = in.get();
     if (format == FORMAT_WITHOUT_ROLE) {
-      return new SlotState(SlotRole.OWNED, 0, 0, NOBODY, in.getInt(), in.getInt(), 0);
+      return new SlotState(SlotRole.OWNED, 0, 0, NO_GROUP, in.getInt(), in.getInt(), 0);
     }
     Formats.check(format, FORMAT, FORMAT_WITH_HORIZON);
     return new SlotState(

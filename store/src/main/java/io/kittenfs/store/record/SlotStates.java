@@ -17,16 +17,16 @@ public final class SlotStates {
   }
 
   /** Reads the states of all slots; the cursor is at an arbitrary key afterwards. */
-  public static SlotStates read(Cursor cursor, int slots) {
-    SlotState[] states = new SlotState[slots];
+  public static SlotStates read(Cursor cursor, int slotCount) {
+    SlotState[] states = new SlotState[slotCount];
     byte[] rows = RowKeys.slots();
     cursor.seek(rows);
     while (cursor.nextWithin(rows)) {
       states[RowKeys.slotOf(cursor.key())] = SlotState.decode(cursor.value());
     }
     SlotState unknown =
-        cursor.get(RowKeys.format()) == null ? SlotState.ELSEWHERE : SlotState.decode(null);
-    for (int slot = 0; slot < slots; slot++) {
+        cursor.get(RowKeys.format()) == null ? SlotState.NEVER_OWNED : SlotState.decode(null);
+    for (int slot = 0; slot < slotCount; slot++) {
       if (states[slot] == null) {
         states[slot] = unknown;
       }

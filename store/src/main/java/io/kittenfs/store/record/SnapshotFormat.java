@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public final class SnapshotFormat {
   private static final long MAGIC = 0x4b4954534e415032L;
-  private static final int END = -1;
+  private static final int END_MARKER = -1;
 
   /** Far above the size of any row: a user's key has at most 1 KiB, a value in a record 64 KiB. */
   private static final int MAX_LENGTH = 4 << 20;
@@ -78,7 +78,7 @@ public final class SnapshotFormat {
      * @throws IOException when the receiver fails
      */
     public void end() throws IOException {
-      out.writeInt(END);
+      out.writeInt(END_MARKER);
       out.writeLong(rows);
       out.write(hasher.hash().asBytes());
       out.flush();
@@ -100,7 +100,7 @@ public final class SnapshotFormat {
       in = new DataInputStream(stream);
       long magic = in.readLong();
       if (magic != MAGIC) {
-        throw TransferFormat.otherFormat();
+        throw TransferFormat.unsupportedFormatException();
       }
     }
 
@@ -112,7 +112,7 @@ public final class SnapshotFormat {
      */
     public Optional<Row> next() throws IOException {
       int length = in.readInt();
-      if (length == END) {
+      if (length == END_MARKER) {
         checkEnd();
         return Optional.empty();
       }

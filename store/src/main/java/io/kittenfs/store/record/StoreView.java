@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
 
 /** Reads the rows of a database, a cursor or a transaction. */
 public final class StoreView {
-  private final UnaryOperator<byte[]> source;
+  private final UnaryOperator<byte[]> rowLookup;
 
   /**
-   * @param source returns the value of a database key, or null; this view is as thread-safe as the
-   *     source
+   * @param rowLookup returns the value of a database key, or null; this view is as thread-safe as
+   *     the source
    */
-  public StoreView(UnaryOperator<byte[]> source) {
-    this.source = source;
+  public StoreView(UnaryOperator<byte[]> rowLookup) {
+    this.rowLookup = rowLookup;
   }
 
   /**
@@ -40,9 +40,9 @@ public final class StoreView {
    * row; a store without a format owns none.
    */
   public SlotState slot(int slot) {
-    byte[] row = source.apply(RowKeys.slot(slot));
-    if (row == null && source.apply(RowKeys.format()) == null) {
-      return SlotState.ELSEWHERE;
+    byte[] row = rowLookup.apply(RowKeys.slot(slot));
+    if (row == null && rowLookup.apply(RowKeys.format()) == null) {
+      return SlotState.NEVER_OWNED;
     }
     return Formats.decode(row, SlotState::decode);
   }
@@ -79,9 +79,9 @@ public final class StoreView {
    *
    * @throws io.kittenfs.error.Refusal UNKNOWN_IMPORT when this move has no import here
    */
-  public SlotState requireImporting(int slot, long epoch, long move) {
+  public SlotState requireImporting(int slot, long epoch, long moveNumber) {
     SlotState state = slot(slot);
-    if (!state.isIn(SlotRole.IMPORTING, move) || state.epoch() != epoch) {
+    if (!state.hasRoleInMove(SlotRole.IMPORTING, moveNumber) || state.epoch() != epoch) {
       throw SlotState.unknownImport(slot);
     }
     return state;
@@ -109,15 +109,15 @@ public final class StoreView {
 
   /**
    * For how many recoveries of this group the feed's cursors have been invalidated; see {@link
-   * RowKeys#recoveries}.
+   * RowKeys#recoveryCount}.
    */
-  public long recoveries() {
-    return read(RowKeys.recoveries(), row -> row == null ? 0 : Longs.fromByteArray(row));
+  public long recoveryCount() {
+    return read(RowKeys.recoveryCount(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
   /** How far this store is with the indexes of deleted keys and of uploads. */
-  public IndexState indexes() {
-    return read(RowKeys.indexes(), IndexState::decode);
+  public IndexState indexState() {
+    return read(RowKeys.indexState(), IndexState::decode);
   }
 
   /** How far this store is with the counters of its buckets. */
@@ -131,7 +131,7 @@ public final class StoreView {
    */
   public boolean mayLackOverhead() {
     return gapState().filter(state -> state.founded() == 0).isPresent()
-        && source.apply(RowKeys.overheadCounted()) == null;
+        && rowLookup.apply(RowKeys.overheadCountedMarker()) == null;
   }
 
   /** What a bucket holds here, in all generations. */
@@ -140,8 +140,8 @@ public final class StoreView {
   }
 
   /** The parts that an upload has here. */
-  public UploadUsage uploadUsage(String upload, String bucket) {
-    return read(RowKeys.uploadUsage(upload, bucket), UploadUsage::decode);
+  public UploadUsage uploadUsage(String uploadId, String bucket) {
+    return read(RowKeys.uploadUsage(uploadId, bucket), UploadUsage::decode);
   }
 
   /** The quota that writes to a bucket obey here. */
@@ -165,7 +165,7 @@ public final class StoreView {
   public LockRule lockRule(Key key) {
     return versioning(key) == Versioning.OFF
         ? LockRule.OFF
-        : read(RowKeys.bucketRules(BucketName.of(key).orElseThrow()), BucketRows::lock);
+        : read(RowKeys.bucketRules(BucketName.of(key).orElseThrow()), BucketRows::decodeLockRule);
   }
 
   /** The filters for events that changes of a key obey here. */
@@ -178,8 +178,8 @@ public final class StoreView {
   }
 
   /** The entry of a key in the index of former values. */
-  public NameEntry formerName(int slot, Key key) {
-    return name(RowKeys.formerName(key.utf8())).orElseGet(() -> NameEntry.empty(slot));
+  public NameEntry formerValuesIndexEntry(int slot, Key key) {
+    return nameIndexEntry(RowKeys.formerName(key.utf8())).orElseGet(() -> NameEntry.empty(slot));
   }
 
   /**
@@ -188,7 +188,8 @@ public final class StoreView {
    */
   public boolean hasEntryIn(Layer layer, int slot, int generation, Key key) {
     int number = layer.generationNumber(generation);
-    return generation(slot, number).counters().keys() > 0 && formerName(slot, key).isIn(number);
+    return generation(slot, number).counters().keys() > 0
+        && formerValuesIndexEntry(slot, key).isIn(number);
   }
 
   /** The digest of a generation, by which a move compares its two copies. */
@@ -196,7 +197,7 @@ public final class StoreView {
     SlotDigest present = generation(slot, generation).counters().digest();
     return hasFormat5Rows()
         ? present.withHistory(
-            Layer.FORMER.stream()
+            Layer.WITH_FORMER_VALUES.stream()
                 .map(
                     layer ->
                         generation(slot, layer.generationNumber(generation))
@@ -217,7 +218,7 @@ public final class StoreView {
    * logs were written.
    */
   public boolean hasFormat5Rows() {
-    return indexes() != IndexState.NONE || countProgress().hasBegun() || rulesVersion() > 0;
+    return indexState() != IndexState.NONE || countProgress().hasBegun() || rulesVersion() > 0;
   }
 
   /**
@@ -225,7 +226,7 @@ public final class StoreView {
    * copies agree.
    */
   public boolean hasFormat6() {
-    return source.apply(RowKeys.gapState()) != null;
+    return rowLookup.apply(RowKeys.gapState()) != null;
   }
 
   /** How complete the histories of this store are; empty before format 6. */
@@ -247,14 +248,14 @@ public final class StoreView {
   }
 
   /** Whether all keys with a prefix are in a bucket with versions. */
-  public boolean hasVersionsBelow(String prefix) {
+  public boolean isInVersionedBucket(String prefix) {
     String folder = GapRows.folderOf(prefix);
     return !folder.isEmpty() && versioning(Key.of(folder)) != Versioning.OFF;
   }
 
   /** Whether this store refuses all slots. */
   public boolean isDissolved() {
-    return read(RowKeys.dissolved(), Objects::nonNull);
+    return read(RowKeys.dissolvedMarker(), Objects::nonNull);
   }
 
   /** The time by which keys expire; see {@link LastVersion#expiryTimeAt}. */
@@ -320,12 +321,12 @@ public final class StoreView {
   }
 
   /** An entry of one of the name indexes. */
-  public Optional<NameEntry> name(byte[] databaseKey) {
+  public Optional<NameEntry> nameIndexEntry(byte[] databaseKey) {
     return read(
         databaseKey, row -> row == null ? Optional.empty() : Optional.of(NameEntry.decode(row)));
   }
 
   private <T> T read(byte[] key, Function<byte[], T> decoder) {
-    return Formats.decode(source.apply(key), decoder);
+    return Formats.decode(rowLookup.apply(key), decoder);
   }
 }

@@ -46,8 +46,8 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   private static final int VALUE_DIGEST_BYTES = 32;
   private static final int FIXED_HEADER_BYTES =
       1 + 4 * Long.BYTES + 2 * Short.BYTES + Long.BYTES + VALUE_DIGEST_BYTES;
-  private static final long NEVER = 0;
-  private static final String MARKER_TYPE = "application/octet-stream";
+  private static final long NEVER_EXPIRES = 0;
+  private static final String DELETE_MARKER_CONTENT_TYPE = "application/octet-stream";
 
   /** The maximum size of a record without its key, its fields and its value. */
   private static final int MAX_OVERHEAD_BYTES = 128;
@@ -66,8 +66,8 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
    * This record with other times at which it was first stored and last written, in milliseconds
    * since 1970; see {@link Metadata#withDates}.
    */
-  public StoredRecord withDates(long stored, long written) {
-    return new StoredRecord(metadata.withDates(stored, written), value);
+  public StoredRecord withDates(long storedMillis, long writtenMillis) {
+    return new StoredRecord(metadata.withDates(storedMillis, writtenMillis), value);
   }
 
   /** This record with another origin. */
@@ -86,15 +86,15 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   }
 
   /** This record with another {@link Origin#twin}. */
-  public StoredRecord withTwin(long id) {
-    return withOrigin(metadata.origin().withTwin(id));
+  public StoredRecord withTwin(long twinVersionId) {
+    return withOrigin(metadata.origin().withTwin(twinVersionId));
   }
 
   /**
    * This record as a link: it has no bytes of its own, and shares those of another version (its
    * twin).
    */
-  public StoredRecord asLink() {
+  public StoredRecord asLinkWithoutBytes() {
     return withValue(
         new InlineValue(new byte[0], 0, 0, Hashing.sha256().hashBytes(new byte[0]).asBytes()),
         true);
@@ -126,7 +126,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   }
 
   /** A delete marker. */
-  public static StoredRecord marker(Key key, long version, Origin origin, Instant time) {
+  public static StoredRecord deleteMarker(Key key, long version, Origin origin, Instant time) {
     HashCode digest = Hashing.sha256().hashBytes(new byte[0]);
     return new StoredRecord(
             new Metadata(
@@ -134,7 +134,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
                 version,
                 time,
                 time,
-                RepresentationFields.ofType(MARKER_TYPE),
+                RepresentationFields.ofType(DELETE_MARKER_CONTENT_TYPE),
                 0,
                 digest,
                 Optional.empty(),
@@ -149,17 +149,18 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   }
 
   /** An upper bound of the encoded size in bytes, calculated without encoding it. */
-  public int weight() {
-    return weight(metadata.key(), metadata.fields(), value) + OriginFormat.size(metadata.origin());
+  public int maxEncodedBytes() {
+    return maxEncodedBytes(metadata.key(), metadata.fields(), value)
+        + OriginFormat.size(metadata.origin());
   }
 
   /**
    * An upper bound of the encoded size in bytes of a record with this key, these fields and this
    * value, without its origin.
    */
-  public static int weight(Key key, RepresentationFields fields, StagedValue value) {
+  public static int maxEncodedBytes(Key key, RepresentationFields fields, StagedValue value) {
     int inRecord = value instanceof InlineValue inline ? inline.length() : BlobId.BYTES;
-    return MAX_OVERHEAD_BYTES + key.utf8().length + fields.size() + inRecord;
+    return MAX_OVERHEAD_BYTES + key.utf8().length + fields.totalBytes() + inRecord;
   }
 
   /** 128 bits that change with everything on which the copies of this record must agree. */
@@ -180,11 +181,11 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return header(1 + BlobId.BYTES).put(BLOB).put(((BlobValue) value).id().bytes()).array();
   }
 
-  private ByteBuffer header(int more) {
+  private ByteBuffer header(int extraCapacityBytes) {
     byte[] key = metadata.key().utf8();
     byte[] contentType = metadata.contentType().getBytes(StandardCharsets.UTF_8);
     byte[] further = FieldsFormat.encode(metadata.fields());
-    int length = FIXED_HEADER_BYTES + key.length + contentType.length + more;
+    int length = FIXED_HEADER_BYTES + key.length + contentType.length + extraCapacityBytes;
     boolean hasOrigin = !metadata.origin().equals(Origin.NONE);
     boolean hasFurther = hasOrigin || further.length > 0;
     length +=
@@ -198,12 +199,12 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
         .putLong(metadata.version())
         .putLong(metadata.created().toEpochMilli())
         .putLong(metadata.modified().toEpochMilli())
-        .putLong(metadata.expires().map(Instant::toEpochMilli).orElse(NEVER));
-    putShortBytes(out, key);
-    putShortBytes(out, contentType);
+        .putLong(metadata.expires().map(Instant::toEpochMilli).orElse(NEVER_EXPIRES));
+    putLengthPrefixed(out, key);
+    putLengthPrefixed(out, contentType);
     out.putLong(value.size()).put(value.digest());
     if (hasFurther) {
-      putShortBytes(out, further);
+      putLengthPrefixed(out, further);
     }
     return hasOrigin ? out.put(OriginFormat.encode(metadata.origin())) : out;
   }
@@ -221,12 +222,12 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     Instant created = Instant.ofEpochMilli(in.getLong());
     Instant modified = Instant.ofEpochMilli(in.getLong());
     long expires = in.getLong();
-    Key key = Key.ofUtf8(shortBytes(in));
-    String contentType = new String(shortBytes(in), StandardCharsets.UTF_8);
+    Key key = Key.ofUtf8(readLengthPrefixed(in));
+    String contentType = new String(readLengthPrefixed(in), StandardCharsets.UTF_8);
     long size = in.getLong();
     byte[] digest = new byte[VALUE_DIGEST_BYTES];
     in.get(digest);
-    byte[] further = format == FORMAT_WITH_TYPE_ONLY ? new byte[0] : shortBytes(in);
+    byte[] further = format == FORMAT_WITH_TYPE_ONLY ? new byte[0] : readLengthPrefixed(in);
     return new StoredRecord(
         new Metadata(
             key,
@@ -242,7 +243,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   }
 
   private static Optional<Instant> expiry(long millis) {
-    return millis == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
+    return millis == NEVER_EXPIRES ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
   }
 
   private static StagedValue decodeValue(ByteBuffer in, long size, byte[] digest) {
@@ -258,11 +259,11 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     throw new KittenException(ErrorCode.INTERNAL, "A record on this node's disk is damaged.");
   }
 
-  private static void putShortBytes(ByteBuffer out, byte[] bytes) {
+  private static void putLengthPrefixed(ByteBuffer out, byte[] bytes) {
     out.putShort((short) bytes.length).put(bytes);
   }
 
-  private static byte[] shortBytes(ByteBuffer in) {
+  private static byte[] readLengthPrefixed(ByteBuffer in) {
     byte[] bytes = new byte[Short.toUnsignedInt(in.getShort())];
     in.get(bytes);
     return bytes;

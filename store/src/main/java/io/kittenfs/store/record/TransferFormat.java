@@ -37,18 +37,18 @@ import java.util.Optional;
  */
 public final class TransferFormat {
   private static final long MAGIC = 0x4b495454454e3033L;
-  private static final long MAGIC_ONLY_TYPE = 0x4b495454454e3032L;
-  private static final byte END = 0;
-  private static final byte REMOVAL = 2;
-  private static final byte LOST = 126;
-  private static final byte ORIGIN = 127;
+  private static final long MAGIC_WITHOUT_FURTHER_FIELDS = 0x4b495454454e3032L;
+  private static final byte END_CODE = 0;
+  private static final byte REMOVAL_CODE = 2;
+  private static final byte LOST_VALUE_CODE = 126;
+  private static final byte ORIGIN_CODE = 127;
   private static final int DIGEST_BYTES = 32;
-  private static final long NEVER = 0;
+  private static final long NEVER_EXPIRES = 0;
 
   private TransferFormat() {}
 
   /** An element of a stream. */
-  public sealed interface Item permits Header, Lost, Removal, End {}
+  public sealed interface Item permits Header, RecordWithLostValue, Removal, End {}
 
   /**
    * The metadata of a record, which precedes its value.
@@ -59,7 +59,7 @@ public final class TransferFormat {
   public record Header(Metadata metadata, Layer layer) implements Item {}
 
   /** A record without its value. */
-  public record Lost(Header header) implements Item {}
+  public record RecordWithLostValue(Header header) implements Item {}
 
   /**
    * The removal of a key.
@@ -95,7 +95,7 @@ public final class TransferFormat {
       throws IOException {
     Metadata metadata = record.metadata();
     if (!metadata.origin().equals(Origin.NONE)) {
-      out.writeByte(ORIGIN);
+      out.writeByte(ORIGIN_CODE);
       writeBytes(out, OriginFormat.encode(metadata.origin()));
     }
     out.writeByte(layer.code());
@@ -104,16 +104,16 @@ public final class TransferFormat {
     out.writeLong(metadata.version());
     out.writeLong(metadata.created().toEpochMilli());
     out.writeLong(metadata.modified().toEpochMilli());
-    out.writeLong(metadata.expires().map(Instant::toEpochMilli).orElse(NEVER));
+    out.writeLong(metadata.expires().map(Instant::toEpochMilli).orElse(NEVER_EXPIRES));
     out.writeLong(metadata.size());
     out.write(record.value().digest());
     writeBytes(out, FieldsFormat.encode(metadata.fields()));
   }
 
   /** Writes a record whose value is lost. */
-  public static void writeLost(DataOutputStream out, StoredRecord record, Layer layer)
-      throws IOException {
-    out.writeByte(LOST);
+  public static void writeRecordWithLostValue(
+      DataOutputStream out, StoredRecord record, Layer layer) throws IOException {
+    out.writeByte(LOST_VALUE_CODE);
     writeHeader(out, record, layer);
   }
 
@@ -123,7 +123,7 @@ public final class TransferFormat {
    * @throws IOException when the receiver fails
    */
   public static void writeRemoval(DataOutputStream out, KeyHash hash) throws IOException {
-    out.writeByte(REMOVAL);
+    out.writeByte(REMOVAL_CODE);
     out.write(hash.bytes());
   }
 
@@ -133,7 +133,7 @@ public final class TransferFormat {
    * @throws IOException when the receiver fails
    */
   public static void writeEnd(DataOutputStream out, End end) throws IOException {
-    out.writeByte(END);
+    out.writeByte(END_CODE);
     out.writeLong(end.records());
     out.writeLong(end.bytes());
   }
@@ -146,13 +146,13 @@ public final class TransferFormat {
    */
   public static boolean readStart(DataInputStream in) throws IOException {
     long magic = in.readLong();
-    if (magic != MAGIC && magic != MAGIC_ONLY_TYPE) {
-      throw otherFormat();
+    if (magic != MAGIC && magic != MAGIC_WITHOUT_FURTHER_FIELDS) {
+      throw unsupportedFormatException();
     }
     return magic == MAGIC;
   }
 
-  static KittenException otherFormat() {
+  static KittenException unsupportedFormatException() {
     return new KittenException(
         ErrorCode.BAD_GATEWAY,
         "The source sent a format that this release cannot read; nothing was changed. Run the"
@@ -162,31 +162,32 @@ public final class TransferFormat {
   /**
    * Reads the next item. After a header, the caller must read the value.
    *
-   * @param further the result of {@link #readStart}
+   * @param hasFurtherFields the result of {@link #readStart}
    * @throws KittenException BAD_GATEWAY when the stream is damaged
    * @throws IOException when it breaks off
    */
-  public static Item read(DataInputStream in, boolean further) throws IOException {
+  public static Item read(DataInputStream in, boolean hasFurtherFields) throws IOException {
     byte code = in.readByte();
-    if (code != LOST) {
-      return read(in, further, code);
+    if (code != LOST_VALUE_CODE) {
+      return read(in, hasFurtherFields, code);
     }
-    if (read(in, further, in.readByte()) instanceof Header header) {
-      return new Lost(header);
+    if (read(in, hasFurtherFields, in.readByte()) instanceof Header header) {
+      return new RecordWithLostValue(header);
     }
     throw damaged();
   }
 
-  private static Item read(DataInputStream in, boolean further, byte code) throws IOException {
+  private static Item read(DataInputStream in, boolean hasFurtherFields, byte code)
+      throws IOException {
     return switch (code) {
-      case REMOVAL -> new Removal(KeyHash.ofBytes(readFully(in, KeyHash.BYTES)));
-      case END -> new End(in.readLong(), in.readLong());
-      case ORIGIN -> {
+      case REMOVAL_CODE -> new Removal(KeyHash.ofBytes(readFully(in, KeyHash.BYTES)));
+      case END_CODE -> new End(in.readLong(), in.readLong());
+      case ORIGIN_CODE -> {
         Origin origin = origin(readBytes(in));
-        Header header = readHeader(in, further, layer(in.readByte()));
+        Header header = readHeader(in, hasFurtherFields, layer(in.readByte()));
         yield new Header(header.metadata().withOrigin(origin), header.layer());
       }
-      default -> readHeader(in, further, layer(code));
+      default -> readHeader(in, hasFurtherFields, layer(code));
     };
   }
 
@@ -206,7 +207,7 @@ public final class TransferFormat {
     }
   }
 
-  private static Header readHeader(DataInputStream in, boolean further, Layer layer)
+  private static Header readHeader(DataInputStream in, boolean hasFurtherFields, Layer layer)
       throws IOException {
     Key key = Key.ofUtf8(readBytes(in));
     String contentType = new String(readBytes(in), StandardCharsets.UTF_8);
@@ -225,16 +226,18 @@ public final class TransferFormat {
             version,
             created,
             modified,
-            fields(contentType, further ? readBytes(in) : new byte[0]),
+            fields(contentType, hasFurtherFields ? readBytes(in) : new byte[0]),
             size,
             digest,
-            expires == NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(expires))),
+            expires == NEVER_EXPIRES
+                ? Optional.empty()
+                : Optional.of(Instant.ofEpochMilli(expires))),
         layer);
   }
 
-  private static RepresentationFields fields(String contentType, byte[] further) {
+  private static RepresentationFields fields(String contentType, byte[] encodedFields) {
     try {
-      return FieldsFormat.decode(contentType, further);
+      return FieldsFormat.decode(contentType, encodedFields);
     } catch (RuntimeException e) {
       throw damaged();
     }

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 public record UploadUsage(long bytes, boolean isJoined) {
   /** What the parts add to their bucket. */
   public Usage inBucket() {
-    return isJoined ? Usage.ZERO : BucketShare.ofParts(bytes);
+    return isJoined ? Usage.ZERO : BucketShare.ofUploadParts(bytes);
   }
 
   /**

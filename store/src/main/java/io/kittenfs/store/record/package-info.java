@@ -55,8 +55,8 @@
  * so each move sends all of them, and a reader asks all groups.
  *
  * <p>Versions must rise, so after a clock was ahead they no longer show the time. Records then have
- * dates of their own ({@code Origin.Dates}), which move with them. {@code JumpState} decides which
- * dates are wrong, and {@code Redating} replaces them.
+ * dates of their own ({@code Origin.WriteTimes}), which move with them. {@code JumpState} decides
+ * which dates are wrong, and {@code Redating} replaces them.
  *
  * <h2>Indexes</h2>
  *

@@ -28,13 +28,14 @@ public record ClockWatch(
    * The latest time to which the store's versions may jump ahead. It leaves room for later
    * versions, whose numbers overflow in the year 2248.
    */
-  private static final Instant LATEST_VERSION_SKIP = Instant.parse("2200-01-01T00:00:00Z");
+  private static final Instant LATEST_TIME_VERSIONS_MAY_SKIP_TO =
+      Instant.parse("2200-01-01T00:00:00Z");
 
   /**
    * Submits a command that records a jump of the clock, if there was one. That command precedes all
    * that the caller submits afterwards. Does not wait for the log.
    */
-  public CompletableFuture<?> check() {
+  public CompletableFuture<?> checkForBackwardJump() {
     // Read the store before the clock, or a pause of this thread would look like a jump.
     LastVersion last = view.lastVersion();
     JumpState state = view.jumpState();
@@ -42,7 +43,7 @@ public record ClockWatch(
     if ((state.isSettled() && !last.isAheadOf(now)) || !maySubmitClockCommands()) {
       return CompletableFuture.completedFuture(null);
     }
-    boolean isBelieved = isBelieved(now);
+    boolean isBelieved = isClockTrusted(now);
     return state.next(last, now, isBelieved).equals(state)
         ? CompletableFuture.completedFuture(null)
         : log.submit(new ClockCommand.Check(now, isBelieved)).thenRun(wakeJanitor);
@@ -57,11 +58,12 @@ public record ClockWatch(
    * Whether the clock is trusted. A new worker knows no earlier time to compare with, so the clock
    * must also not be far behind the time when the store began.
    */
-  private boolean isBelieved(long now) {
+  private boolean isClockTrusted(long nowMillis) {
     ClockTrust trust = clock.trust().get();
     return trust == ClockTrust.CONFIRMED
         || (trust != ClockTrust.DOUBTED
-            && !new ClockSkew(view.gapState().map(GapState::surelyReachedMillis).orElse(0L) - now)
+            && !new ClockSkew(
+                    view.gapState().map(GapState::surelyReachedMillis).orElse(0L) - nowMillis)
                 .isFarAhead());
   }
 
@@ -75,9 +77,9 @@ public record ClockWatch(
     Instant time = Metadata.timeOf(version);
     if (version > view.lastVersion().version()
         && new ClockSkew(time.toEpochMilli() - now).isFarAhead()
-        && time.isBefore(LATEST_VERSION_SKIP)
+        && time.isBefore(LATEST_TIME_VERSIONS_MAY_SKIP_TO)
         && maySubmitClockCommands()
-        && isBelieved(now)
+        && isClockTrusted(now)
         && wrongDatesFailure().isEmpty()) {
       CompletableFuture<?> unused = log.submit(new ClockCommand.Skip(version, now));
     }
@@ -92,7 +94,7 @@ public record ClockWatch(
   public void requireRightDates() {
     Optional<KittenException> doubt = wrongDatesFailure();
     if (doubt.isPresent()) {
-      CompletableFuture<?> unused = check();
+      CompletableFuture<?> unused = checkForBackwardJump();
       throw doubt.get();
     }
   }
@@ -106,7 +108,7 @@ public record ClockWatch(
    * Whether retention times may be ended by comparing the dates in the store with the clock. False
    * while a jump of the clock is being handled, or the clock may be ahead.
    */
-  public boolean mayEndPeriods() {
+  public boolean mayEndRetentionPeriods() {
     return view.jumpState().isSettled() && !mayBeAhead();
   }
 
@@ -114,7 +116,7 @@ public record ClockWatch(
     LastVersion last = view.lastVersion();
     JumpState state = view.jumpState();
     long now = clock.millisForDating();
-    if (last.isAheadOf(now) && !(maySubmitClockCommands() && isBelieved(now))) {
+    if (last.isAheadOf(now) && !(maySubmitClockCommands() && isClockTrusted(now))) {
       return Optional.of(
           new KittenException(
               ErrorCode.GONE,

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class IdlePause {
   /** After this many runs without a write, the pause becomes this many times as long. */
-  private static final int FACTOR = 15;
+  private static final int IDLE_PAUSE_FACTOR = 15;
 
   private final Signal writes;
   private final Duration usualPause;
@@ -28,11 +28,11 @@ public final class IdlePause {
    * write wakes the job earlier.
    */
   public Duration nextPause(Job job) {
-    quietRuns = Math.min(FACTOR, quietRuns + 1);
+    quietRuns = Math.min(IDLE_PAUSE_FACTOR, quietRuns + 1);
     if (nextWrite.isDone()) {
       quietRuns = 0;
-      nextWrite = writes.next().thenRun(() -> job.wakeWithin(usualPause));
+      nextWrite = writes.nextRaise().thenRun(() -> job.wakeWithin(usualPause));
     }
-    return quietRuns < FACTOR ? usualPause : usualPause.multipliedBy(FACTOR);
+    return quietRuns < IDLE_PAUSE_FACTOR ? usualPause : usualPause.multipliedBy(IDLE_PAUSE_FACTOR);
   }
 }

@@ -65,9 +65,9 @@ public final class Submitter {
    *     CONFLICT
    * @throws KittenException the first other failure, as {@link CommandLog#submit} completes
    */
-  public <T, R> Map<T, R> submitAll(Collection<T> each, Function<T, Command<R>> command) {
+  public <T, R> Map<T, R> submitAll(Collection<T> items, Function<T, Command<R>> commandFor) {
     Map<T, CompletableFuture<R>> submitted =
-        log.submitTogether(() -> Maps.toMap(each, one -> log.submit(command.apply(one))));
+        log.submitTogether(() -> Maps.toMap(items, one -> log.submit(commandFor.apply(one))));
     Map<T, R> answers = new LinkedHashMap<>();
     submitted.forEach(
         (one, answer) -> {
@@ -121,7 +121,7 @@ public final class Submitter {
     // Check the role before the clock. A follower with a wrong clock should refer the caller to
     // the leader, whose clock may be right, instead of reporting its own clock.
     log.requireLeader();
-    CompletableFuture<?> unused = watch.check();
+    CompletableFuture<?> unused = watch.checkForBackwardJump();
     return clock.millisForCommand();
   }
 

@@ -17,7 +17,7 @@ public record Upkeep(Scheduler scheduler, Duration pause) {
 
   /** One run of a job. */
   @FunctionalInterface
-  public interface Step {
+  public interface JobStep {
     /**
      * Runs the job once. Returns true if it has no work left; the next run then comes after ten
      * times the usual pause, or when the job is woken.
@@ -26,8 +26,8 @@ public record Upkeep(Scheduler scheduler, Duration pause) {
   }
 
   /** Creates a job without starting it. Its step should return early once it is closed. */
-  public Job job(String name, Step step) {
+  public Job job(String name, JobStep step) {
     return new TaskQueue(scheduler, name)
-        .job(pause, () -> step.run() ? pause.multipliedBy(IDLE_PAUSE_FACTOR) : pause);
+        .newJob(pause, () -> step.run() ? pause.multipliedBy(IDLE_PAUSE_FACTOR) : pause);
   }
 }

@@ -36,12 +36,12 @@ public final class IncomingMoves {
    * Begins to import the slot, beside any data that is already here. An older import of the slot is
    * abandoned.
    *
-   * @param peer the id of the source group
+   * @param sourceGroupId the id of the source group
    * @throws KittenException CONFLICT unless epoch and move are newer than those known here
    */
-  public void beginImport(SlotArrival arrival, int peer) {
+  public void beginImport(SlotArrival arrival, int sourceGroupId) {
     submitter.submit(
-        new MoveInCommand.Begin(arrival.slot(), arrival.epoch(), arrival.move(), peer));
+        new MoveInCommand.Begin(arrival.slot(), arrival.epoch(), arrival.move(), sourceGroupId));
     submitter.wakeJanitor();
   }
 
@@ -49,16 +49,17 @@ public final class IncomingMoves {
    * Begins and completes the import of empty slots in one step, so that only the taking of
    * ownership remains. Older imports of these slots are abandoned.
    *
-   * @param peer the id of the source group
+   * @param sourceGroupId the id of the source group
    * @return the slots whose epochs and moves are newer than those known here; nothing changed for
    *     the others
    * @throws KittenException DISK_FULL when there is no room
    */
-  public List<SlotArrival> importEmpty(Collection<SlotArrival> arrivals, int peer) {
+  public List<SlotArrival> importEmpty(Collection<SlotArrival> arrivals, int sourceGroupId) {
     values.checkSpace();
     Map<SlotArrival, Void> taken =
         submitter.submitAll(
-            arrivals, it -> new MoveInCommand.BeginEmpty(it.slot(), it.epoch(), it.move(), peer));
+            arrivals,
+            it -> new MoveInCommand.BeginEmpty(it.slot(), it.epoch(), it.move(), sourceGroupId));
     submitter.wakeJanitor();
     return List.copyOf(taken.keySet());
   }
@@ -75,7 +76,8 @@ public final class IncomingMoves {
     view.requireImporting(arrival.slot(), arrival.epoch(), arrival.move());
     values.checkSpace();
     SlotImport[] opened = new SlotImport[1];
-    opened[0] = new SlotImport(submitter, values, arrival, () -> closed(arrival, opened[0]));
+    opened[0] =
+        new SlotImport(submitter, values, arrival, () -> onImportClosed(arrival, opened[0]));
     silence.opened(opened[0], arrival);
     SlotImport older = imports.put(arrival.slot(), opened[0]);
     if (older != null) {
@@ -84,7 +86,7 @@ public final class IncomingMoves {
     return opened[0];
   }
 
-  private void closed(SlotArrival arrival, SlotImport stream) {
+  private void onImportClosed(SlotArrival arrival, SlotImport stream) {
     imports.remove(arrival.slot(), stream);
     silence.closed(stream);
   }

@@ -31,16 +31,17 @@ public final class OutgoingMoves {
   /**
    * Begins a move: from now on, changes of the slot are logged for the destination.
    *
-   * @param peer the id of the destination group
+   * @param destinationGroupId the id of the destination group
    * @return the move, whose number is higher than those of all earlier moves
    * @throws NotOwnerException when the slot is not here
    * @throws KittenException CONFLICT when the slot already moves
    */
-  public SlotArrival beginMove(int slot, int peer) {
+  public SlotArrival beginMove(int slot, int destinationGroupId) {
     moves.begin(slot);
     try {
       SlotArrival arrival =
-          submitter.submit(new MoveOutCommand.Begin(slot, peer, submitter.nowMillis()));
+          submitter.submit(
+              new MoveOutCommand.Begin(slot, destinationGroupId, submitter.nowMillis()));
       moves.setMoveNumber(arrival);
       return arrival;
     } finally {
@@ -56,17 +57,18 @@ public final class OutgoingMoves {
   /**
    * Begins the moves of empty slots. They refuse writes from now on, and there is nothing to copy.
    *
-   * @param peer the id of the destination group
+   * @param destinationGroupId the id of the destination group
    * @return the slots that are owned here, are empty and did not move; nothing changed for the
    *     others
    */
-  public List<SlotArrival> freezeEmpty(Collection<Integer> slots, int peer) {
+  public List<SlotArrival> freezeEmpty(Collection<Integer> slots, int destinationGroupId) {
     long now = submitter.nowMillis();
     slots.forEach(moves::begin);
     try {
       Collection<SlotArrival> frozen =
           submitter
-              .submitAll(slots, slot -> new MoveOutCommand.FreezeEmpty(slot, peer, now))
+              .submitAll(
+                  slots, slot -> new MoveOutCommand.FreezeEmpty(slot, destinationGroupId, now))
               .values();
       frozen.forEach(moves::setMoveNumber);
       return List.copyOf(frozen);

@@ -69,7 +69,7 @@ public final class RecordReceiver implements Closeable {
         addToBatch(IncomingRecord.of(header.layer(), record));
         records++;
         bytes += header.metadata().size();
-      } else if (item instanceof TransferFormat.Lost lost) {
+      } else if (item instanceof TransferFormat.RecordWithLostValue lost) {
         Metadata metadata = lost.header().metadata();
         StagedValue missing = values.withoutFile(metadata.size(), metadata.digest().asBytes());
         // Write this record in a batch of its own, since it has no file to stage.

@@ -127,8 +127,8 @@ public final class Slots {
    *
    * @throws SlotFrozenException the refusal, after a timeout or an interrupt
    */
-  public <R> R retryWhenUnfrozen(SlotFrozenException refusal, Supplier<R> write, Duration atMost) {
-    long end = scheduler.nanoTime() + atMost.toNanos();
+  public <R> R retryWhenUnfrozen(SlotFrozenException refusal, Supplier<R> write, Duration maxWait) {
+    long end = scheduler.nanoTime() + maxWait.toNanos();
     while (awaitThaw(refusal.slot(), Duration.ofNanos(end - scheduler.nanoTime()))) {
       try {
         return write.get();
@@ -139,11 +139,11 @@ public final class Slots {
     throw refusal;
   }
 
-  private boolean awaitThaw(int slot, Duration atMost) {
+  private boolean awaitThaw(int slot, Duration maxWait) {
     try {
       return database
           .residentChanges()
-          .await(scheduler, () -> view.slot(slot).role() != SlotRole.FROZEN, atMost);
+          .await(scheduler, () -> view.slot(slot).role() != SlotRole.FROZEN, maxWait);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -262,7 +262,7 @@ public final class Slots {
    */
   public SlotDigest digest(int slot) {
     submitter.awaitReadable();
-    return reader.atOneMoment(
+    return reader.withStateAndCounters(
         slot,
         (state, counters) -> {
           if (!state.role().isOwner() && state.role() != SlotRole.RELEASED) {

@@ -41,43 +41,43 @@ public final class SnapshotInstall implements Closeable {
   private final BlobFiles files;
   private final SpaceGuard space;
   private final IncomingBlobs receiver;
-  private final Switchover switchover;
-  private final Runnable ended;
+  private final DatabaseSwitchover switchover;
+  private final Runnable onClose;
 
   /** Large values whose files are not needed, see {@link #skipBlob}. */
-  private final Set<BlobId> dropped = ConcurrentHashMap.newKeySet();
+  private final Set<BlobId> skippedBlobs = ConcurrentHashMap.newKeySet();
 
-  private StoreDatabases.Next next;
+  private StoreDatabases.NextDatabase nextDatabase;
   private boolean closed;
 
   /** Switches the store to the new database. */
   @FunctionalInterface
-  public interface Switchover {
+  public interface DatabaseSwitchover {
     /**
      * Switches to this complete database.
      *
      * @param check verifies that no file is missing; must run while no file is removed
      */
-    void switchTo(StoreDatabases.Next whole, IoAction check) throws IOException;
+    void switchTo(StoreDatabases.NextDatabase whole, IoAction check) throws IOException;
   }
 
   /**
    * @param receiver receives large values
-   * @param ended called when this is closed
+   * @param onClose called when this is closed
    */
   public SnapshotInstall(
       StoreDatabases databases,
       BlobFiles files,
       SpaceGuard space,
       IncomingBlobs receiver,
-      Switchover switchover,
-      Runnable ended) {
+      DatabaseSwitchover switchover,
+      Runnable onClose) {
     this.databases = databases;
     this.files = files;
     this.space = space;
     this.receiver = receiver;
     this.switchover = switchover;
-    this.ended = ended;
+    this.onClose = onClose;
   }
 
   /** Whether the complete file of this large value is here. */
@@ -105,13 +105,13 @@ public final class SnapshotInstall implements Closeable {
    */
   public void receiveRows(InputStream stream) throws IOException {
     discardRows();
-    dropped.clear();
-    StoreDatabases.Next filling = databases.openNext();
+    skippedBlobs.clear();
+    StoreDatabases.NextDatabase filling = databases.openNext();
     try {
       fill(filling.database(), new SnapshotFormat.Reader(new BufferedInputStream(stream)));
-      next = filling;
+      nextDatabase = filling;
     } finally {
-      if (next == null) {
+      if (nextDatabase == null) {
         databases.discard(filling);
       }
     }
@@ -143,7 +143,7 @@ public final class SnapshotInstall implements Closeable {
 
   /** The position of the last entry of the replicated log that the received rows include. */
   public LogPosition position() {
-    return BatchApplier.position(received().database()::get);
+    return BatchApplier.appliedPosition(receivedDatabase().database()::get);
   }
 
   /**
@@ -152,21 +152,21 @@ public final class SnapshotInstall implements Closeable {
    * entry is applied, reads of the value are refused with UNAVAILABLE.
    */
   public void skipBlob(BlobContent blob) {
-    dropped.add(blob.id());
+    skippedBlobs.add(blob.id());
   }
 
   /** Whether, according to the received rows, this large value belongs to a locked version. */
-  public boolean isLocked(BlobContent blob) {
-    return BlobReaper.isLocked(received().database(), blob.id());
+  public boolean belongsToLockedVersion(BlobContent blob) {
+    return BlobReaper.isLocked(receivedDatabase().database(), blob.id());
   }
 
   /** Passes on each large value that the received rows name and whose file is still needed. */
-  public void forEachMissing(Consumer<BlobContent> consumer) {
-    try (Cursor cursor = received().database().cursor()) {
+  public void forEachMissingBlob(Consumer<BlobContent> consumer) {
+    try (Cursor cursor = receivedDatabase().database().cursor()) {
       BlobContent.forEach(
           cursor,
           blob -> {
-            if (!has(blob) && !dropped.contains(blob.id())) {
+            if (!has(blob) && !skippedBlobs.contains(blob.id())) {
               consumer.accept(blob);
             }
           });
@@ -181,25 +181,25 @@ public final class SnapshotInstall implements Closeable {
    * @throws IOException when the disk fails
    */
   public void finish() throws IOException {
-    StoreDatabases.Next whole = received();
-    switchover.switchTo(whole, () -> checkNoneIsMissing(whole.database()));
-    next = null;
+    StoreDatabases.NextDatabase whole = receivedDatabase();
+    switchover.switchTo(whole, () -> checkNoBlobIsMissing(whole.database()));
+    nextDatabase = null;
   }
 
-  private StoreDatabases.Next received() {
-    if (next == null) {
+  private StoreDatabases.NextDatabase receivedDatabase() {
+    if (nextDatabase == null) {
       throw new IllegalStateException("no rows were received");
     }
-    return next;
+    return nextDatabase;
   }
 
-  private void checkNoneIsMissing(Database rows) {
+  private void checkNoBlobIsMissing(Database rows) {
     try (Cursor cursor = rows.cursor()) {
       byte[] blobs = RowKeys.liveBlobs();
       cursor.seek(blobs);
       while (cursor.nextWithin(blobs)) {
         BlobId id = Formats.decode(RowKeys.withoutFamily(cursor.key()), BlobId::of);
-        if (!files.has(id) && !dropped.contains(id)) {
+        if (!files.has(id) && !skippedBlobs.contains(id)) {
           throw new KittenException(
               ErrorCode.CONFLICT,
               "The file " + id.hex() + " of a large value is missing; it must be received first.");
@@ -209,9 +209,9 @@ public final class SnapshotInstall implements Closeable {
   }
 
   private void discardRows() {
-    if (next != null) {
-      StoreDatabases.Next discarded = next;
-      next = null;
+    if (nextDatabase != null) {
+      StoreDatabases.NextDatabase discarded = nextDatabase;
+      nextDatabase = null;
       databases.discard(discarded);
     }
   }
@@ -227,7 +227,7 @@ public final class SnapshotInstall implements Closeable {
       try {
         discardRows();
       } finally {
-        ended.run();
+        onClose.run();
       }
     }
   }

@@ -54,7 +54,7 @@ public final class StoreExport implements Closeable {
    * @param bytes the sum of the sizes of the records' values
    * @param more whether the view had more changes than the limit
    */
-  public record Changes(long upTo, long records, long bytes, boolean more) {}
+  public record ChangesSummary(long upTo, long records, long bytes, boolean more) {}
 
   /**
    * @param pinned is closed together with this export
@@ -71,7 +71,7 @@ public final class StoreExport implements Closeable {
   }
 
   /** The command index of this view, which has every change up to it. Ask for changes after it. */
-  public long position() {
+  public long commandIndex() {
     return pinned.position();
   }
 
@@ -110,8 +110,8 @@ public final class StoreExport implements Closeable {
   }
 
   /** Whether the slot's move has logged changes after this command index. */
-  public boolean hasChangesAfter(long position) {
-    cursor.seek(RowKeys.changesFrom(slot, state.move(), position + 1));
+  public boolean hasChangesAfter(long commandIndex) {
+    cursor.seek(RowKeys.changesFrom(slot, state.move(), commandIndex + 1));
     return cursor.nextWithin(RowKeys.changes(slot, state.move()));
   }
 
@@ -119,22 +119,23 @@ public final class StoreExport implements Closeable {
    * Writes each key that the slot's move has logged as changed, in its current state in this view,
    * with constant memory.
    *
-   * @param after only changes after this command index; see {@link #position} and {@link
-   *     Changes#upTo}
-   * @param limit the approximate maximum number of changes, at least 1; the changes of one command
-   *     are never split
+   * @param afterCommandIndex only changes after this command index; see {@link #commandIndex} and
+   *     {@link ChangesSummary#upTo}
+   * @param maxChanges the approximate maximum number of changes, at least 1; the changes of one
+   *     command are never split
    * @throws IOException when the receiver or the disk fails; the stream then has no end mark
    */
-  public Changes writeChangesTo(OutputStream stream, long after, int limit) throws IOException {
+  public ChangesSummary writeChangesTo(OutputStream stream, long afterCommandIndex, int maxChanges)
+      throws IOException {
     byte[] prefix = RowKeys.changes(slot, state.move());
     Set<KeyHash> changed = new LinkedHashSet<>();
-    long last = after;
+    long last = afterCommandIndex;
     int rows = 0;
-    cursor.seek(RowKeys.changesFrom(slot, state.move(), after + 1));
+    cursor.seek(RowKeys.changesFrom(slot, state.move(), afterCommandIndex + 1));
     boolean more = cursor.nextWithin(prefix);
-    while (more && (rows < limit || RowKeys.indexOf(cursor.key()) == last)) {
+    while (more && (rows < maxChanges || RowKeys.commandIndexOf(cursor.key()) == last)) {
       changed.add(RowKeys.hashOf(cursor.key()));
-      last = RowKeys.indexOf(cursor.key());
+      last = RowKeys.commandIndexOf(cursor.key());
       rows++;
       more = cursor.nextWithin(prefix);
     }
@@ -156,7 +157,7 @@ public final class StoreExport implements Closeable {
     }
     TransferFormat.writeEnd(out, new TransferFormat.End(records, bytes));
     out.flush();
-    return new Changes(
+    return new ChangesSummary(
         more ? last : Math.max(last, pinned.position()), changed.size(), bytes, more);
   }
 
@@ -164,7 +165,7 @@ public final class StoreExport implements Closeable {
     if (blobs.isLost(record)) {
       LOGGER.error(
           "A locked version of the key {} moves without its lost value", Damage.keyForLog(record));
-      TransferFormat.writeLost(out, record, layer);
+      TransferFormat.writeRecordWithLostValue(out, record, layer);
       return;
     }
     TransferFormat.writeHeader(out, record, layer);

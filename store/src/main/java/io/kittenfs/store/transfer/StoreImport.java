@@ -26,7 +26,7 @@ public final class StoreImport implements Closeable {
    * @param records the number of records
    * @param bytes the sum of the sizes of their values
    */
-  public record Imported(long records, long bytes) {}
+  public record ImportTotals(long records, long bytes) {}
 
   public StoreImport(Submitter submitter, StagedValues values, int slot) {
     this.submitter = submitter;
@@ -53,15 +53,16 @@ public final class StoreImport implements Closeable {
   /**
    * Replaces the content of the slot with the imported records.
    *
-   * @param replace whether the slot may contain keys now
-   * @throws KittenException CONFLICT when it contains keys and {@code replace} is false; nothing
-   *     was changed
+   * @param mayReplaceKeys whether the slot may contain keys now
+   * @throws KittenException CONFLICT when it contains keys and {@code mayReplaceKeys} is false;
+   *     nothing was changed
    */
-  public Imported commit(boolean replace) {
-    Counters counters = submitter.submit(new ImportCommand.Commit(slot, generation, replace));
+  public ImportTotals commit(boolean mayReplaceKeys) {
+    Counters counters =
+        submitter.submit(new ImportCommand.Commit(slot, generation, mayReplaceKeys));
     ended = true;
     submitter.wakeJanitor();
-    return new Imported(counters.keys(), counters.bytes());
+    return new ImportTotals(counters.keys(), counters.bytes());
   }
 
   /** Drops the import unless it was committed. Idempotent. */

@@ -59,7 +59,7 @@ public final class StoreResync {
    * closes the install.
    */
   public SnapshotInstall startInstall() throws IOException {
-    Directories.require(directory.getParent());
+    Directories.requireExisting(directory.getParent());
     Directories.create(directory);
     BlobFiles files = new BlobFiles(directory.resolve("blobs"));
     files.open();

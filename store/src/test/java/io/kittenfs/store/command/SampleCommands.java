@@ -247,7 +247,7 @@ final class SampleCommands {
             new RemoveCommand(
                 513,
                 key,
-                Removal.ofVersion(new VersionId(move)).bypassing(true),
+                Removal.ofVersion(new VersionId(move)).bypassingGovernance(true),
                 new Precondition.None(),
                 now)));
     all.put(
@@ -257,7 +257,7 @@ final class SampleCommands {
                 epoch,
                 ImmutableSortedMap.of(),
                 ImmutableSortedMap.of("box", Versioning.ENABLED),
-                ImmutableSortedMap.of("box", LockRule.renewing(30)))));
+                ImmutableSortedMap.of("box", LockRule.withRenewingRetention(30)))));
     Span span = new Span(now, now + 1);
     all.put("GapsCommand.Begin", new GapsCommand.Begin(2, now));
     all.put(
@@ -287,8 +287,8 @@ final class SampleCommands {
             "other",
             new Timeline(List.of(span), now + 2, span, now + 3),
             71,
-            new Origin.Added("third", now),
-            Origin.Dates.NONE);
+            new Origin.BackupRestore("third", now),
+            Origin.WriteTimes.NONE);
     all.put(
         "MoveInCommand.Write.twin",
         new MoveInCommand.Write(
@@ -297,7 +297,8 @@ final class SampleCommands {
             move,
             List.of(
                 IncomingRecord.of(
-                    Layer.VERSIONS, record(key, type, inline).withOrigin(origin).asLink()))));
+                    Layer.VERSIONS,
+                    record(key, type, inline).withOrigin(origin).asLinkWithoutBytes()))));
     all.put("RepairCommand", new RepairCommand(move, put));
     all.put("ClockCommand.Check", new ClockCommand.Check(now, true));
     all.put(

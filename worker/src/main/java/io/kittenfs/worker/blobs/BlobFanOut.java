@@ -42,38 +42,38 @@ final class BlobFanOut implements BlobPeers.Replication {
 
   private final OutgoingBlob blob;
   private final BlobSender sender;
-  private final Supplier<ReplicaAddresses> others;
-  private final BooleanSupplier leads;
+  private final Supplier<ReplicaAddresses> otherCopies;
+  private final BooleanSupplier leadsGroup;
   private final SenderLimit senderLimit;
   private final Scheduler scheduler;
   private final Map<NodeAddress, BlobTransfer> transfers = new LinkedHashMap<>();
   private final Signal changed = new Signal();
-  private final AtomicLong changes = new AtomicLong();
+  private final AtomicLong changeCount = new AtomicLong();
 
   private ReplicaAddresses copies;
   private long waitedForNetworkNanos;
   private boolean hasMajority;
 
   /**
-   * @param others returns the present addresses of the other copies
-   * @param leads whether this worker leads the group
+   * @param otherCopies returns the present addresses of the other copies
+   * @param leadsGroup whether this worker leads the group
    */
   BlobFanOut(
       BlobSender sender,
-      Supplier<ReplicaAddresses> others,
-      BooleanSupplier leads,
+      Supplier<ReplicaAddresses> otherCopies,
+      BooleanSupplier leadsGroup,
       SenderLimit senderLimit) {
     this.sender = sender;
     this.blob = sender.blob();
-    this.others = others;
-    this.leads = leads;
+    this.otherCopies = otherCopies;
+    this.leadsGroup = leadsGroup;
     this.senderLimit = senderLimit;
     this.scheduler = sender.http().scheduler();
-    learnMembers();
+    addTransfersForNewMembers();
   }
 
-  private void learnMembers() {
-    copies = others.get();
+  private void addTransfersForNewMembers() {
+    copies = otherCopies.get();
     for (NodeAddress worker : copies.copies()) {
       transfers.computeIfAbsent(
           worker, first -> new BlobTransfer(worker, sender, senderLimit, this::noteChange));
@@ -81,7 +81,7 @@ final class BlobFanOut implements BlobPeers.Replication {
   }
 
   private void noteChange() {
-    changes.incrementAndGet();
+    changeCount.incrementAndGet();
     changed.raise();
   }
 
@@ -93,7 +93,7 @@ final class BlobFanOut implements BlobPeers.Replication {
   @Override
   public void keepPace() {
     while (true) {
-      long seen = changes.get();
+      long seen = changeCount.get();
       long unsent = scheduleTransfers();
       if (unsent <= MAX_UNSENT_BYTES
           || unsent > 2 * MAX_UNSENT_BYTES
@@ -111,20 +111,20 @@ final class BlobFanOut implements BlobPeers.Replication {
     }
     boolean isUpload =
         blob.source().filter(source -> !(source instanceof ValueSource.Relayed)).isEmpty();
-    if (!isUpload && !senderLimit.waiters().tryAcquire()) {
+    if (!isUpload && !senderLimit.majorityWaitPermits().tryAcquire()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "Too many large values are being copied. Nothing was stored; try again.");
     }
     try {
-      for (long seen = changes.get(); !checkMajority(); seen = changes.get()) {
+      for (long seen = changeCount.get(); !checkMajority(); seen = changeCount.get()) {
         awaitChange(seen, scheduleTransfers());
       }
       hasMajority = true;
       transfers.values().stream().filter(it -> !isWorthFinishing(it)).forEach(BlobTransfer::defer);
     } finally {
       if (!isUpload) {
-        senderLimit.waiters().release();
+        senderLimit.majorityWaitPermits().release();
       }
     }
   }
@@ -134,7 +134,7 @@ final class BlobFanOut implements BlobPeers.Replication {
    * file later, from the beginning.
    */
   private boolean isWorthFinishing(BlobTransfer transfer) {
-    return transfer.unsent() <= Math.max(MAX_UNSENT_BYTES, blob.written() / 2)
+    return transfer.unsentBytes() <= Math.max(MAX_UNSENT_BYTES, blob.writtenBytes() / 2)
         && senderLimit.isReserveUnused();
   }
 
@@ -143,7 +143,7 @@ final class BlobFanOut implements BlobPeers.Replication {
    * is no longer possible.
    */
   private boolean checkMajority() {
-    learnMembers();
+    addTransfersForNewMembers();
     if (count(State.STORED) >= copies.needed()) {
       return true;
     }
@@ -154,7 +154,7 @@ final class BlobFanOut implements BlobPeers.Replication {
           "The disks of too many copies are nearly full, so no majority can store this value."
               + " Nothing was stored.");
     }
-    if (withRoom - count(State.FAILED) < copies.needed() || !leads.getAsBoolean()) {
+    if (withRoom - count(State.FAILED) < copies.needed() || !leadsGroup.getAsBoolean()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "No majority of the copies could store this value. Nothing was stored; try again.");
@@ -173,22 +173,22 @@ final class BlobFanOut implements BlobPeers.Replication {
    *     progress
    */
   private long scheduleTransfers() {
-    List<Rank> sound =
+    List<TransferBacklog> sound =
         copies.members().stream()
             .map(transfers::get)
             .filter(BlobTransfer::isStoredOrProgressing)
-            .map(it -> new Rank(it, it.unsent()))
-            .sorted(Comparator.comparingLong(Rank::unsent))
+            .map(it -> new TransferBacklog(it, it.unsentBytes()))
+            .sorted(Comparator.comparingLong(TransferBacklog::unsent))
             .toList();
     long unsent = 0;
     if (sound.size() < copies.needed()) {
       copies.members().forEach(member -> transfers.get(member).resume());
     } else if (copies.needed() > 0) {
-      List<Rank> majority = sound.subList(0, copies.needed());
+      List<TransferBacklog> majority = sound.subList(0, copies.needed());
       unsent = majority.get(majority.size() - 1).unsent();
-      if (unsent > 0 && isNetworkTooSlow(blob.written() - unsent)) {
+      if (unsent > 0 && isNetworkTooSlow(blob.writtenBytes() - unsent)) {
         transfers.values().stream()
-            .filter(it -> it.isStoredOrProgressing() && it.unsent() > 0)
+            .filter(it -> it.isStoredOrProgressing() && it.unsentBytes() > 0)
             .filter(it -> majority.stream().noneMatch(rank -> rank.transfer().equals(it)))
             .forEach(BlobTransfer::defer);
       }
@@ -197,20 +197,21 @@ final class BlobFanOut implements BlobPeers.Replication {
     return unsent;
   }
 
-  private record Rank(BlobTransfer transfer, long unsent) {}
+  private record TransferBacklog(BlobTransfer transfer, long unsent) {}
 
-  private boolean isNetworkTooSlow(long sent) {
-    return waitedForNetworkNanos / 1e9 > 1 + sent / SLOW_BYTES_PER_SECOND;
+  private boolean isNetworkTooSlow(long sentBytes) {
+    return waitedForNetworkNanos / 1e9 > 1 + sentBytes / SLOW_BYTES_PER_SECOND;
   }
 
-  private void awaitChange(long seen, long unsent) {
+  private void awaitChange(long seenChangeCount, long unsentBytes) {
     long start = scheduler.nanoTime();
     try {
-      boolean unused = changed.await(scheduler, () -> changes.get() != seen, POLL_INTERVAL);
+      boolean unused =
+          changed.await(scheduler, () -> changeCount.get() != seenChangeCount, POLL_INTERVAL);
     } catch (InterruptedException e) {
       throw new IllegalStateException("a thread of a request was interrupted", e);
     }
-    waitedForNetworkNanos += unsent > 0 ? scheduler.nanoTime() - start : 0;
+    waitedForNetworkNanos += unsentBytes > 0 ? scheduler.nanoTime() - start : 0;
   }
 
   @Override

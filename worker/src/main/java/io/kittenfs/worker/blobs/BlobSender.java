@@ -40,7 +40,7 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
    * Sends a file while it is still being written. The request has no {@code Expect: 100-continue},
    * because waiting for the member's consent would take a round trip.
    */
-  void sendGrowing(Attempt attempt) {
+  void sendWhileBeingWritten(Attempt attempt) {
     RequestTarget target = target("/growing").with("size", blob.expectedSize());
     send(
         attempt,
@@ -63,7 +63,7 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
   }
 
   /** Tells a member where on its own machine it can find the bytes, instead of sending them. */
-  void sendSource(Attempt attempt) {
+  void sendSourceReference(Attempt attempt) {
     ValueSource source = blob.source().orElseThrow();
     String kind =
         source instanceof ValueSource.Relayed
@@ -97,7 +97,7 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
   }
 
   private RequestTarget target(String kind) {
-    return RequestTarget.ofGroup(group, "blobs/" + blob.id().hex() + kind);
+    return RequestTarget.ofGroupRoute(group, "blobs/" + blob.id().hex() + kind);
   }
 
   private RequestTarget withContent(RequestTarget target) {

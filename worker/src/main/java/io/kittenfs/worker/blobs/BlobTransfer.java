@@ -26,13 +26,13 @@ final class BlobTransfer {
    * The pause before the next attempt, after the member has answered that another request is
    * already sending it this file.
    */
-  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long RETRY_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
    * While the file is still being uploaded, a transfer with fewer unsent bytes than this does not
    * count as stalled, because it waits for the uploading client and not for the network.
    */
-  private static final long CAUGHT_UP_BYTES = 256 << 10;
+  private static final long MAX_UNSENT_BYTES_WHEN_CAUGHT_UP = 256 << 10;
 
   enum State {
     /** The next attempt begins as soon as it can. */
@@ -47,7 +47,7 @@ final class BlobTransfer {
     FAILED
   }
 
-  private enum Way {
+  private enum SendMethod {
     GROWING,
     SOURCE,
     WHOLE
@@ -62,7 +62,7 @@ final class BlobTransfer {
 
   // Guarded by this.
   private State state = State.WAITING;
-  private Way way;
+  private SendMethod sendMethod;
   private long nextAttemptNanos;
 
   /** The running attempt; null if there is none. */
@@ -75,7 +75,10 @@ final class BlobTransfer {
     this.senderLimit = senderLimit;
     this.scheduler = sender.http().scheduler();
     this.onChange = onChange;
-    this.way = blob.source().filter(this::memberMayHave).isPresent() ? Way.SOURCE : Way.GROWING;
+    this.sendMethod =
+        blob.source().filter(this::memberMayHave).isPresent()
+            ? SendMethod.SOURCE
+            : SendMethod.GROWING;
     this.nextAttemptNanos = scheduler.nanoTime();
   }
 
@@ -108,7 +111,7 @@ final class BlobTransfer {
     @Override
     public void progressed(int bytes) {
       synchronized (BlobTransfer.this) {
-        if (bytes > 0 || sent < blob.written()) {
+        if (bytes > 0 || sent < blob.writtenBytes()) {
           movedAt = scheduler.nanoTime();
         }
         sent += bytes;
@@ -125,25 +128,25 @@ final class BlobTransfer {
   synchronized void startIfDue() {
     boolean isWhole = blob.content().isPresent();
     if (state != State.WAITING
-        || (way != Way.GROWING && !isWhole)
+        || (sendMethod != SendMethod.GROWING && !isWhole)
         || scheduler.nanoTime() - nextAttemptNanos < 0
-        || !senderLimit.tryTake(isWhole)) {
+        || !senderLimit.tryTakePermit(isWhole)) {
       return;
     }
-    Way chosen = way == Way.GROWING && isWhole ? Way.WHOLE : way;
+    SendMethod chosen = sendMethod == SendMethod.GROWING && isWhole ? SendMethod.WHOLE : sendMethod;
     Attempt attempt = new Attempt();
-    way = chosen;
+    sendMethod = chosen;
     state = State.RUNNING;
     running = attempt;
     scheduler.threads("blob-sender").execute(() -> run(attempt, chosen));
   }
 
-  private void run(Attempt attempt, Way chosen) {
+  private void run(Attempt attempt, SendMethod chosenMethod) {
     Optional<ErrorCode> failure = Optional.of(ErrorCode.INTERNAL);
     try {
-      switch (chosen) {
-        case GROWING -> sender.sendGrowing(attempt);
-        case SOURCE -> sender.sendSource(attempt);
+      switch (chosenMethod) {
+        case GROWING -> sender.sendWhileBeingWritten(attempt);
+        case SOURCE -> sender.sendSourceReference(attempt);
         case WHOLE -> sender.sendWhole(attempt);
       }
       failure = Optional.empty();
@@ -152,12 +155,12 @@ final class BlobTransfer {
       failure = Optional.of(e.code());
     } finally {
       senderLimit.release();
-      ended(attempt, failure);
+      onAttemptEnded(attempt, failure);
       onChange.run();
     }
   }
 
-  private synchronized void ended(Attempt attempt, Optional<ErrorCode> failure) {
+  private synchronized void onAttemptEnded(Attempt attempt, Optional<ErrorCode> failure) {
     if (!attempt.equals(running)) {
       return;
     }
@@ -166,23 +169,23 @@ final class BlobTransfer {
       state = State.STORED;
     } else if (failure.get() == ErrorCode.DISK_FULL) {
       state = State.FULL;
-    } else if (way != Way.WHOLE) {
+    } else if (sendMethod != SendMethod.WHOLE) {
       state = State.WAITING;
-      way = Way.WHOLE;
+      sendMethod = SendMethod.WHOLE;
     } else if (failure.get() == ErrorCode.CONFLICT) {
       state = State.WAITING;
-      nextAttemptNanos = scheduler.nanoTime() + RETRY_NANOS;
+      nextAttemptNanos = scheduler.nanoTime() + RETRY_PAUSE_NANOS;
     } else {
       state = State.FAILED;
     }
   }
 
   /** How many of the bytes written so far must still be sent to the member. */
-  synchronized long unsent() {
-    if (state == State.STORED || way == Way.SOURCE) {
+  synchronized long unsentBytes() {
+    if (state == State.STORED || sendMethod == SendMethod.SOURCE) {
       return 0;
     }
-    return Math.max(0, blob.written() - (running == null ? 0 : running.sent));
+    return Math.max(0, blob.writtenBytes() - (running == null ? 0 : running.sent));
   }
 
   /** Whether the member has the file, or its transfer makes progress. */
@@ -190,9 +193,9 @@ final class BlobTransfer {
     boolean isGrowing = blob.content().isEmpty();
     return switch (state) {
       case STORED -> true;
-      case WAITING -> way == Way.SOURCE;
+      case WAITING -> sendMethod == SendMethod.SOURCE;
       case RUNNING ->
-          (isGrowing && unsent() < CAUGHT_UP_BYTES)
+          (isGrowing && unsentBytes() < MAX_UNSENT_BYTES_WHEN_CAUGHT_UP)
               || scheduler.nanoTime() - running.movedAt < STALL_TIMEOUT_NANOS;
       default -> false;
     };

@@ -59,16 +59,20 @@ public final class GroupBlobRoutes {
   public void addTo(Routes routes) {
     routes
         .put("/local/groups/{group}/blobs/{id}", this::receive, "size", "sha256")
-        .post("/local/groups/{group}/blobs/{id}", this::join, "size", "sha256")
-        .put("/local/groups/{group}/blobs/{id}/growing", this::receiveGrowing, "size", "crc")
-        .post("/local/groups/{group}/blobs/{id}/relayed", this::takeRelayed, "size", "sha256")
+        .post("/local/groups/{group}/blobs/{id}", this::joinPartsForOldLeader, "size", "sha256")
+        .put(
+            "/local/groups/{group}/blobs/{id}/growing",
+            this::receiveWhileBeingWritten,
+            "size",
+            "crc")
+        .post("/local/groups/{group}/blobs/{id}/relayed", this::takeRelayedUpload, "size", "sha256")
         .post("/local/groups/{group}/blobs/{id}/copied", this::copyLocally, "size", "sha256")
         .post("/local/groups/{group}/blobs/{id}/joined", this::joinParts, "size", "sha256")
         .get("/local/groups/{group}/blobs/{id}", this::send)
         .delete("/local/groups/{group}/blobs/{id}", this::discard)
         .delete("/local/groups/{group}/kept", this::purgeUndoValues, "up_to")
         .get("/local/groups/{group}/copy", this::sendRows)
-        .serve(Endpoints.COMMANDS, this::commands)
+        .serve(Endpoints.COMMANDS, this::sendCommandCount)
         .get("/local/groups/{group}/status", this::status);
   }
 
@@ -77,7 +81,7 @@ public final class GroupBlobRoutes {
    * bytes have another size or digest, 507 when the disk is nearly full.
    */
   private void receive(Exchange exchange) throws IOException {
-    StoreAccess copy = copy(exchange);
+    StoreAccess copy = copyOfRequestedGroup(exchange);
     BlobContent blob = content(exchange);
     if (exchange.contentLength() >= 0 && exchange.contentLength() != blob.size()) {
       throw invalid("The length of the body is not that of the parameter ?size=.");
@@ -91,8 +95,8 @@ public final class GroupBlobRoutes {
    * The file's digest follows its bytes in the body, and is a CRC with {@code ?crc}. {@code ?size=}
    * is 0 if the size is unknown.
    */
-  private void receiveGrowing(Exchange exchange) throws IOException {
-    StoreAccess copy = copy(exchange);
+  private void receiveWhileBeingWritten(Exchange exchange) throws IOException {
+    StoreAccess copy = copyOfRequestedGroup(exchange);
     BlobId id = id(exchange);
     long size = exchange.query().requiredNumber("size", 0);
     boolean hasSha256 = !exchange.query().flag("crc");
@@ -120,7 +124,7 @@ public final class GroupBlobRoutes {
     };
   }
 
-  private void takeRelayed(Exchange exchange) throws IOException {
+  private void takeRelayedUpload(Exchange exchange) throws IOException {
     createFromLocalSource(
         exchange,
         ValueSource.Relayed.class,
@@ -154,7 +158,7 @@ public final class GroupBlobRoutes {
         });
   }
 
-  private interface Maker<T> {
+  private interface BlobMaker<T> {
     boolean make(SharedBlobs blobs, BlobContent blob, T source) throws IOException;
   }
 
@@ -162,11 +166,12 @@ public final class GroupBlobRoutes {
    * Creates a file from data that is already on this machine, and that the request's body names.
    * Answers 204 when the file is durable, and 409 when the leader must send its bytes instead.
    */
-  private <T> void createFromLocalSource(Exchange exchange, Class<T> kind, Maker<T> maker)
+  private <T> void createFromLocalSource(Exchange exchange, Class<T> sourceType, BlobMaker<T> maker)
       throws IOException {
-    StoreAccess copy = copy(exchange);
+    StoreAccess copy = copyOfRequestedGroup(exchange);
     BlobContent blob = content(exchange);
-    T source = JsonBodies.read(exchange, kind, MAX_LIST_BYTES, "Send the source of the file.");
+    T source =
+        JsonBodies.read(exchange, sourceType, MAX_LIST_BYTES, "Send the source of the file.");
     if (!copy.call(store -> maker.make(store.blobs(), blob, source))) {
       throw new KittenException(
           ErrorCode.CONFLICT, "This worker cannot make this file. Send the whole value.");
@@ -178,7 +183,7 @@ public final class GroupBlobRoutes {
    * Joins parts into one file for a leader of version 1.0, whose request lists only the names of
    * the parts.
    */
-  private void join(Exchange exchange) throws IOException {
+  private void joinPartsForOldLeader(Exchange exchange) throws IOException {
     createFromLocalSource(
         exchange,
         String[].class,
@@ -196,15 +201,17 @@ public final class GroupBlobRoutes {
    * has applied the log entry {@code ?term=&index=} and no record refers to the file any more.
    */
   private void send(Exchange exchange) throws IOException {
-    StoreAccess copy = copy(exchange);
+    StoreAccess copy = copyOfRequestedGroup(exchange);
     BlobId id = id(exchange);
     Optional<LogPosition> named = entryInQuery(exchange.query());
     copy.with(store -> send(exchange, store, id, named));
   }
 
-  private static void send(Exchange exchange, Store store, BlobId id, Optional<LogPosition> named)
+  private static void send(
+      Exchange exchange, Store store, BlobId id, Optional<LogPosition> referringEntry)
       throws IOException {
-    try (BlobReader file = store.blobs().open(id).orElseThrow(() -> notHere(store, id, named))) {
+    try (BlobReader file =
+        store.blobs().open(id).orElseThrow(() -> missingBlobException(store, id, referringEntry))) {
       long offset = exchange.query().wholeNumber("offset").orElse(0L);
       long length = exchange.query().wholeNumber("length").orElse(file.size() - offset);
       if (offset > file.size() || length > file.size() - offset) {
@@ -218,8 +225,9 @@ public final class GroupBlobRoutes {
     }
   }
 
-  private static KittenException notHere(Store store, BlobId id, Optional<LogPosition> named) {
-    return named.filter(entry -> store.blobs().hasDropped(id, entry)).isPresent()
+  private static KittenException missingBlobException(
+      Store store, BlobId id, Optional<LogPosition> referringEntry) {
+    return referringEntry.filter(entry -> store.blobs().hasDropped(id, entry)).isPresent()
         ? new KittenException(
             ErrorCode.GONE, "No record refers to the file " + id.hex() + " any more.")
         : new KittenException(
@@ -227,7 +235,7 @@ public final class GroupBlobRoutes {
   }
 
   private void discard(Exchange exchange) throws IOException {
-    StoreAccess copy = copy(exchange);
+    StoreAccess copy = copyOfRequestedGroup(exchange);
     BlobId id = id(exchange);
     copy.with(store -> store.blobs().discard(id));
     exchange.status(204);
@@ -235,7 +243,7 @@ public final class GroupBlobRoutes {
 
   /** Erases the values that are kept for undo, for a member that needs their space. */
   private void purgeUndoValues(Exchange exchange) throws IOException {
-    StoreAccess copy = copy(exchange);
+    StoreAccess copy = copyOfRequestedGroup(exchange);
     long upTo = exchange.query().requiredNumber("up_to", 0);
     copy.with(store -> store.purgeUndoValues(upTo));
     exchange.status(202);
@@ -243,7 +251,7 @@ public final class GroupBlobRoutes {
 
   /** Sends a snapshot of all rows, followed by their number and digest. */
   private void sendRows(Exchange exchange) throws IOException {
-    copy(exchange)
+    copyOfRequestedGroup(exchange)
         .with(
             store -> {
               if (!store.role().leads()) {
@@ -263,8 +271,8 @@ public final class GroupBlobRoutes {
    * acknowledged before it asked. Waits for a majority of the members if the leader cannot be sure
    * that it still leads.
    */
-  private void commands(Exchange exchange) throws IOException {
-    copy(exchange)
+  private void sendCommandCount(Exchange exchange) throws IOException {
+    copyOfRequestedGroup(exchange)
         .with(
             store ->
                 Endpoints.COMMANDS.reply(exchange, new CommandCount(store.acknowledgedCommands())));
@@ -272,10 +280,11 @@ public final class GroupBlobRoutes {
 
   private void status(Exchange exchange) throws IOException {
     int group = NamedIds.groupInPath(exchange);
-    copy(exchange).with(store -> Json.write(exchange, 200, ReplicaReports.status(group, store)));
+    copyOfRequestedGroup(exchange)
+        .with(store -> Json.write(exchange, 200, ReplicaReports.status(group, store)));
   }
 
-  private StoreAccess copy(Exchange exchange) {
+  private StoreAccess copyOfRequestedGroup(Exchange exchange) {
     return copies.apply(NamedIds.groupInPath(exchange));
   }
 

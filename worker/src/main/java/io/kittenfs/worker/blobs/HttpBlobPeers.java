@@ -41,25 +41,25 @@ public final class HttpBlobPeers implements BlobPeers {
    * the request fails, so that another member can be asked.
    */
   private static final Timeouts DOWNLOAD_TIMEOUTS =
-      Timeouts.TRANSFER.withHead(Duration.ofSeconds(2));
+      Timeouts.TRANSFER.withResponseHeadTimeout(Duration.ofSeconds(2));
 
   private final NodeHttp http;
   private final int group;
-  private final Supplier<ReplicaAddresses> others;
+  private final Supplier<ReplicaAddresses> otherCopies;
   private final Supplier<Optional<NodeAddress>> leader;
-  private final BooleanSupplier leads;
+  private final BooleanSupplier leadsGroup;
   private final SenderLimit senderLimit;
   private final BooleanSupplier areFull;
 
   /** Members that did not answer when they were last asked for a file. They are asked last. */
-  private final Set<NodeAddress> silent = ConcurrentHashMap.newKeySet();
+  private final Set<NodeAddress> unresponsiveMembers = ConcurrentHashMap.newKeySet();
 
   /**
    * @param group the id of the group
-   * @param others returns the present addresses of the other copies
+   * @param otherCopies returns the present addresses of the other copies
    * @param leader returns the member that leads the group; empty while the leader is unknown, or is
    *     this worker
-   * @param leads whether this worker leads the group
+   * @param leadsGroup whether this worker leads the group
    * @param senderLimit limits how many files are sent at a time; shared with the worker's other
    *     groups
    * @param areFull whether no majority of the group has room for new values; the result of {@link
@@ -68,17 +68,17 @@ public final class HttpBlobPeers implements BlobPeers {
   public HttpBlobPeers(
       NodeHttp http,
       int group,
-      Supplier<ReplicaAddresses> others,
+      Supplier<ReplicaAddresses> otherCopies,
       Supplier<Optional<NodeAddress>> leader,
-      BooleanSupplier leads,
+      BooleanSupplier leadsGroup,
       SenderLimit senderLimit,
       BooleanSupplier areFull) {
     this.areFull = areFull;
     this.http = http;
     this.group = group;
-    this.others = others;
+    this.otherCopies = otherCopies;
     this.leader = leader;
-    this.leads = leads;
+    this.leadsGroup = leadsGroup;
     this.senderLimit = senderLimit;
   }
 
@@ -94,14 +94,14 @@ public final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public Replication replicate(OutgoingBlob blob) {
-    return new BlobFanOut(new BlobSender(http, group, blob), others, leads, senderLimit);
+    return new BlobFanOut(new BlobSender(http, group, blob), otherCopies, leadsGroup, senderLimit);
   }
 
   @Override
   public void discard(BlobId id) {
     // A failed request is not repeated: the member's own search for unreferenced files removes the
     // file later.
-    others.get().copies().forEach(member -> deleteSoon(member, target(id)));
+    otherCopies.get().copies().forEach(member -> deleteSoon(member, target(id)));
   }
 
   private void deleteSoon(NodeAddress member, RequestTarget target) {
@@ -126,10 +126,10 @@ public final class HttpBlobPeers implements BlobPeers {
    * other responsive members, because it needs its bandwidth for new files.
    */
   private boolean fetch(BlobId id, RequestTarget target, Receiver receiver) {
-    ReplicaAddresses workers = others.get();
-    Set<NodeAddress> passedOver = Set.copyOf(silent);
+    ReplicaAddresses workers = otherCopies.get();
+    Set<NodeAddress> passedOver = Set.copyOf(unresponsiveMembers);
     Optional<NodeAddress> busiest = leader.get();
-    silent.retainAll(workers.copies());
+    unresponsiveMembers.retainAll(workers.copies());
     return Stream.concat(
             workers.copies().stream()
                 .sorted(
@@ -159,12 +159,12 @@ public final class HttpBlobPeers implements BlobPeers {
   }
 
   @Override
-  public boolean isLost(BlobId id, boolean exceptOne) {
+  public boolean isLost(BlobId id, boolean allowsOneSilentMember) {
     List<Optional<Boolean>> answers =
-        others.get().members().stream().map(member -> has(member, id)).toList();
+        otherCopies.get().members().stream().map(member -> has(member, id)).toList();
     return answers.contains(Optional.of(false))
         && !answers.contains(Optional.of(true))
-        && answers.stream().filter(Optional::isEmpty).count() <= (exceptOne ? 1 : 0);
+        && answers.stream().filter(Optional::isEmpty).count() <= (allowsOneSilentMember ? 1 : 0);
   }
 
   /** Whether a member has the file; empty if it gives no clear answer. */
@@ -180,12 +180,14 @@ public final class HttpBlobPeers implements BlobPeers {
   }
 
   @Override
-  public boolean isDropped(BlobId id, LogPosition named) {
-    return others.get().copies().stream().anyMatch(member -> isDropped(member, id, named));
+  public boolean isDropped(BlobId id, LogPosition referencedAt) {
+    return otherCopies.get().copies().stream()
+        .anyMatch(member -> isDropped(member, id, referencedAt));
   }
 
-  private boolean isDropped(NodeAddress member, BlobId id, LogPosition named) {
-    RequestTarget target = target(id).with("term", named.term()).with("index", named.index());
+  private boolean isDropped(NodeAddress member, BlobId id, LogPosition referencedAt) {
+    RequestTarget target =
+        target(id).with("term", referencedAt.term()).with("index", referencedAt.index());
     try (NodeStream response = ask(member, target)) {
       return response.status() == ErrorCode.GONE.status();
     } catch (IOException e) {
@@ -196,10 +198,10 @@ public final class HttpBlobPeers implements BlobPeers {
   private NodeStream ask(NodeAddress member, RequestTarget target) throws IOException {
     try {
       NodeStream response = http.send(http.request(member, "GET", target), DOWNLOAD_TIMEOUTS);
-      silent.remove(member);
+      unresponsiveMembers.remove(member);
       return response;
     } catch (IOException e) {
-      silent.add(member);
+      unresponsiveMembers.add(member);
       throw e;
     }
   }
@@ -208,7 +210,7 @@ public final class HttpBlobPeers implements BlobPeers {
   public void fetchRows(Receiver receiver) throws IOException {
     NodeAddress member =
         leader.get().orElseThrow(() -> new IOException("the leader of the group is not known"));
-    Request request = http.request(member, "GET", RequestTarget.ofGroup(group, "copy"));
+    Request request = http.request(member, "GET", RequestTarget.ofGroupRoute(group, "copy"));
     try (NodeStream response = http.send(request, DOWNLOAD_TIMEOUTS)) {
       if (response.status() != 200) {
         throw new IOException(member + " answered " + response.status());
@@ -221,7 +223,7 @@ public final class HttpBlobPeers implements BlobPeers {
   public CompletableFuture<Long> commandsAtLeader() {
     return leader
         .get()
-        .map(this::commandsAt)
+        .map(this::commandCountAt)
         .orElseGet(
             () ->
                 CompletableFuture.failedFuture(
@@ -229,7 +231,7 @@ public final class HttpBlobPeers implements BlobPeers {
                         ErrorCode.UNAVAILABLE, "The leader of the group is not known.")));
   }
 
-  private CompletableFuture<Long> commandsAt(NodeAddress member) {
+  private CompletableFuture<Long> commandCountAt(NodeAddress member) {
     return http.ask(member, Endpoints.COMMANDS.with(group), SHORT_CALL_TIMEOUT)
         .thenApply(CommandCount::commands);
   }
@@ -240,10 +242,11 @@ public final class HttpBlobPeers implements BlobPeers {
         .get()
         .ifPresent(
             member ->
-                deleteSoon(member, RequestTarget.ofGroup(group, "kept").with("up_to", upToMillis)));
+                deleteSoon(
+                    member, RequestTarget.ofGroupRoute(group, "kept").with("up_to", upToMillis)));
   }
 
   private RequestTarget target(BlobId id) {
-    return RequestTarget.ofGroup(group, "blobs/" + id.hex());
+    return RequestTarget.ofGroupRoute(group, "blobs/" + id.hex());
   }
 }

@@ -21,26 +21,26 @@ public record ReplicaAddresses(
   /**
    * The addresses for a group, from a worker's view of its cluster.
    *
-   * @param self the index of that worker; null while it has none
+   * @param ownWorkerIndex the index of that worker; null while it has none
    */
-  public static ReplicaAddresses of(Group group, ClusterView view, Integer self) {
+  public static ReplicaAddresses of(Group group, ClusterView view, Integer ownWorkerIndex) {
     return new ReplicaAddresses(
         group.members().size() / 2,
-        addresses(group.members().stream(), view, self),
-        addresses(group.joining().map(PeerId::worker).stream(), view, self),
+        addresses(group.members().stream(), view, ownWorkerIndex),
+        addresses(group.joining().map(PeerId::worker).stream(), view, ownWorkerIndex),
         addresses(
             view.members().stream()
                 .filter(member -> !member.removed())
                 .map(Member::index)
                 .filter(worker -> !group.involves(worker)),
             view,
-            self));
+            ownWorkerIndex));
   }
 
   private static List<NodeAddress> addresses(
-      Stream<Integer> workers, ClusterView view, Integer self) {
+      Stream<Integer> workers, ClusterView view, Integer ownWorkerIndex) {
     return workers
-        .filter(worker -> !worker.equals(self))
+        .filter(worker -> !worker.equals(ownWorkerIndex))
         .flatMap(worker -> view.member(worker).stream())
         .map(Member::address)
         .toList();

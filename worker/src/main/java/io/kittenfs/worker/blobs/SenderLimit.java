@@ -12,28 +12,28 @@ public final class SenderLimit {
   private static final int MAX_TRANSFERS = 96;
   private static final int RESERVED_TRANSFERS = 32;
 
-  private final Semaphore waiters = new Semaphore(ThreadBudget.THREADS_FOR_REPLICATION);
+  private final Semaphore majorityWaitPermits = new Semaphore(ThreadBudget.THREADS_FOR_REPLICATION);
 
   /** Guarded by this. */
-  private int taken;
+  private int permitsInUse;
 
   /**
    * Takes a permit for one more transfer; returns false if none is free.
    *
    * @param isUrgent whether one of the reserved permits may be taken
    */
-  public synchronized boolean tryTake(boolean isUrgent) {
-    boolean isFree = taken < (isUrgent ? MAX_TRANSFERS : MAX_TRANSFERS - RESERVED_TRANSFERS);
-    taken += isFree ? 1 : 0;
+  public synchronized boolean tryTakePermit(boolean isUrgent) {
+    boolean isFree = permitsInUse < (isUrgent ? MAX_TRANSFERS : MAX_TRANSFERS - RESERVED_TRANSFERS);
+    permitsInUse += isFree ? 1 : 0;
     return isFree;
   }
 
   public synchronized void release() {
-    taken--;
+    permitsInUse--;
   }
 
-  public synchronized boolean areAnyTaken() {
-    return taken > 0;
+  public synchronized boolean areAnyPermitsInUse() {
+    return permitsInUse > 0;
   }
 
   /**
@@ -41,14 +41,14 @@ public final class SenderLimit {
    * majority already has its file.
    */
   synchronized boolean isReserveUnused() {
-    return taken <= MAX_TRANSFERS - RESERVED_TRANSFERS;
+    return permitsInUse <= MAX_TRANSFERS - RESERVED_TRANSFERS;
   }
 
   /**
    * The semaphore for requests that wait until a majority has a file, but are not uploads, such as
    * copies of values. Uploads have a limit of their own.
    */
-  Semaphore waiters() {
-    return waiters;
+  Semaphore majorityWaitPermits() {
+    return majorityWaitPermits;
   }
 }

@@ -41,7 +41,7 @@ final class CachedFile {
   private final ValueInfo version;
   private final Consumer<CachedFile> onDeleted;
   private final AtomicInteger references = new AtomicInteger(1);
-  private final AtomicReference<CompletableFuture<Void>> progress =
+  private final AtomicReference<CompletableFuture<Void>> nextBlockArrival =
       new AtomicReference<>(new CompletableFuture<>());
   private volatile long arrivedBytes;
   private volatile State state = State.GOOD;
@@ -50,7 +50,7 @@ final class CachedFile {
    * When the key's owner last confirmed that this version is current, in nanoseconds of the
    * monotonic clock.
    */
-  private volatile long confirmedAt;
+  private volatile long confirmedAtNanos;
 
   private enum State {
     GOOD,
@@ -76,7 +76,7 @@ final class CachedFile {
   }
 
   /** Whether this file has, or is getting, the bytes of a version. */
-  boolean has(ValueInfo other) {
+  boolean hasBytesOf(ValueInfo other) {
     return state == State.GOOD && version.digest().equals(other.digest());
   }
 
@@ -88,12 +88,12 @@ final class CachedFile {
     return arrivedBytes;
   }
 
-  long confirmedAt() {
-    return confirmedAt;
+  long confirmedAtNanos() {
+    return confirmedAtNanos;
   }
 
-  void confirm(long now) {
-    confirmedAt = now;
+  void markConfirmedByOwner(long nowNanos) {
+    confirmedAtNanos = nowNanos;
   }
 
   /**
@@ -119,9 +119,10 @@ final class CachedFile {
    * Downloads the value from the key's owner into the file. Stops early if neither the cache nor a
    * reader holds a reference to the file any more. Returns whether the whole value has arrived.
    */
-  boolean fill(Supplier<Optional<Value>> owner) {
-    try (Value value = owner.get().orElseThrow(() -> new IOException("the value has changed"))) {
-      Directories.require(path.getParent().getParent());
+  boolean download(Supplier<Optional<Value>> valueFromOwner) {
+    try (Value value =
+        valueFromOwner.get().orElseThrow(() -> new IOException("the value has changed"))) {
+      Directories.requireExisting(path.getParent().getParent());
       Files.createDirectories(path.getParent());
       try (GrowingBlob file = new GrowingBlob(path, id, version.size())) {
         copy(value, file);
@@ -167,7 +168,7 @@ final class CachedFile {
   }
 
   private void wakeReaders() {
-    progress.getAndSet(new CompletableFuture<>()).complete(null);
+    nextBlockArrival.getAndSet(new CompletableFuture<>()).complete(null);
   }
 
   /** Frees the file's space now, even if it has readers. */
@@ -185,7 +186,7 @@ final class CachedFile {
    * never will.
    */
   private CompletableFuture<Void> progressBeyond(long position) {
-    CompletableFuture<Void> next = progress.get();
+    CompletableFuture<Void> next = nextBlockArrival.get();
     return position < arrivedBytes || state != State.GOOD
         ? CompletableFuture.completedFuture(null)
         : next;

@@ -56,10 +56,10 @@ public final class FileCache implements Closeable {
    * A read from the start of a value fetches the whole value only if it wants at least this many
    * bytes, or all of them.
    */
-  private static final long MIN_FETCHING_RANGE = 1 << 20;
+  private static final long MIN_RANGE_BYTES_TO_START_FETCH = 1 << 20;
 
   /** A reader that begins more than this many bytes ahead of a fetch asks the owner instead. */
-  private static final long MAX_WAIT_BYTES = 32 << 20;
+  private static final long MAX_READ_BYTES_AHEAD_OF_FETCH = 32 << 20;
 
   /** A file that nobody has read for this long may be evicted for any other. */
   private static final Duration IDLE_BEFORE_EVICTION = Duration.ofMinutes(5);
@@ -79,9 +79,9 @@ public final class FileCache implements Closeable {
   private final Map<CachedFile, Key> files = new LinkedHashMap<>();
 
   /** When each file was last read, the least recent first. */
-  private final Map<CachedFile, Long> readAt = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<CachedFile, Long> lastReadAtNanos = new LinkedHashMap<>(16, 0.75f, true);
 
-  private long bytes;
+  private long cachedBytes;
   private long hits;
   private long misses;
   private long hitBytes;
@@ -109,7 +109,7 @@ public final class FileCache implements Closeable {
         LOGGER.warn("The cached file {} cannot be deleted", old);
       }
     }
-    space.onShortage(this::free);
+    space.setCacheEvictor(this::free);
   }
 
   /**
@@ -122,12 +122,12 @@ public final class FileCache implements Closeable {
         // Otherwise Caffeine counts no reads until the cache is half full.
         .initialCapacity(MAX_FILES)
         .maximumWeight(maxBytes >> 10)
-        .<Key, CachedFile>weigher((key, file) -> weight(file))
+        .<Key, CachedFile>weigher((key, file) -> weightInKibibytes(file))
         .removalListener((key, file, cause) -> file.release())
         .build();
   }
 
-  private int weight(CachedFile file) {
+  private int weightInKibibytes(CachedFile file) {
     return Ints.saturatedCast((Math.max(file.length(), maxBytes / MAX_FILES) >> 10) + 1);
   }
 
@@ -150,21 +150,22 @@ public final class FileCache implements Closeable {
     CachedFile known = index.get().getIfPresent(key);
     // The look-up may have made Caffeine evict the file.
     if (files.containsKey(known)
-        && known.has(version)
-        && part.first() <= known.arrivedBytes() + MAX_WAIT_BYTES) {
+        && known.hasBytesOf(version)
+        && part.first() <= known.arrivedBytes() + MAX_READ_BYTES_AHEAD_OF_FETCH) {
       hits++;
       hitBytes += part.length();
-      known.confirm(scheduler.nanoTime());
-      readAt.put(known, scheduler.nanoTime());
+      known.markConfirmedByOwner(scheduler.nanoTime());
+      lastReadAtNanos.put(known, scheduler.nanoTime());
       known.retain();
       return Optional.of(known);
     }
     misses++;
-    if (known != null && !known.has(version)) {
+    if (known != null && !known.hasBytesOf(version)) {
       remove(key, known);
     }
     boolean wantsAll =
-        part.first() == 0 && part.length() >= Math.min(version.size(), MIN_FETCHING_RANGE);
+        part.first() == 0
+            && part.length() >= Math.min(version.size(), MIN_RANGE_BYTES_TO_START_FETCH);
     return wantsAll && mayFetch(version) ? fetch(key, version) : Optional.empty();
   }
 
@@ -179,16 +180,17 @@ public final class FileCache implements Closeable {
   }
 
   private Optional<CachedFile> fetch(Key key, ValueInfo version) {
-    CachedFile file = new CachedFile(directory, BlobId.random(random), version, this::deleted);
-    file.confirm(scheduler.nanoTime());
-    removeIdleFor(file);
+    CachedFile file =
+        new CachedFile(directory, BlobId.random(random), version, this::onFileDeleted);
+    file.markConfirmedByOwner(scheduler.nanoTime());
+    evictIdleFilesToFit(file);
     files.put(file, key);
-    readAt.put(file, scheduler.nanoTime());
-    bytes += file.length();
+    lastReadAtNanos.put(file, scheduler.nanoTime());
+    cachedBytes += file.length();
     // Before a byte is written, the policy makes room or rejects the file.
     index.get().put(key, file);
     index.get().cleanUp();
-    if (!files.containsKey(file) || bytes > maxBytes) {
+    if (!files.containsKey(file) || cachedBytes > maxBytes) {
       remove(key, file);
       return Optional.empty();
     }
@@ -205,16 +207,16 @@ public final class FileCache implements Closeable {
    * forgets those reads only after thousands of others. A few large files never cause that many
    * reads, so files that were popular once would stay.
    */
-  private void removeIdleFor(CachedFile file) {
+  private void evictIdleFilesToFit(CachedFile file) {
     Policy.Eviction<Key, CachedFile> size = index.get().policy().eviction().orElseThrow();
-    while (!readAt.isEmpty()
-        && size.weightedSize().orElseThrow() + weight(file) > size.getMaximum()) {
-      Map.Entry<CachedFile, Long> least = readAt.entrySet().iterator().next();
+    while (!lastReadAtNanos.isEmpty()
+        && size.weightedSize().orElseThrow() + weightInKibibytes(file) > size.getMaximum()) {
+      Map.Entry<CachedFile, Long> least = lastReadAtNanos.entrySet().iterator().next();
       if (scheduler.nanoTime() - least.getValue() < IDLE_BEFORE_EVICTION.toNanos()) {
         return;
       }
       CachedFile idle = least.getKey();
-      readAt.remove(idle);
+      lastReadAtNanos.remove(idle);
       remove(files.get(idle), idle);
       index.get().cleanUp();
     }
@@ -222,7 +224,7 @@ public final class FileCache implements Closeable {
 
   private void fill(Key key, CachedFile file) {
     try {
-      if (!file.fill(() -> owners.getAgain(key, file.version(), Optional.empty()))) {
+      if (!file.download(() -> owners.getSameVersion(key, file.version(), Optional.empty()))) {
         remove(key, file);
       }
     } finally {
@@ -233,10 +235,10 @@ public final class FileCache implements Closeable {
     }
   }
 
-  private synchronized void deleted(CachedFile file) {
+  private synchronized void onFileDeleted(CachedFile file) {
     files.remove(file);
-    readAt.remove(file);
-    bytes -= file.length();
+    lastReadAtNanos.remove(file);
+    cachedBytes -= file.length();
   }
 
   /** Removes a file from the index, so that it gets no further reader. */
@@ -250,14 +252,14 @@ public final class FileCache implements Closeable {
   }
 
   /** Evicts files until the wanted bytes are freed, or none are left. */
-  private void free(long wanted) {
+  private void free(long bytesToFree) {
     long freed = 0;
     for (Map.Entry<CachedFile, Key> entry : files().entrySet()) {
-      if (freed >= wanted) {
+      if (freed >= bytesToFree) {
         return;
       }
       CachedFile file = entry.getKey();
-      freed += file.has(file.version()) ? file.arrivedBytes() : 0;
+      freed += file.hasBytesOf(file.version()) ? file.arrivedBytes() : 0;
       file.discard();
       remove(entry.getValue(), file);
     }
@@ -265,7 +267,7 @@ public final class FileCache implements Closeable {
 
   /** The cache's figures so far. */
   public synchronized CacheStats stats() {
-    return new CacheStats(hits, misses, hitBytes, bytes);
+    return new CacheStats(hits, misses, hitBytes, cachedBytes);
   }
 
   /** Ends the fetches, and deletes all files. */

@@ -27,7 +27,8 @@ import java.util.regex.Pattern;
  */
 public record DirectoryPool(Path path) implements DataDirectory {
   // Without leading zeros, so that no two names are the same number.
-  private static final Pattern MEMBER = Pattern.compile("worker-(0|[1-9][0-9]{0,8})");
+  private static final Pattern MEMBER_DIRECTORY_NAME =
+      Pattern.compile("worker-(0|[1-9][0-9]{0,8})");
 
   @Override
   public DirectoryLock lock() throws IOException {
@@ -35,7 +36,7 @@ public record DirectoryPool(Path path) implements DataDirectory {
       Directories.create(path.toAbsolutePath());
       return lockFirstFree();
     } catch (FileSystemException e) {
-      throw Directories.unusable("The data pool", path, "--data-pool", e);
+      throw Directories.unusableError("The data pool", path, "--data-pool", e);
     }
   }
 
@@ -70,7 +71,7 @@ public record DirectoryPool(Path path) implements DataDirectory {
     NavigableMap<Integer, Path> members = new TreeMap<>();
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
       for (Path entry : entries) {
-        Matcher name = MEMBER.matcher(entry.getFileName().toString());
+        Matcher name = MEMBER_DIRECTORY_NAME.matcher(entry.getFileName().toString());
         if (name.matches()) {
           members.put(Integer.valueOf(name.group(1)), entry);
         }

@@ -20,30 +20,30 @@ import java.util.function.LongSupplier;
 /**
  * Finds out whether the disk of a worker takes writes, and why not. One thread checks; any may ask.
  */
-public final class DiskHealth implements SpaceGuard.Health {
+public final class DiskHealth implements SpaceGuard.DiskHealthCheck {
   /** With less free room than this, the databases fail. */
-  public static final int MIN_BYTES = 256 << 10;
+  public static final int MIN_FREE_BYTES = 256 << 10;
 
   /** The free bytes that are enough to open a worker's databases. */
-  public static final int OPENING_BYTES = 16 << 20;
+  public static final int FREE_BYTES_TO_OPEN_DATABASES = 16 << 20;
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration FREEZE_TIMEOUT = Duration.ofSeconds(5);
 
   private final FileSystems fileSystems;
   private final LongSupplier nanoTime;
   private final Runnable checkSoon;
-  private final AtomicBoolean isSuspect = new AtomicBoolean();
+  private final AtomicBoolean needsTrialWrite = new AtomicBoolean();
 
-  private volatile Optional<Finding> found = Optional.empty();
+  private volatile Optional<Finding> lastFault = Optional.empty();
 
   /** Whether the {@link SpareInodes} were given up, and must be taken again. */
-  private volatile boolean lacksSpares;
+  private volatile boolean lacksSpareInodes;
 
   /** Whether the last attempt to take the spare inodes found too few inodes. */
   private volatile boolean lacksInodes;
 
   /** When the running check began; empty if none is running. */
-  private volatile OptionalLong checkingSince = OptionalLong.empty();
+  private volatile OptionalLong checkingSinceNanos = OptionalLong.empty();
 
   /** What a check of the disk has found: the cause and the detail text for a {@link DiskFault}. */
   public record Finding(Cause cause, String detail) {
@@ -61,11 +61,13 @@ public final class DiskHealth implements SpaceGuard.Health {
 
   /** The present fault. Does not wait. */
   public Optional<Finding> fault() {
-    OptionalLong since = checkingSince;
-    if (since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > TIMEOUT.toNanos()) {
+    OptionalLong since = checkingSinceNanos;
+    if (since.isPresent() && nanoTime.getAsLong() - since.getAsLong() > FREEZE_TIMEOUT.toNanos()) {
       return Optional.of(new Finding(Cause.FROZEN));
     }
-    return found.isEmpty() && lacksInodes ? Optional.of(new Finding(Cause.NO_INODES)) : found;
+    return lastFault.isEmpty() && lacksInodes
+        ? Optional.of(new Finding(Cause.NO_INODES))
+        : lastFault;
   }
 
   /** Whether the present fault is one of these. */
@@ -74,80 +76,82 @@ public final class DiskHealth implements SpaceGuard.Health {
   }
 
   public void set(Finding fault) {
-    found = Optional.of(fault);
+    lastFault = Optional.of(fault);
   }
 
   /** A use of the disk that should be quick. */
-  public interface Check<T> {
+  public interface DiskOperation<T> {
     T run() throws IOException;
   }
 
   /** Runs a check. The disk counts as frozen while that takes too long. */
-  public <T> T runWatchingForFreeze(Check<T> check) throws IOException {
-    checkingSince = OptionalLong.of(nanoTime.getAsLong());
+  public <T> T runWatchingForFreeze(DiskOperation<T> check) throws IOException {
+    checkingSinceNanos = OptionalLong.of(nanoTime.getAsLong());
     try {
       return check.run();
     } finally {
-      checkingSince = OptionalLong.empty();
+      checkingSinceNanos = OptionalLong.empty();
     }
   }
 
   /**
    * Checks the directory of a running worker. It writes only if there is a sign of a fault.
    *
-   * @param recoveryBytes how many bytes a trial write must store before a known fault counts as
-   *     over
+   * @param trialBytesAfterFault how many bytes a trial write must store before a known fault counts
+   *     as over
    * @return why the disk cannot be written, as {@link #tryWrite} reports it; empty if there is no
    *     fault
    */
-  public Optional<Finding> poll(Path data, int recoveryBytes) {
-    if (found.isPresent()) {
-      return tryWrite(data, recoveryBytes);
+  public Optional<Finding> poll(Path dataDirectory, int trialBytesAfterFault) {
+    if (lastFault.isPresent()) {
+      return tryWrite(dataDirectory, trialBytesAfterFault);
     }
-    if (lacksSpares) {
-      takeSpareInodes(data);
+    if (lacksSpareInodes) {
+      takeSpareInodes(dataDirectory);
     }
     try {
-      fileSystems.tryOpen(data.resolve("identity.json"));
+      fileSystems.tryOpen(dataDirectory.resolve("identity.json"));
     } catch (IOException e) {
-      isSuspect.set(true);
+      needsTrialWrite.set(true);
     }
-    return isSuspect.getAndSet(false) || lacksInodes || TrialWrite.seemsFull(data, MIN_BYTES)
-        ? tryWrite(data, MIN_BYTES)
-        : found;
+    return needsTrialWrite.getAndSet(false)
+            || lacksInodes
+            || TrialWrite.seemsFull(dataDirectory, MIN_FREE_BYTES)
+        ? tryWrite(dataDirectory, MIN_FREE_BYTES)
+        : lastFault;
   }
 
-  public void takeSpareInodes(Path data) {
-    lacksInodes = !SpareInodes.take(data);
-    lacksSpares = lacksInodes;
+  public void takeSpareInodes(Path dataDirectory) {
+    lacksInodes = !SpareInodes.reserve(dataDirectory);
+    lacksSpareInodes = lacksInodes;
   }
 
   /**
    * Why the databases in a directory could not write this many bytes; empty if they can. The spare
    * inodes are released for them if that may help.
    */
-  public Optional<Finding> tryWrite(Path data, int bytes) {
-    Optional<Finding> fault = attempt(data, bytes);
+  public Optional<Finding> tryWrite(Path dataDirectory, int bytes) {
+    Optional<Finding> fault = tryWriteOnce(dataDirectory, bytes);
     // If the system's messages are not in English, a lack of inodes looks like any other failure.
     if (fault
         .filter(it -> it.cause() == Cause.NO_INODES || it.cause() == Cause.FAILED)
         .isPresent()) {
-      lacksSpares = true;
+      lacksSpareInodes = true;
       lacksInodes |= fault.get().cause() == Cause.NO_INODES;
-      SpareInodes.release(data);
-      fault = attempt(data, bytes);
+      SpareInodes.release(dataDirectory);
+      fault = tryWriteOnce(dataDirectory, bytes);
     }
-    found = fault;
+    lastFault = fault;
     return fault;
   }
 
-  private Optional<Finding> attempt(Path data, int bytes) {
+  private Optional<Finding> tryWriteOnce(Path dataDirectory, int bytes) {
     try {
-      fileSystems.tryWrite(data, bytes);
+      fileSystems.tryWrite(dataDirectory, bytes);
       return Optional.empty();
     } catch (IOException e) {
       // Too many open files is a fault of the process, not of the disk.
-      return e.toString().contains("Too many open files") ? found : Optional.of(explain(e));
+      return e.toString().contains("Too many open files") ? lastFault : Optional.of(explain(e));
     }
   }
 
@@ -180,16 +184,16 @@ public final class DiskHealth implements SpaceGuard.Health {
   }
 
   @Override
-  public SpaceGuard.State state() {
+  public SpaceGuard.DiskState state() {
     return fault()
         .map(
             fault ->
                 switch (fault.cause()) {
-                  case FULL -> SpaceGuard.State.FULL;
-                  case NO_INODES -> SpaceGuard.State.NO_INODES;
-                  default -> SpaceGuard.State.FAILED;
+                  case FULL -> SpaceGuard.DiskState.FULL;
+                  case NO_INODES -> SpaceGuard.DiskState.NO_INODES;
+                  default -> SpaceGuard.DiskState.FAILED;
                 })
-        .orElse(SpaceGuard.State.WORKS);
+        .orElse(SpaceGuard.DiskState.WORKS);
   }
 
   @Override
@@ -200,6 +204,6 @@ public final class DiskHealth implements SpaceGuard.Health {
 
   /** Makes the next poll try a write. */
   public void requestTrialWrite() {
-    isSuspect.set(true);
+    needsTrialWrite.set(true);
   }
 }

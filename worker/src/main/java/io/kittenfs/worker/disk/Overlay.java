@@ -30,14 +30,15 @@ public record Overlay(Path path, Path data) {
    * The name of the symbolic link to the worker's directory. All other links of the overlay lead
    * through it, so only this one must change when the disk is mounted elsewhere.
    */
-  private static final String ORIGIN = "origin";
+  private static final String ORIGIN_LINK_NAME = "origin";
 
-  private static final ImmutableSet<String> LEFT_OUT =
-      ImmutableSet.of(ORIGIN, "LOCK", "native", "cache", "former-copies", SpareInodes.NAME);
+  private static final ImmutableSet<String> EXCLUDED_FILE_NAMES =
+      ImmutableSet.of(
+          ORIGIN_LINK_NAME, "LOCK", "native", "cache", "former-copies", SpareInodes.DIRECTORY_NAME);
 
   /** The overlay of a worker on a disk. It may not exist yet. */
-  public static Overlay on(Path disk, int worker, Path data) {
-    return new Overlay(disk.resolve("overlay-" + worker), data);
+  public static Overlay on(Path disk, int worker, Path workerDirectory) {
+    return new Overlay(disk.resolve("overlay-" + worker), workerDirectory);
   }
 
   public boolean exists() {
@@ -45,19 +46,19 @@ public record Overlay(Path path, Path data) {
   }
 
   /** The overlay's path while it is created or removed. */
-  private Path partial() {
+  private Path temporaryPath() {
     return path.resolveSibling(path.getFileName() + ".partial");
   }
 
   /** Creates the overlay atomically. No worker may run in the worker's directory meanwhile. */
   public void create() throws IOException {
-    removePartial();
+    removeTemporaryDirectory();
     try {
-      PrivateDirectory.restrict(Files.createDirectory(partial()));
-      fill(partial(), data);
-      Directories.moveInto(partial(), path);
+      PrivateDirectory.restrict(Files.createDirectory(temporaryPath()));
+      fill(temporaryPath(), data);
+      Directories.moveInto(temporaryPath(), path);
     } finally {
-      removePartial();
+      removeTemporaryDirectory();
     }
   }
 
@@ -73,7 +74,9 @@ public record Overlay(Path path, Path data) {
       Path target = copy.resolve(entry.getFileName());
       if (entry.endsWith("blobs") || tables.contains(entry)) {
         Files.createSymbolicLink(
-            target, copy.relativize(partial().resolve(ORIGIN)).resolve(data.relativize(entry)));
+            target,
+            copy.relativize(temporaryPath().resolve(ORIGIN_LINK_NAME))
+                .resolve(data.relativize(entry)));
       } else if (Files.isDirectory(entry)) {
         fill(Files.createDirectory(target), entry);
       } else if (!DatabaseFiles.isTable(entry)) {
@@ -84,29 +87,29 @@ public record Overlay(Path path, Path data) {
   }
 
   /** Points the overlay's links at the worker's directory. Call this before each use. */
-  public void attach() throws IOException {
-    Files.deleteIfExists(path.resolve(ORIGIN));
-    Files.createSymbolicLink(path.resolve(ORIGIN), data.toAbsolutePath());
+  public void linkToWorkerDirectory() throws IOException {
+    Files.deleteIfExists(path.resolve(ORIGIN_LINK_NAME));
+    Files.createSymbolicLink(path.resolve(ORIGIN_LINK_NAME), data.toAbsolutePath());
   }
 
   /**
    * Whether the worker's directory has room for the overlay's own files, and this many more bytes.
    */
-  public boolean hasRoomToMerge(long more) {
-    return data.toFile().getUsableSpace() >= bytes(path.toFile()) + more;
+  public boolean hasRoomToMerge(long extraBytes) {
+    return data.toFile().getUsableSpace() >= ownBytesUnder(path.toFile()) + extraBytes;
   }
 
   /**
    * The total size of the overlay's own files at or below this path, without links. Files that are
    * deleted meanwhile are ignored.
    */
-  private static long bytes(File file) {
-    return Files.isSymbolicLink(file.toPath()) || LEFT_OUT.contains(file.getName())
+  private static long ownBytesUnder(File file) {
+    return Files.isSymbolicLink(file.toPath()) || EXCLUDED_FILE_NAMES.contains(file.getName())
         ? 0
         : file.length()
             + Stream.ofNullable(file.listFiles())
                 .flatMap(Stream::of)
-                .mapToLong(Overlay::bytes)
+                .mapToLong(Overlay::ownBytesUnder)
                 .sum();
   }
 
@@ -122,11 +125,11 @@ public record Overlay(Path path, Path data) {
     remove();
   }
 
-  private static void copyBack(Path changed, Path original) throws IOException {
-    for (Path entry : entries(changed)) {
+  private static void copyBack(Path overlayDirectory, Path original) throws IOException {
+    for (Path entry : entries(overlayDirectory)) {
       Path target = original.resolve(entry.getFileName());
       if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-        Directories.require(original);
+        Directories.requireExisting(original);
         copyBack(entry, Files.createDirectories(target));
       } else if (!Files.isSymbolicLink(entry)) {
         if (DatabaseFiles.isTable(entry)) {
@@ -150,14 +153,14 @@ public record Overlay(Path path, Path data) {
 
   /** Removes the overlay, but nothing that it links to. */
   public void remove() throws IOException {
-    removePartial();
-    Directories.moveInto(path, partial());
-    removePartial();
+    removeTemporaryDirectory();
+    Directories.moveInto(path, temporaryPath());
+    removeTemporaryDirectory();
   }
 
-  private void removePartial() throws IOException {
-    if (Files.exists(partial())) {
-      MoreFiles.deleteRecursively(partial(), RecursiveDeleteOption.ALLOW_INSECURE);
+  private void removeTemporaryDirectory() throws IOException {
+    if (Files.exists(temporaryPath())) {
+      MoreFiles.deleteRecursively(temporaryPath(), RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 
@@ -170,7 +173,8 @@ public record Overlay(Path path, Path data) {
 
   private static List<Path> entries(Path directory) throws IOException {
     try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(entry -> !LEFT_OUT.contains(entry.getFileName().toString())).toList();
+      return all.filter(entry -> !EXCLUDED_FILE_NAMES.contains(entry.getFileName().toString()))
+          .toList();
     }
   }
 }

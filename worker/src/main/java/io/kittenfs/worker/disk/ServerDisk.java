@@ -11,7 +11,7 @@ public interface ServerDisk {
   Path path();
 
   /** The index of its worker, which is known even if the disk is missing. */
-  Optional<Integer> worker();
+  Optional<Integer> workerIndex();
 
   /** Whether the path leads to this disk, or to one that was declared to replace it. */
   boolean isMounted() throws IOException;
@@ -20,21 +20,21 @@ public interface ServerDisk {
    * Brings the server's files on this disk up to date. Called each second while the worker runs on
    * it.
    */
-  void update(Optional<Integer> worker) throws IOException;
+  void updateServerFiles(Optional<Integer> worker) throws IOException;
 
   /** The other disks that are mounted and answer; those without a fault come first. */
-  List<Path> others();
+  List<Path> otherMountedDisks();
 
   /**
    * The other disk that holds the overlay (the writable stand-in for a read-only directory) of this
    * disk's worker, even if that other disk is missing. Empty if there is no overlay, or once that
    * disk is replaced.
    */
-  Optional<Path> overlayHost();
+  Optional<Path> diskWithOverlay();
 
   /**
-   * Records the {@link #overlayHost}. Every disk that can be written saves the record with its next
-   * {@link #update}.
+   * Records the {@link #diskWithOverlay}. Every disk that can be written saves the record with its
+   * next {@link #updateServerFiles}.
    */
-  void setOverlayHost(Optional<Path> host);
+  void setDiskWithOverlay(Optional<Path> host);
 }

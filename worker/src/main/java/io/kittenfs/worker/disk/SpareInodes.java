@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * count inodes.
  */
 final class SpareInodes {
-  static final String NAME = "spare-inodes";
+  static final String DIRECTORY_NAME = "spare-inodes";
   private static final int COUNT = 32;
 
   private SpareInodes() {}
@@ -20,8 +20,8 @@ final class SpareInodes {
    * Creates the spare files in a worker's directory. If that would leave no inode free, removes
    * them again and returns false.
    */
-  static boolean take(Path data) {
-    Path spare = data.resolve(NAME);
+  static boolean reserve(Path dataDirectory) {
+    Path spare = dataDirectory.resolve(DIRECTORY_NAME);
     try {
       if (!Files.isDirectory(spare)) {
         Files.createDirectory(spare);
@@ -32,14 +32,15 @@ final class SpareInodes {
       Files.delete(spare.resolve(Integer.toString(COUNT)));
       return true;
     } catch (IOException e) {
-      release(data);
+      release(dataDirectory);
       return !TrialWrite.isOutOfSpace(e);
     }
   }
 
-  static void release(Path data) {
+  static void release(Path dataDirectory) {
     for (int i = 0; i < COUNT; i++) {
-      boolean unused = data.resolve(NAME).resolve(Integer.toString(i)).toFile().delete();
+      boolean unused =
+          dataDirectory.resolve(DIRECTORY_NAME).resolve(Integer.toString(i)).toFile().delete();
     }
   }
 }

@@ -33,27 +33,27 @@ public final class WorkerDisk {
   /**
    * The maximum number of unusually large slots that a heartbeat lists, to keep heartbeats small.
    */
-  private static final int MAX_LARGE_SLOTS = 64;
+  private static final int MAX_REPORTED_LARGE_SLOTS = 64;
 
   private static final long LARGE_SLOT_BYTES = 64 << 20;
 
   private final Path directory;
   private final FileSystems fileSystems;
-  private final String fileSystem;
-  private final OptionalLong capacity;
-  private final long minFree;
+  private final String fileSystemName;
+  private final OptionalLong capacityBytes;
+  private final long minFreeBytes;
   private final DiskHealth health;
 
-  private volatile long used;
+  private volatile long measuredUsedBytes;
 
   /**
    * The last known size and free bytes of the file system, which are reported while the disk is
    * unmounted. Otherwise it would seem full, and the values kept for undo would be erased to make
    * room.
    */
-  private volatile long lastSize;
+  private volatile long lastSizeBytes;
 
-  private volatile long lastFree;
+  private volatile long lastFreeBytes;
 
   /** Whether the disk was nearly full at the last check. Only the heartbeats use this field. */
   private boolean wasNearlyFull;
@@ -61,15 +61,15 @@ public final class WorkerDisk {
   public WorkerDisk(
       Path directory,
       FileSystems fileSystems,
-      OptionalLong capacity,
-      long minFree,
+      OptionalLong capacityBytes,
+      long minFreeBytes,
       DiskHealth health) {
-    this.capacity = capacity;
-    this.minFree = minFree;
+    this.capacityBytes = capacityBytes;
+    this.minFreeBytes = minFreeBytes;
     this.health = health;
     this.directory = directory;
     this.fileSystems = fileSystems;
-    this.fileSystem = fileSystems.name(directory);
+    this.fileSystemName = fileSystems.fileSystemName(directory);
   }
 
   /**
@@ -78,57 +78,62 @@ public final class WorkerDisk {
    */
   public Closeable startMeasuringUse(LongSupplier usedBytes, Scheduler scheduler) {
     TaskQueue queue = new TaskQueue(scheduler, "capacity");
-    if (capacity.isPresent()) {
-      used = usedBytes.getAsLong();
-      queue.every(MEASURING_INTERVAL, () -> used = usedBytes.getAsLong());
+    if (capacityBytes.isPresent()) {
+      measuredUsedBytes = usedBytes.getAsLong();
+      queue.runEvery(MEASURING_INTERVAL, () -> measuredUsedBytes = usedBytes.getAsLong());
     }
     return queue::close;
   }
 
-  public long size() {
-    long size = fileSystems.size(directory);
-    lastSize = size > 0 ? size : lastSize;
-    return Math.min(lastSize, capacity.orElse(Long.MAX_VALUE));
+  public long sizeBytes() {
+    long size = fileSystems.totalBytes(directory);
+    lastSizeBytes = size > 0 ? size : lastSizeBytes;
+    return Math.min(lastSizeBytes, capacityBytes.orElse(Long.MAX_VALUE));
   }
 
   /** The bytes that are really free, whatever else may be wrong with the disk. */
-  public long free() {
-    long free = freeOnFileSystem();
-    return capacity.isEmpty() ? free : Math.max(0, Math.min(free, capacity.getAsLong() - used));
+  public long freeBytes() {
+    long free = freeBytesOnFileSystem();
+    return capacityBytes.isEmpty()
+        ? free
+        : Math.max(0, Math.min(free, capacityBytes.getAsLong() - measuredUsedBytes));
   }
 
-  private long freeOnFileSystem() {
-    long free = fileSystems.free(directory);
-    if (free == 0 && fileSystems.size(directory) == 0) {
-      free = lastFree;
+  private long freeBytesOnFileSystem() {
+    long free = fileSystems.freeBytes(directory);
+    if (free == 0 && fileSystems.totalBytes(directory) == 0) {
+      free = lastFreeBytes;
     }
-    lastFree = free;
+    lastFreeBytes = free;
     return free;
   }
 
-  public long minFree() {
-    return minFree;
+  public long minFreeBytes() {
+    return minFreeBytes;
   }
 
   /**
    * Whether the disk is nearly full: from the moment when less than twice {@code --min-free} is
    * free, or can be freed, until three times as much is. The gap prevents repeated warnings.
    *
-   * @param yielding the bytes of dead rows and kept values, which are freed automatically when room
-   *     is needed
-   * @param backlog the free bytes that overdue compactions need
+   * @param reclaimableBytes the bytes of dead rows and kept values, which are freed automatically
+   *     when room is needed
+   * @param compactionBacklogBytes the free bytes that overdue compactions need
    */
-  public boolean checkNearlyFull(long yielding, long backlog) {
-    long free = free();
-    boolean isTight = free - minFree - backlog < (wasNearlyFull ? minFree / 2 : 0);
+  public boolean checkNearlyFull(long reclaimableBytes, long compactionBacklogBytes) {
+    long free = freeBytes();
+    boolean isTight =
+        free - minFreeBytes - compactionBacklogBytes < (wasNearlyFull ? minFreeBytes / 2 : 0);
     wasNearlyFull =
-        isTight || LongMath.saturatedAdd(free, yielding) / (wasNearlyFull ? 3 : 2) < minFree;
+        isTight
+            || LongMath.saturatedAdd(free, reclaimableBytes) / (wasNearlyFull ? 3 : 2)
+                < minFreeBytes;
     return wasNearlyFull;
   }
 
   /** Whether the disk takes no writes, however much is deleted. */
   public boolean hasFailed() {
-    return health.state() == SpaceGuard.State.FAILED;
+    return health.state() == SpaceGuard.DiskState.FAILED;
   }
 
   boolean isFrozen() {
@@ -159,31 +164,34 @@ public final class WorkerDisk {
    * Reports to the master how much data the disk holds, how much room it has left, and which slots
    * are unusually large.
    *
-   * @param slots the size of each slot that is not empty
+   * @param bytesBySlot the size of each slot that is not empty
    * @param slotCount the number of slots of which the worker has a copy
-   * @param room the bytes that can be written now
-   * @param yielding the bytes that can be freed for new values
+   * @param writableBytes the bytes that can be written now
+   * @param reclaimableBytes the bytes that can be freed for new values
    */
-  public DiskLoad load(Map<Integer, Long> slots, int slotCount, long room, long yielding) {
-    long bytes = slots.values().stream().mapToLong(Long::longValue).sum();
+  public DiskLoad load(
+      Map<Integer, Long> bytesBySlot, int slotCount, long writableBytes, long reclaimableBytes) {
+    long bytes = bytesBySlot.values().stream().mapToLong(Long::longValue).sum();
     long large =
         Math.max(
             2 * bytes / Math.max(1, slotCount),
-            Math.min(LARGE_SLOT_BYTES, size() / (2 * SlotTable.SLOTS)));
+            Math.min(LARGE_SLOT_BYTES, sizeBytes() / (2 * SlotTable.SLOTS)));
     return new DiskLoad(
         directory.toAbsolutePath().normalize().toString(),
-        capacity.isPresent() ? directory.toString() : fileSystem,
+        capacityBytes.isPresent() ? directory.toString() : fileSystemName,
         bytes,
         health.fault().isPresent() && !isFrozen()
-            ? Math.min(0, room)
-            : LongMath.saturatedAdd(room, yielding),
-        slots.entrySet().stream()
+            ? Math.min(0, writableBytes)
+            : LongMath.saturatedAdd(writableBytes, reclaimableBytes),
+        bytesBySlot.entrySet().stream()
             .filter(slot -> slot.getValue() > large)
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-            .limit(MAX_LARGE_SLOTS)
+            .limit(MAX_REPORTED_LARGE_SLOTS)
             .collect(
                 ImmutableSortedMap.toImmutableSortedMap(
                     Comparator.naturalOrder(), Map.Entry::getKey, Map.Entry::getValue)),
-        capacity.isPresent() ? new DiskLoad.FileSystem(fileSystem, freeOnFileSystem()) : null);
+        capacityBytes.isPresent()
+            ? new DiskLoad.FileSystem(fileSystemName, freeBytesOnFileSystem())
+            : null);
   }
 }

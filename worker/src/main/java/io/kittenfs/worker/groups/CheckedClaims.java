@@ -9,10 +9,10 @@ import io.kittenfs.model.cluster.Group;
  * seen its claims and revoked none. Safe for many threads.
  */
 final class CheckedClaims {
-  private static final long NEVER = -1;
+  private static final long NEVER_REPORTED = -1;
 
   /** The term in which the claims were last reported to the master. */
-  private volatile long reportedInTerm = NEVER;
+  private volatile long reportedInTerm = NEVER_REPORTED;
 
   private volatile boolean areConfirmed;
 
@@ -29,13 +29,15 @@ final class CheckedClaims {
   /**
    * Notes the master's reply to the heartbeat that reported the claims, or to an earlier one.
    *
-   * @param known the group as the master has it
-   * @param revokes whether the reply revokes slots
+   * @param groupAtMaster the group as the master has it
+   * @param revokesSlots whether the reply revokes slots
    */
-  void onMasterReply(Group known, boolean revokes) {
+  void onMasterReply(Group groupAtMaster, boolean revokesSlots) {
     // The reply confirms the slots only if the master has processed the report. That shows in the
     // master's record of the leader, which then has the reported term.
-    if (!revokes && known.led() != null && known.led().term() == reportedInTerm) {
+    if (!revokesSlots
+        && groupAtMaster.led() != null
+        && groupAtMaster.led().term() == reportedInTerm) {
       areConfirmed = true;
     }
   }

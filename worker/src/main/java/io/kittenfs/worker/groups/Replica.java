@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * local; that of a replicated group is shared with the other members. Safe for use by many threads.
  */
 public final class Replica implements StoreAccess {
-  public static final String LOG_STOPPED = "The group's Raft log stopped; see the worker's log.";
+  public static final String LOG_STOPPED_MESSAGE =
+      "The group's Raft log stopped; see the worker's log.";
   private static final Logger LOGGER = LoggerFactory.getLogger(Replica.class);
 
   private final OpenableStore store;
@@ -44,7 +45,7 @@ public final class Replica implements StoreAccess {
   private final CheckedClaims claims = new CheckedClaims();
   private final Scheduler scheduler;
 
-  private final Supplier<Optional<String>> lackOfSpace;
+  private final Supplier<Optional<String>> lackOfSpaceMessage;
 
   /** Why this copy was last closed, or could not be opened. */
   private volatile CloseReason closeReason = CloseReason.because(null);
@@ -77,17 +78,17 @@ public final class Replica implements StoreAccess {
    * @param group the group, as last known
    * @param opener opens its store
    * @param bodies how the body of a PUT is read
-   * @param lackOfSpace returns a message when the disk has too little space for the copy; empty
-   *     while there is enough
+   * @param lackOfSpaceMessage returns a message when the disk has too little space for the copy;
+   *     empty while there is enough
    */
   public Replica(
       Group group,
       Openable.Opener<Store> opener,
       BodyRules bodies,
-      Supplier<Optional<String>> lackOfSpace,
+      Supplier<Optional<String>> lackOfSpaceMessage,
       Scheduler scheduler) {
     this.group = group;
-    this.lackOfSpace = lackOfSpace;
+    this.lackOfSpaceMessage = lackOfSpaceMessage;
     this.scheduler = scheduler;
     this.lastStatus = new GroupStatus(group.id(), GroupStatus.CLOSED, 0, null, 0, 0, 0, 0);
     this.store = new OpenableStore(opener, scheduler);
@@ -100,8 +101,8 @@ public final class Replica implements StoreAccess {
   }
 
   /** Whether this is a copy of the given group, and not of an earlier one with the same id. */
-  public boolean isOf(Group known) {
-    return Objects.equals(group.uuid(), known.uuid());
+  public boolean isCopyOf(Group otherGroup) {
+    return Objects.equals(group.uuid(), otherGroup.uuid());
   }
 
   /** Updates the members and the leader of the group. */
@@ -156,7 +157,7 @@ public final class Replica implements StoreAccess {
 
   @Override
   public void with(Openable.Use<Store> use) throws IOException {
-    Optional<String> lack = store.isOpen() ? Optional.empty() : lackOfSpace.get();
+    Optional<String> lack = store.isOpen() ? Optional.empty() : lackOfSpaceMessage.get();
     if (lack.isPresent()) {
       throw new KittenException(ErrorCode.UNAVAILABLE, lack.get());
     }
@@ -229,13 +230,13 @@ public final class Replica implements StoreAccess {
   }
 
   /** Applies a function to this copy's store; empty while it is closed. */
-  public <T> Optional<T> ask(Function<Store, T> question) {
+  public <T> Optional<T> applyIfOpen(Function<Store, T> question) {
     return store.applyIfOpen(question);
   }
 
   /** Runs an action with this copy's store; returns false while it is closed. */
   @CanIgnoreReturnValue
-  public boolean run(Consumer<Store> action) {
+  public boolean runIfOpen(Consumer<Store> action) {
     return store
         .applyIfOpen(
             opened -> {
@@ -281,7 +282,7 @@ public final class Replica implements StoreAccess {
   }
 
   private String whyClosed() {
-    if (lackOfSpace.get().isPresent()) {
+    if (lackOfSpaceMessage.get().isPresent()) {
       return GroupStatus.NO_SPACE;
     }
     return closeReason.problem() == null ? GroupStatus.CLOSED : GroupStatus.FAILED;
@@ -309,47 +310,52 @@ public final class Replica implements StoreAccess {
   /**
    * The report about this copy for the master.
    *
-   * @param agreed the members according to the group's log, read before this call; null while
-   *     unknown
-   * @param sendingTo the groups to which its slots are moving or may soon move, read before this
-   *     call
+   * @param committedMembers the members according to the group's log, read before this call; null
+   *     while unknown
+   * @param destinationGroups the groups to which its slots are moving or may soon move, read before
+   *     this call
    */
-  public GroupReport report(ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
+  public GroupReport report(
+      ClusterView view, Configuration committedMembers, Set<Integer> destinationGroups) {
     return store
-        .applyIfOpen(opened -> report(opened, view, agreed, sendingTo))
+        .applyIfOpen(opened -> report(opened, view, committedMembers, destinationGroups))
         .orElseGet(
             () ->
                 ReplicaReports.ofClosed(
                     group,
                     lastStatus,
                     closeReason.problem(),
-                    lackOfSpace.get(),
-                    agreed,
+                    lackOfSpaceMessage.get(),
+                    committedMembers,
                     !resync.isDone()));
   }
 
   /** The shorter report about a solo group; empty while its copy is closed. */
-  public Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> sendingTo) {
-    return store.applyIfOpen(opened -> reporter.report(group, opened.slots(), view, sendingTo));
+  public Optional<SlotReport> reportSlots(ClusterView view, Set<Integer> destinationGroups) {
+    return store.applyIfOpen(
+        opened -> reporter.report(group, opened.slots(), view, destinationGroups));
   }
 
   private GroupReport report(
-      Store opened, ClusterView view, Configuration agreed, Set<Integer> sendingTo) {
+      Store opened,
+      ClusterView view,
+      Configuration committedMembers,
+      Set<Integer> destinationGroups) {
     LogStatus status = opened.logStatus();
     boolean leads = status.role().leads();
     boolean isStopped = status.role() == LogStatus.Role.STOPPED;
-    Optional<String> lack = lackOfSpace.get();
+    Optional<String> lack = lackOfSpaceMessage.get();
     if (leads) {
       claims.markReported(status.term());
     }
     return new GroupReport(
         group.id(),
         status.term(),
-        leads ? reporter.report(group, opened.slots(), view, sendingTo) : null,
+        leads ? reporter.report(group, opened.slots(), view, destinationGroups) : null,
         status.applied(),
         opened.missingBlobs(),
-        lack.orElse(isStopped ? LOG_STOPPED : null),
-        agreed,
+        lack.orElse(isStopped ? LOG_STOPPED_MESSAGE : null),
+        committedMembers,
         opened.slots().isDissolved(),
         leads ? divergentSlots : 0,
         isStopped && lack.isEmpty(),
@@ -360,12 +366,12 @@ public final class Replica implements StoreAccess {
   /**
    * Notes the master's reply to the last report.
    *
-   * @param known the group as the master has it
-   * @param revokes whether the reply revokes slots of the group
+   * @param groupAtMaster the group as the master has it
+   * @param revokesSlots whether the reply revokes slots of the group
    */
-  public void onMasterReply(Group known, boolean revokes) {
-    if (isOf(known)) {
-      claims.onMasterReply(known, revokes);
+  public void onMasterReply(Group groupAtMaster, boolean revokesSlots) {
+    if (isCopyOf(groupAtMaster)) {
+      claims.onMasterReply(groupAtMaster, revokesSlots);
     }
   }
 

@@ -46,13 +46,13 @@ public final class ReplicaReports {
   /** A summary of a copy's contents. */
   public static ReplicaContents contents(Replica replica) {
     return new ReplicaContents(
-        replica.group().uuid(), replica.ask(ReplicaReports::stored).orElse(null), null);
+        replica.group().uuid(), replica.applyIfOpen(ReplicaReports::stored).orElse(null), null);
   }
 
-  private static ReplicaContents.Stored stored(Store opened) {
+  private static ReplicaContents.StoredDataSummary stored(Store opened) {
     StoreStats stats = opened.stats();
     SlotOverview slots = opened.slots().overview();
-    return new ReplicaContents.Stored(
+    return new ReplicaContents.StoredDataSummary(
         stats.keys(),
         stats.bytes(),
         opened.lastChange(),
@@ -70,7 +70,7 @@ public final class ReplicaReports {
    */
   public static ReplicaDigest digest(Replica replica, long checkpoint) {
     Optional<Checkpoint> reached =
-        replica.ask(opened -> opened.checkpoint(checkpoint)).flatMap(found -> found);
+        replica.applyIfOpen(opened -> opened.checkpoint(checkpoint)).flatMap(found -> found);
     Optional<String> damage = replica.damage();
     if (reached.isEmpty() && damage.isEmpty()) {
       throw replica.isOpen()
@@ -88,28 +88,29 @@ public final class ReplicaReports {
   /**
    * The report about a closed copy.
    *
-   * @param last its state when it was closed
+   * @param lastStatus its state when it was closed
    * @param problem why it is closed; null if that was requested
-   * @param lack why the disk has no room for copies ({@link ReplicaSpace#problem}); empty if it has
+   * @param lackOfSpaceMessage why the disk has no room for copies ({@link ReplicaSpace#problem});
+   *     empty if it has
    */
   static GroupReport ofClosed(
       Group group,
-      GroupStatus last,
+      GroupStatus lastStatus,
       String problem,
-      Optional<String> lack,
-      Configuration agreed,
+      Optional<String> lackOfSpaceMessage,
+      Configuration committedMembers,
       boolean isResyncing) {
     return new GroupReport(
         group.id(),
-        last.term(),
+        lastStatus.term(),
         null,
-        last.applied(),
-        last.missingBlobs(),
-        lack.orElse(problem == null ? GroupStatus.CLOSED : problem),
-        agreed,
+        lastStatus.applied(),
+        lastStatus.missingBlobs(),
+        lackOfSpaceMessage.orElse(problem == null ? GroupStatus.CLOSED : problem),
+        committedMembers,
         false,
         0,
-        problem != null && lack.isEmpty() && !isResyncing,
+        problem != null && lackOfSpaceMessage.isEmpty() && !isResyncing,
         isResyncing,
         group.uuid());
   }

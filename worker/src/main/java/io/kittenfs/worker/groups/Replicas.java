@@ -27,17 +27,17 @@ import java.util.function.IntUnaryOperator;
  */
 public final class Replicas {
   private final WorkerIdentity identity;
-  private final IntUnaryOperator owners;
+  private final IntUnaryOperator groupOfSlot;
   private final ConcurrentNavigableMap<Integer, Replica> byGroup = new ConcurrentSkipListMap<>();
 
   /**
    * Begins without copies.
    *
-   * @param owners returns the group of a slot according to the newest map
+   * @param groupOfSlot returns the group of a slot according to the newest map
    */
-  public Replicas(WorkerIdentity identity, IntUnaryOperator owners) {
+  public Replicas(WorkerIdentity identity, IntUnaryOperator groupOfSlot) {
     this.identity = identity;
-    this.owners = owners;
+    this.groupOfSlot = groupOfSlot;
   }
 
   public Map<Integer, Replica> byGroup() {
@@ -69,11 +69,13 @@ public final class Replicas {
    *
    * @throws KittenException with this code when there is none
    */
-  public Replica ofReplicated(int group, ErrorCode none) {
+  public Replica ofReplicated(int group, ErrorCode errorIfMissing) {
     return find(group)
         .filter(replica -> replica.group().isReplicated())
         .orElseThrow(
-            () -> new KittenException(none, "This worker has no copy of group " + group + "."));
+            () ->
+                new KittenException(
+                    errorIfMissing, "This worker has no copy of group " + group + "."));
   }
 
   /**
@@ -84,7 +86,7 @@ public final class Replicas {
    */
   public Replica ofGroup(OptionalInt group) {
     return group.isEmpty() || identity.hasIndex(group.getAsInt())
-        ? solo().orElseThrow(OpenableStore::closed)
+        ? solo().orElseThrow(OpenableStore::closedException)
         : ofReplicated(group.getAsInt(), ErrorCode.UNAVAILABLE);
   }
 
@@ -93,16 +95,16 @@ public final class Replicas {
    * the copy of the group that owns the slot according to the map, if that copy is here.
    */
   public Optional<Replica> withSlot(int slot) {
-    Optional<Replica> onMap = find(owners.applyAsInt(slot));
-    return answering(slot, onMap).or(() -> onMap);
+    Optional<Replica> onMap = find(groupOfSlot.applyAsInt(slot));
+    return replicaAnsweringFor(slot, onMap).or(() -> onMap);
   }
 
   /**
    * The copy that answers for a slot. The one that the map names is asked first, since it nearly
    * always has the slot.
    */
-  private Optional<Replica> answering(int slot, Optional<Replica> onMap) {
-    return onMap
+  private Optional<Replica> replicaAnsweringFor(int slot, Optional<Replica> replicaNamedByMap) {
+    return replicaNamedByMap
         .filter(replica -> replica.answersFor(slot))
         .or(() -> all().stream().filter(replica -> replica.answersFor(slot)).findFirst());
   }
@@ -115,13 +117,13 @@ public final class Replicas {
     return withSlot(slot)
         .orElseGet(
             () -> {
-              requireAcceptedStart(slot);
+              requireStartAcceptedByMaster(slot);
               return ofGroup(OptionalInt.empty());
             });
   }
 
-  private void requireAcceptedStart(int slot) {
-    if (identity.waitsToVote() && owners.applyAsInt(slot) > Member.MAX_INDEX) {
+  private void requireStartAcceptedByMaster(int slot) {
+    if (identity.waitsToVote() && groupOfSlot.applyAsInt(slot) > Member.MAX_INDEX) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This worker has restarted. " + StartHistory.COPIES_CLOSED_MESSAGE);
@@ -133,9 +135,9 @@ public final class Replicas {
    * Also true if the slot belongs to this worker's solo group and its copy is closed: the requests
    * are then refused here, because no other copy could answer them.
    */
-  public boolean answerFor(int slot) {
-    Optional<Replica> onMap = find(owners.applyAsInt(slot));
-    return answering(slot, onMap).isPresent()
+  public boolean anyAnswersFor(int slot) {
+    Optional<Replica> onMap = find(groupOfSlot.applyAsInt(slot));
+    return replicaAnsweringFor(slot, onMap).isPresent()
         || onMap
             .filter(replica -> !replica.group().isReplicated() && !replica.isOpen())
             .isPresent();
@@ -148,7 +150,7 @@ public final class Replicas {
    */
   public Optional<NodeAddress> leaderElsewhere(int group) {
     return find(group)
-        .flatMap(replica -> replica.ask(Store::logStatus))
+        .flatMap(replica -> replica.applyIfOpen(Store::logStatus))
         .filter(log -> log.role() != LogStatus.Role.STOPPED)
         .map(log -> log.leader().stream().boxed().findAny())
         .orElseGet(() -> identity.view().group(group).flatMap(Group::leader))
@@ -161,11 +163,12 @@ public final class Replicas {
    * For each group with writes that wait for the disk, a number that identifies the oldest of these
    * writes. The keys are group ids.
    */
-  public Map<Integer, Long> pendingWrites() {
+  public Map<Integer, Long> oldestPendingWriteByGroup() {
     Map<Integer, Long> writes = new HashMap<>();
     for (Replica replica : all()) {
-      replica.run(
-          store -> store.pendingWrite().ifPresent(it -> writes.put(replica.group().id(), it)));
+      replica.runIfOpen(
+          store ->
+              store.oldestPendingWriteId().ifPresent(it -> writes.put(replica.group().id(), it)));
     }
     return writes;
   }

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 final class SlotReporter {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotReporter.class);
 
-  private volatile List<SlotRange> lastLost = List.of();
-  private volatile Report last;
+  private volatile List<SlotRange> lastLostSlots = List.of();
+  private volatile CachedReport lastReport;
 
   /**
    * A cached report, with the inputs from which it was computed.
@@ -31,10 +31,10 @@ final class SlotReporter {
    * @param overview compared by identity: each change makes a new one
    * @param view also compared by identity
    */
-  private record Report(
+  private record CachedReport(
       SlotOverview overview, ClusterView view, Set<Integer> sendingTo, SlotReport report) {
     @SuppressWarnings("ReferenceEquality")
-    boolean answersTheSameAs(Report asked) {
+    boolean answersTheSameAs(CachedReport asked) {
       return overview == asked.overview && view == asked.view && sendingTo.equals(asked.sendingTo);
     }
   }
@@ -44,42 +44,48 @@ final class SlotReporter {
    *
    * @param slots the slots of the group's store
    * @param view the worker's view of its cluster
-   * @param sendingTo the groups to which slots are moving or may soon move
+   * @param destinationGroups the groups to which slots are moving or may soon move
    */
-  SlotReport report(Group group, Slots slots, ClusterView view, Set<Integer> sendingTo) {
-    Report asked = new Report(slots.overview(), view, Set.copyOf(sendingTo), null);
-    Report known = last;
+  SlotReport report(Group group, Slots slots, ClusterView view, Set<Integer> destinationGroups) {
+    CachedReport asked =
+        new CachedReport(slots.overview(), view, Set.copyOf(destinationGroups), null);
+    CachedReport known = lastReport;
     if (known == null || !known.answersTheSameAs(asked)) {
-      SlotReport fresh = buildReport(group, asked.overview(), view.slots(), sendingTo);
-      known = new Report(asked.overview(), view, asked.sendingTo(), fresh);
-      last = known;
+      SlotReport fresh = buildReport(group, asked.overview(), view.slots(), destinationGroups);
+      known = new CachedReport(asked.overview(), view, asked.sendingTo(), fresh);
+      lastReport = known;
     }
     warnOfLoss(known.report().lost());
     return known.report();
   }
 
   private static SlotReport buildReport(
-      Group of, SlotOverview slots, SlotTable told, Set<Integer> sendingTo) {
-    int group = of.id();
-    SlotTable.Builder lost = SlotTable.EMPTY.change();
-    if (!of.isReplicated()) {
+      Group reportingGroup,
+      SlotOverview slots,
+      SlotTable masterSlotTable,
+      Set<Integer> destinationGroups) {
+    int group = reportingGroup.id();
+    SlotTable.Builder lost = SlotTable.EMPTY.toBuilder();
+    if (!reportingGroup.isReplicated()) {
       // Only a solo group can lose slots, because it has a single disk. Begin with all slots that
       // the master's map gives it; the loop below removes those that the store knows.
-      told.slotsOf(group).forEach(slot -> lost.set(slot, group, told.epoch(slot)));
+      masterSlotTable
+          .slotsOf(group)
+          .forEach(slot -> lost.set(slot, group, masterSlotTable.epoch(slot)));
     }
-    SlotTable.Builder released = SlotTable.EMPTY.change();
-    Set<Integer> receivers = new TreeSet<>(sendingTo);
+    SlotTable.Builder released = SlotTable.EMPTY.toBuilder();
+    Set<Integer> receivers = new TreeSet<>(destinationGroups);
     for (SlotStatus status : slots.all()) {
       int slot = status.slot();
-      if (status.epoch() >= told.epoch(slot)) {
-        lost.set(slot, SlotTable.NOBODY, 0);
+      if (status.epoch() >= masterSlotTable.epoch(slot)) {
+        lost.set(slot, SlotTable.NO_OWNER, 0);
       }
-      if (status.isGivenAway() && status.epoch() > told.epoch(slot)) {
+      if (status.isGivenAway() && status.epoch() > masterSlotTable.epoch(slot)) {
         // The master may not know yet that the other group received it.
         receivers.add(status.peer());
       }
-      if (status.role() == SlotRole.RELEASED && told.group(slot) == group) {
-        released.set(slot, group, told.epoch(slot));
+      if (status.role() == SlotRole.RELEASED && masterSlotTable.group(slot) == group) {
+        released.set(slot, group, masterSlotTable.epoch(slot));
       }
     }
     return new SlotReport(
@@ -87,12 +93,12 @@ final class SlotReporter {
         lost.build().rangesOf(group),
         released.build().rangesOf(group),
         receivers,
-        of.isReplicated() ? group : null);
+        reportingGroup.isReplicated() ? group : null);
   }
 
   private void warnOfLoss(List<SlotRange> lost) {
-    boolean isNews = !lost.equals(lastLost);
-    lastLost = lost;
+    boolean isNews = !lost.equals(lastLostSlots);
+    lastLostSlots = lost;
     if (isNews && !lost.isEmpty()) {
       LOGGER.warn(
           "Slots {} ([from, to, epoch]) belong to this worker but are not on its disk. Restore the"

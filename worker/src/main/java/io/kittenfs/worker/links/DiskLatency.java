@@ -27,37 +27,40 @@ public final class DiskLatency {
    */
   private static final int REMEMBERED_ROUNDS = 30;
 
-  private final Supplier<Map<Integer, Long>> pendingWrites;
+  private final Supplier<Map<Integer, Long>> oldestPendingWriteByGroup;
 
   /** For how many rounds each pending write has waited. */
-  private Map<Map.Entry<Integer, Long>, Integer> waits = Map.of();
+  private Map<Map.Entry<Integer, Long>, Integer> roundsWaitedByWrite = Map.of();
 
   /** The longest wait in each of the last rounds. */
-  private final Queue<Integer> recent = EvictingQueue.create(REMEMBERED_ROUNDS);
+  private final Queue<Integer> longestWaitOfRecentRounds = EvictingQueue.create(REMEMBERED_ROUNDS);
 
-  private volatile int longestWait;
+  private volatile int longestWaitRounds;
 
   /**
-   * @param pendingWrites by group, a number that identifies its oldest write that waits
+   * @param oldestPendingWriteByGroup by group, a number that identifies its oldest write that waits
    */
-  public DiskLatency(Supplier<Map<Integer, Long>> pendingWrites) {
-    this.pendingWrites = pendingWrites;
+  public DiskLatency(Supplier<Map<Integer, Long>> oldestPendingWriteByGroup) {
+    this.oldestPendingWriteByGroup = oldestPendingWriteByGroup;
   }
 
   /** Begins the next round. */
   void poll() {
-    waits = Maps.toMap(pendingWrites.get().entrySet(), write -> waits.getOrDefault(write, -1) + 1);
-    recent.add(waits.values().stream().reduce(0, Math::max));
-    longestWait = Collections.max(recent);
+    roundsWaitedByWrite =
+        Maps.toMap(
+            oldestPendingWriteByGroup.get().entrySet(),
+            write -> roundsWaitedByWrite.getOrDefault(write, -1) + 1);
+    longestWaitOfRecentRounds.add(roundsWaitedByWrite.values().stream().reduce(0, Math::max));
+    longestWaitRounds = Collections.max(longestWaitOfRecentRounds);
   }
 
   /** Whether another member should lead this worker's groups. */
   boolean isSlow() {
-    return longestWait >= SLOW_ROUNDS;
+    return longestWaitRounds >= SLOW_ROUNDS;
   }
 
   /** Whether a write has recently waited so long that its client may have got a timeout. */
   public boolean hasStalled() {
-    return longestWait >= STALLED_ROUNDS;
+    return longestWaitRounds >= STALLED_ROUNDS;
   }
 }

@@ -36,7 +36,7 @@ public final class HandOvers implements Closeable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** How long a worker whose copies close waits until others lead its groups. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration RESIGN_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration RESIGN_POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -45,45 +45,45 @@ public final class HandOvers implements Closeable {
    * handed over. One round is not enough, because members notice at different moments that one of
    * them has stopped or is back.
    */
-  private static final int ROUNDS_UNTIL_CERTAIN = 3;
+  private static final int ROUNDS_BEFORE_HAND_OVER = 3;
 
   private final PeerWatch peers;
   private final DiskLatency disk;
   private final Replicas replicas;
-  private final BiConsumer<Integer, Integer> transfer;
+  private final BiConsumer<Integer, Integer> transferGroupToWorker;
   private final Scheduler scheduler;
   private final TaskQueue queue;
 
   /** The workers that are down, according to the master. */
-  private volatile Set<Integer> down = Set.of();
+  private volatile Set<Integer> downWorkers = Set.of();
 
   // Only the queue uses these fields.
   private final ReopenBackoff pauses;
-  private final Map<Integer, Doubt> doubts = new HashMap<>();
-  private final Map<Integer, List<Integer>> lastFaults = new HashMap<>();
+  private final Map<Integer, PendingHandOver> pendingHandOvers = new HashMap<>();
+  private final Map<Integer, List<Integer>> lastLeaderFaultsByGroup = new HashMap<>();
 
   /**
    * For how many rounds in a row a group has had a better leader, and how many hand-overs were
    * attempted.
    */
-  private static final class Doubt {
+  private static final class PendingHandOver {
     int rounds;
     int attempts;
   }
 
   /**
-   * @param transfer begins to hand a group to a worker
+   * @param transferGroupToWorker begins to hand a group to a worker
    */
   public HandOvers(
       PeerWatch peers,
       DiskLatency disk,
       Replicas replicas,
-      BiConsumer<Integer, Integer> transfer,
+      BiConsumer<Integer, Integer> transferGroupToWorker,
       Scheduler scheduler) {
     this.peers = peers;
     this.disk = disk;
     this.replicas = replicas;
-    this.transfer = transfer;
+    this.transferGroupToWorker = transferGroupToWorker;
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "group-links");
     this.pauses = new ReopenBackoff(MAX_PAUSE, scheduler::nanoTime);
@@ -91,33 +91,34 @@ public final class HandOvers implements Closeable {
 
   /** Starts to watch the links; call once. */
   public void start() {
-    queue.every(INTERVAL, this::round);
+    queue.runEvery(INTERVAL, this::checkLinksAndLeaders);
   }
 
-  private void round() {
+  private void checkLinksAndLeaders() {
     disk.poll();
     peers.callAll();
     List<Group> groups = peers.groups();
     if (!groups.isEmpty()) {
-      groups.stream().map(peers.choices()).forEach(this::check);
+      groups.stream().map(peers.leaderChoices()).forEach(this::check);
     }
   }
 
   private void check(LeaderChoice choice) {
     Group group = choice.group();
     List<Integer> faults = choice.faultsOfLeader();
-    if (!lastFaults.getOrDefault(group.id(), List.of()).containsAll(faults)) {
+    if (!lastLeaderFaultsByGroup.getOrDefault(group.id(), List.of()).containsAll(faults)) {
       // A new fault must not wait for the pause that an earlier hand-over has left.
       pauses.reset(group.id());
     }
-    lastFaults.put(group.id(), faults);
+    lastLeaderFaultsByGroup.put(group.id(), faults);
     List<Integer> better = leads(group) ? choice.betterLeaders() : List.of();
     if (better.isEmpty()) {
-      doubts.remove(group.id());
+      pendingHandOvers.remove(group.id());
       return;
     }
-    Doubt doubt = doubts.computeIfAbsent(group.id(), first -> new Doubt());
-    if (++doubt.rounds >= ROUNDS_UNTIL_CERTAIN && pauses.mayTry(group.id())) {
+    PendingHandOver doubt =
+        pendingHandOvers.computeIfAbsent(group.id(), first -> new PendingHandOver());
+    if (++doubt.rounds >= ROUNDS_BEFORE_HAND_OVER && pauses.mayTry(group.id())) {
       int successor = better.get(doubt.attempts++ % better.size());
       LOGGER.warn(
           "Asking worker {} to lead group {}, because {}",
@@ -126,12 +127,15 @@ public final class HandOvers implements Closeable {
           disk.isSlow()
               ? "writes wait for this worker's disk for seconds"
               : "calls between this worker and other members fail. kittenfs status names them");
-      transfer.accept(group.id(), successor);
+      transferGroupToWorker.accept(group.id(), successor);
     }
   }
 
   private boolean leads(Group group) {
-    return replicas.find(group.id()).filter(copy -> copy.isOf(group) && copy.leads()).isPresent();
+    return replicas
+        .find(group.id())
+        .filter(copy -> copy.isCopyOf(group) && copy.leads())
+        .isPresent();
   }
 
   /**
@@ -139,27 +143,28 @@ public final class HandOvers implements Closeable {
    * this worker.
    */
   public void onHeartbeatReply(HeartbeatReply reply) {
-    down = reply.down().keySet();
+    downWorkers = reply.down().keySet();
     reply.groups().stream()
         .filter(order -> order.lead() != null && !reply.interim())
-        .forEach(order -> queue.execute(() -> prefer(order.group(), order.lead())));
+        .forEach(order -> queue.execute(() -> handOverToPreferred(order.group(), order.lead())));
   }
 
-  private void prefer(Group group, int member) {
-    Optional<Integer> successor = peers.choices().apply(group).successorIfMasterPrefers(member);
+  private void handOverToPreferred(Group group, int member) {
+    Optional<Integer> successor =
+        peers.leaderChoices().apply(group).successorIfMasterPrefers(member);
     if (successor.isPresent() && leads(group) && pauses.mayTry(group.id())) {
       LOGGER.info("Asking worker {} to lead group {}", successor.get(), group.id());
-      transfer.accept(group.id(), successor.get());
+      transferGroupToWorker.accept(group.id(), successor.get());
     }
   }
 
   /** Begins to hand over a group that this worker cannot lead; false without a successor. */
   public boolean resign(Group group) {
     Optional<Integer> successor =
-        peers.choices().apply(group).ranking().stream()
-            .filter(member -> !down.contains(member))
+        peers.leaderChoices().apply(group).otherMembersBestFirst().stream()
+            .filter(member -> !downWorkers.contains(member))
             .findFirst();
-    successor.ifPresent(member -> transfer.accept(group.id(), member));
+    successor.ifPresent(member -> transferGroupToWorker.accept(group.id(), member));
     return successor.isPresent();
   }
 
@@ -174,7 +179,7 @@ public final class HandOvers implements Closeable {
         led.add(replica);
       }
     }
-    long end = scheduler.nanoTime() + TIMEOUT.toNanos();
+    long end = scheduler.nanoTime() + RESIGN_TIMEOUT.toNanos();
     while (led.stream().anyMatch(Replica::leads) && scheduler.nanoTime() - end < 0) {
       scheduler.sleepUninterruptibly(RESIGN_POLL_INTERVAL);
     }

@@ -21,12 +21,14 @@ import java.util.stream.Stream;
  */
 record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   /** The other members, the best leader first. */
-  List<Integer> ranking() {
-    return others(leader).sorted(byFitness().thenComparing(member -> -applied(member))).toList();
+  List<Integer> otherMembersBestFirst() {
+    return membersOtherThan(leader)
+        .sorted(byFitness().thenComparing(member -> -appliedLogIndex(member)))
+        .toList();
   }
 
   private Comparator<Integer> byFitness() {
-    return Comparator.comparing((Integer member) -> isBroken(leader, member))
+    return Comparator.comparing((Integer member) -> isLinkBroken(leader, member))
         .thenComparing(member -> reports.containsKey(member) && !mayLead(member))
         .thenComparing(member -> !mayLead(member))
         .thenComparing(this::isBehind)
@@ -36,15 +38,15 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
 
   /** The members that should lead instead, the best first; empty if the leader should stay. */
   List<Integer> betterLeaders() {
-    long unbroken = others(leader).count() - brokenLinkCount(leader);
-    if (unbroken == 0 && others(leader).noneMatch(reports::containsKey)) {
+    long unbroken = membersOtherThan(leader).count() - brokenLinkCount(leader);
+    if (unbroken == 0 && membersOtherThan(leader).noneMatch(reports::containsKey)) {
       // All HTTP links of the leader are broken, and it has no report from another member. It
       // cannot tell which of them is best, but any of them is better than itself, so all are
       // candidates.
-      return ranking();
+      return otherMembersBestFirst();
     }
     long needed = hasSlowDisk(leader) ? unbroken : unbroken + 1;
-    return ranking().stream()
+    return otherMembersBestFirst().stream()
         .filter(
             member -> mayLead(member) && !hasSlowDisk(member) && workingLinkCount(member) >= needed)
         .toList();
@@ -59,23 +61,23 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
    */
   Optional<Integer> successorIfMasterPrefers(int member) {
     if (!mayLead(leader)) {
-      return Stream.concat(Stream.of(member), ranking().stream()).min(byFitness());
+      return Stream.concat(Stream.of(member), otherMembersBestFirst().stream()).min(byFitness());
     }
     boolean isWorse =
         brokenLinkCount(member) > brokenLinkCount(leader)
             || (hasSlowDisk(member) && !hasSlowDisk(leader));
-    return isWorse || isBroken(leader, member) ? Optional.empty() : Optional.of(member);
+    return isWorse || isLinkBroken(leader, member) ? Optional.empty() : Optional.of(member);
   }
 
   /** The members to which the leader has a broken link, and the leader if its disk is slow. */
   List<Integer> faultsOfLeader() {
     return group.members().stream()
-        .filter(it -> it == leader ? hasSlowDisk(it) : isBroken(leader, it))
+        .filter(it -> it == leader ? hasSlowDisk(it) : isLinkBroken(leader, it))
         .toList();
   }
 
   private boolean isBehind(int member) {
-    long most = others(leader).mapToLong(this::applied).max().orElse(0);
+    long most = membersOtherThan(leader).mapToLong(this::appliedLogIndex).max().orElse(0);
     return progress(member)
         .filter(
             copy ->
@@ -83,7 +85,7 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
         .isPresent();
   }
 
-  private long applied(int member) {
+  private long appliedLogIndex(int member) {
     return progress(member).map(PeerReport.Progress::applied).orElse(0L);
   }
 
@@ -100,30 +102,33 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
   }
 
   private long brokenLinkCount(int member) {
-    return others(member).filter(other -> isBroken(member, other)).count();
+    return membersOtherThan(member).filter(other -> isLinkBroken(member, other)).count();
   }
 
   private long workingLinkCount(int member) {
-    return others(member)
+    return membersOtherThan(member)
         .filter(other -> eitherReportLists(member, other, Reach::answering))
-        .filter(other -> !isBroken(member, other))
+        .filter(other -> !isLinkBroken(member, other))
         .count();
   }
 
-  private boolean isBroken(int one, int other) {
-    return eitherReportLists(one, other, Reach::silent);
+  private boolean isLinkBroken(int oneMember, int otherMember) {
+    return eitherReportLists(oneMember, otherMember, Reach::silent);
   }
 
-  private boolean eitherReportLists(int one, int other, Function<Reach, List<Integer>> list) {
-    return reportLists(one, other, list) || reportLists(other, one, list);
+  private boolean eitherReportLists(
+      int oneMember, int otherMember, Function<Reach, List<Integer>> workersListedIn) {
+    return reportLists(oneMember, otherMember, workersListedIn)
+        || reportLists(otherMember, oneMember, workersListedIn);
   }
 
-  private boolean reportLists(int reporter, int member, Function<Reach, List<Integer>> list) {
+  private boolean reportLists(
+      int reporter, int member, Function<Reach, List<Integer>> workersListedIn) {
     return reports.containsKey(reporter)
-        && list.apply(reports.get(reporter).reach()).contains(member);
+        && workersListedIn.apply(reports.get(reporter).reach()).contains(member);
   }
 
-  private Stream<Integer> others(int member) {
+  private Stream<Integer> membersOtherThan(int member) {
     return group.members().stream().filter(other -> other != member).sorted();
   }
 }

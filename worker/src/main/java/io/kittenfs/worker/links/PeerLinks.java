@@ -18,14 +18,14 @@ public final class PeerLinks {
   /** The least time between two calls to a worker: a little less than a round. */
   private static final Duration CALL_PAUSE = Duration.ofMillis(950);
 
-  private static final Duration REPORT_KEPT = Duration.ofSeconds(3);
+  private static final Duration REPORT_LIFETIME = Duration.ofSeconds(3);
 
   /**
    * A Raft port is reported as closed after this many failed probes. These take longer than a
    * stopped member remains listed as answering, so a member that has just stopped is not mistaken
    * for a running one with a blocked port.
    */
-  private static final int PROBES_UNTIL_CLOSED = 5;
+  private static final int FAILED_PROBES_UNTIL_PORT_CLOSED = 5;
 
   /**
    * The pause between probes that succeed. It is long, because each probe is a new connection of
@@ -41,12 +41,12 @@ public final class PeerLinks {
   }
 
   /** The link to a worker. A link that nobody has watched for a while starts over. */
-  Peer to(int worker) {
+  Peer linkTo(int worker) {
     return peers.compute(
         worker, (index, known) -> known != null && known.isWatched() ? known : new Peer());
   }
 
-  private long now() {
+  private long nowNanos() {
     return nanoTime.getAsLong();
   }
 
@@ -66,11 +66,11 @@ public final class PeerLinks {
     private Long probedAt;
 
     private Long calledAt;
-    private long watchedAt = now();
+    private long watchedAt = nowNanos();
 
     private synchronized boolean isWatched() {
-      boolean is = isWithin(watchedAt, REPORT_KEPT.multipliedBy(2));
-      watchedAt = now();
+      boolean is = isWithin(watchedAt, REPORT_LIFETIME.multipliedBy(2));
+      watchedAt = nowNanos();
       return is;
     }
 
@@ -83,14 +83,14 @@ public final class PeerLinks {
       if (isWithin(calledAt, CALL_PAUSE)) {
         return report().filter(it -> !it.reach().silent().isEmpty()).isPresent();
       }
-      calledAt = now();
+      calledAt = nowNanos();
       return true;
     }
 
     /** Records the outcome of a call. A refusal also shows that the worker answers. */
     synchronized void called(long began, Throwable failure) {
       if (!(failure instanceof NodeUnreachableException)) {
-        answeredAt = now();
+        answeredAt = nowNanos();
         failingSince = null;
       } else if (failingSince == null && (answeredAt == null || began - answeredAt >= 0)) {
         failingSince = began;
@@ -99,7 +99,7 @@ public final class PeerLinks {
 
     synchronized void reported(PeerReport latest) {
       report = latest;
-      reportedAt = now();
+      reportedAt = nowNanos();
     }
 
     synchronized boolean isAnswering() {
@@ -115,7 +115,7 @@ public final class PeerLinks {
       if (isWithin(probedAt, probes == 0 ? PROBE_PAUSE : CALL_PAUSE)) {
         return false;
       }
-      probedAt = now();
+      probedAt = nowNanos();
       probes++;
       return true;
     }
@@ -125,15 +125,15 @@ public final class PeerLinks {
     }
 
     synchronized boolean isRaftClosed() {
-      return probes >= PROBES_UNTIL_CLOSED;
+      return probes >= FAILED_PROBES_UNTIL_PORT_CLOSED;
     }
 
     synchronized Optional<PeerReport> report() {
-      return isWithin(reportedAt, REPORT_KEPT) ? Optional.of(report) : Optional.empty();
+      return isWithin(reportedAt, REPORT_LIFETIME) ? Optional.of(report) : Optional.empty();
     }
 
     private boolean isWithin(Long time, Duration limit) {
-      return time != null && now() - time < limit.toNanos();
+      return time != null && nowNanos() - time < limit.toNanos();
     }
   }
 }

@@ -42,7 +42,7 @@ public final class PeerWatch {
    * The most leaders that a worker calls. In a larger cluster, calls to all leaders would grow with
    * the square of its size.
    */
-  private static final int MAX_LEADERS = 10;
+  private static final int MAX_LEADERS_TO_CALL = 10;
 
   private final WorkerIdentity identity;
   private final NodeHttp http;
@@ -82,7 +82,7 @@ public final class PeerWatch {
   }
 
   private void answer(Exchange exchange) throws IOException {
-    note(EXCHANGE_REPORTS.read(exchange));
+    recordReport(EXCHANGE_REPORTS.read(exchange));
     EXCHANGE_REPORTS.reply(
         exchange,
         report()
@@ -90,7 +90,7 @@ public final class PeerWatch {
                 () -> new KittenException(ErrorCode.UNAVAILABLE, "This worker has no index yet.")));
   }
 
-  private void note(PeerReport report) {
+  private void recordReport(PeerReport report) {
     Optional.ofNullable(peers.get(report.worker())).ifPresent(peer -> peer.reported(report));
   }
 
@@ -105,15 +105,15 @@ public final class PeerWatch {
                 groups().stream().flatMap(group -> group.members().stream()),
                 leaders(view)
                     .filter(leader -> identity.hasIndex(leader) || !local.contains(leader))
-                    .limit(MAX_LEADERS))
+                    .limit(MAX_LEADERS_TO_CALL))
             .filter(member -> !identity.hasIndex(member))
             .distinct()
             .toList();
     peers.keySet().retainAll(others);
     Optional<PeerReport> own = others.isEmpty() ? Optional.empty() : report();
     if (own.isPresent()) {
-      Peer self = links.to(own.get().worker());
-      self.called(now(), null);
+      Peer self = links.linkTo(own.get().worker());
+      self.called(nowNanos(), null);
       self.reported(own.get());
       self.resetProbes();
       others.forEach(other -> view.member(other).ifPresent(it -> call(it, own.get())));
@@ -131,17 +131,17 @@ public final class PeerWatch {
             : Stream.empty());
   }
 
-  private void call(Member member, PeerReport own) {
-    Peer peer = links.to(member.index());
+  private void call(Member member, PeerReport ownReport) {
+    Peer peer = links.linkTo(member.index());
     peers.put(member.index(), peer);
     if (local.contains(member.index()) || !peer.beginCall()) {
       return;
     }
-    long began = now();
+    long began = nowNanos();
     Future<?> unused =
-        http.ask(member.address(), EXCHANGE_REPORTS.sending(own), PeerLinks.TIMEOUT)
+        http.ask(member.address(), EXCHANGE_REPORTS.sending(ownReport), PeerLinks.TIMEOUT)
             .whenComplete((report, failure) -> peer.called(began, failure))
-            .thenAccept(this::note);
+            .thenAccept(this::recordReport);
     probeRaftPort(peer);
   }
 
@@ -154,7 +154,7 @@ public final class PeerWatch {
     if (vote.isEmpty() || !peer.isAnswering() || raft.vote().isEmpty()) {
       peer.resetProbes();
     } else if (peer.beginProbe()) {
-      raft.probe(vote.get().peer(), peer::resetProbes);
+      raft.probeRaftPort(vote.get().peer(), peer::resetProbes);
     }
   }
 
@@ -167,7 +167,7 @@ public final class PeerWatch {
    * Returns a function that gives, for a group, the choice of a successor for this worker as its
    * leader, based on the members' latest reports.
    */
-  Function<Group, LeaderChoice> choices() {
+  Function<Group, LeaderChoice> leaderChoices() {
     PeerReport own = report().orElseThrow();
     Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
     peers.forEach((index, peer) -> peer.report().ifPresent(it -> reports.put(index, it)));
@@ -179,7 +179,7 @@ public final class PeerWatch {
     Map<Integer, PeerReport.Progress> copies = new TreeMap<>();
     for (Replica replica : replicas.replicated()) {
       replica
-          .ask(
+          .applyIfOpen(
               store ->
                   new PeerReport.Progress(store.logStatus().applied(), store.missingBlobs() > 0))
           .ifPresent(progress -> copies.put(replica.group().id(), progress));
@@ -213,7 +213,7 @@ public final class PeerWatch {
     return peer != null && peer.isSilent();
   }
 
-  private long now() {
+  private long nowNanos() {
     return http.scheduler().nanoTime();
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 public interface Destination {
   /** Writes a stream of records. */
   @FunctionalInterface
-  interface Records {
+  interface RecordsWriter {
     /**
      * Writes everything, including the end mark.
      *
@@ -30,12 +30,12 @@ public interface Destination {
    * Makes the destination begin to receive a slot. It stores the records apart, where no client
    * sees them until it owns the slot.
    *
-   * @param from id of the source group
+   * @param sourceGroupId id of the source group
    */
-  void begin(SlotArrival arrival, int from);
+  void begin(SlotArrival arrival, int sourceGroupId);
 
   /** Sends records and removals of the slot to the destination. The request is never repeated. */
-  void receive(SlotArrival arrival, Records records);
+  void receive(SlotArrival arrival, RecordsWriter records);
 
   /**
    * Sends the last records and removals of the slot, and returns the destination's digest of
@@ -43,15 +43,15 @@ public interface Destination {
    *
    * @param deadline for the whole call
    */
-  SlotDigest receiveLast(SlotArrival arrival, Records records, Duration deadline);
+  SlotDigest receiveLast(SlotArrival arrival, RecordsWriter records, Duration deadline);
 
   /**
    * Offers empty slots. They need no copying, so only {@link #takeOwnership} must follow.
    *
-   * @param from id of the source group
+   * @param sourceGroupId id of the source group
    * @return the slots that it accepts
    */
-  List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from);
+  List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int sourceGroupId);
 
   /** Makes the destination obey these rules, unless it has later ones. May be repeated. */
   void applyRules(WriteRules rules);

@@ -56,55 +56,57 @@ public final class HttpDestination implements Destination {
   private final NodeHttp http;
   private final NodeAddress address;
   private final int group;
-  private final CancellableCalls running;
-  private final Consumer<ProblemDocument> notLeader;
+  private final CancellableCalls runningCalls;
+  private final Consumer<ProblemDocument> onNotLeader;
 
   /**
    * The worker at this address as the leader of a group.
    *
    * @param group the id of the group that slots go to
-   * @param running lets others cancel the calls
-   * @param notLeader receives the refusal when another worker leads the group
+   * @param runningCalls lets others cancel the calls
+   * @param onNotLeader receives the refusal when another worker leads the group
    */
   public HttpDestination(
       NodeHttp http,
       NodeAddress address,
       int group,
-      CancellableCalls running,
-      Consumer<ProblemDocument> notLeader) {
+      CancellableCalls runningCalls,
+      Consumer<ProblemDocument> onNotLeader) {
     this.http = http;
     this.address = address;
     this.group = group;
-    this.running = running;
-    this.notLeader = notLeader;
+    this.runningCalls = runningCalls;
+    this.onNotLeader = onNotLeader;
   }
 
-  private static Endpoint<SlotArrival[], SlotArrival[]> ofManySlots(String declaration) {
-    return Endpoint.of(declaration)
+  private static Endpoint<SlotArrival[], SlotArrival[]> ofManySlots(String methodAndPath) {
+    return Endpoint.of(methodAndPath)
         .taking(SlotArrival[].class, 64 << 10, INVALID_ARRIVALS_MESSAGE)
         .returning(SlotArrival[].class);
   }
 
   @Override
-  public void begin(SlotArrival arrival, int from) {
-    step(BEGIN.with(arrival.slot(), group, arrival.epoch(), arrival.move(), from));
+  public void begin(SlotArrival arrival, int sourceGroupId) {
+    callEndpoint(BEGIN.with(arrival.slot(), group, arrival.epoch(), arrival.move(), sourceGroupId));
   }
 
   @Override
-  public void receive(SlotArrival arrival, Records records) {
-    byte[] unused = call(stream(arrival, "records", records), Timeouts.TRANSFER);
+  public void receive(SlotArrival arrival, RecordsWriter records) {
+    byte[] unused = call(streamingRequest(arrival, "records", records), Timeouts.TRANSFER);
   }
 
   @Override
-  public SlotDigest receiveLast(SlotArrival arrival, Records records, Duration deadline) {
-    Request request = stream(arrival, "last-records", records);
+  public SlotDigest receiveLast(SlotArrival arrival, RecordsWriter records, Duration deadline) {
+    Request request = streamingRequest(arrival, "last-records", records);
     return http.read(
         request, call(request, Timeouts.TRANSFER.withDeadline(deadline)), SlotDigest.class);
   }
 
   @Override
-  public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from) {
-    return List.of(step(IMPORT_EMPTY.sending(arrivals.toArray(SlotArrival[]::new), group, from)));
+  public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int sourceGroupId) {
+    return List.of(
+        callEndpoint(
+            IMPORT_EMPTY.sending(arrivals.toArray(SlotArrival[]::new), group, sourceGroupId)));
   }
 
   /**
@@ -113,15 +115,15 @@ public final class HttpDestination implements Destination {
    */
   @Override
   public void applyRules(WriteRules rules) {
-    if (step(RULES_VERSION.with(group)) < rules.version()) {
-      step(APPLY_RULES.sending(rules, group));
+    if (callEndpoint(RULES_VERSION.with(group)) < rules.version()) {
+      callEndpoint(APPLY_RULES.sending(rules, group));
     }
   }
 
   @Override
   public void merge(StoreGaps gaps) {
-    for (StoreGaps part : gaps.parts(GAPS_PER_REQUEST)) {
-      step(MERGE_GAPS.sending(part, group));
+    for (StoreGaps part : gaps.split(GAPS_PER_REQUEST)) {
+      callEndpoint(MERGE_GAPS.sending(part, group));
     }
   }
 
@@ -131,41 +133,41 @@ public final class HttpDestination implements Destination {
     SlotArrival[] slots = arrivals.toArray(SlotArrival[]::new);
     return List.of(
         horizon == 0
-            ? step(TAKE_OWNERSHIP.sending(slots, group, lastVersion))
-            : step(TAKE_OWNERSHIP.sending(slots, group, lastVersion, horizon)));
+            ? callEndpoint(TAKE_OWNERSHIP.sending(slots, group, lastVersion))
+            : callEndpoint(TAKE_OWNERSHIP.sending(slots, group, lastVersion, horizon)));
   }
 
   @Override
   public void abandon(SlotArrival arrival) {
-    step(ABANDON.with(arrival.slot(), group, arrival.epoch(), arrival.move()));
+    callEndpoint(ABANDON.with(arrival.slot(), group, arrival.epoch(), arrival.move()));
   }
 
-  private <A> A step(Endpoint.Call<A> step) {
+  private <A> A callEndpoint(Endpoint.Call<A> step) {
     Request request = http.request(address, step);
     return http.read(request, call(request, STEP_TIMEOUTS), step.answer());
   }
 
   private byte[] call(Request request, Timeouts timeouts) {
     try {
-      return http.call(request, timeouts, running);
+      return http.call(request, timeouts, runningCalls);
     } catch (NodeRefusedException e) {
       if (e.code() == ErrorCode.NOT_LEADER) {
-        notLeader.accept(e.problem());
+        onNotLeader.accept(e.problem());
       }
       throw e;
     }
   }
 
-  private Request stream(SlotArrival arrival, String step, Records records) {
+  private Request streamingRequest(SlotArrival arrival, String pathSegment, RecordsWriter records) {
     RequestTarget target =
-        RequestTarget.of("/local/slots/" + arrival.slot() + "/" + step)
-            .with(KvProtocol.GROUP, group)
+        RequestTarget.of("/local/slots/" + arrival.slot() + "/" + pathSegment)
+            .with(KvProtocol.GROUP_PARAMETER, group)
             .with("epoch", arrival.epoch())
             .with("move", arrival.move());
-    return http.command(address, target).body(new StreamedBody(-1, out -> write(records, out)));
+    return http.emptyPost(address, target).body(new StreamedBody(-1, out -> write(records, out)));
   }
 
-  private static void write(Records records, OutputStream out) throws IOException {
+  private static void write(RecordsWriter records, OutputStream out) throws IOException {
     OutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
     records.writeTo(buffered);
     buffered.flush();

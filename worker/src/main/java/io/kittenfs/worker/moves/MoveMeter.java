@@ -23,7 +23,7 @@ final class MoveMeter {
 
   private final RateLimiter limiter;
   private final int chunkBytes;
-  private final IntPredicate running;
+  private final IntPredicate mayMoveFromGroup;
 
   // Guarded by this.
   private final SortedMap<Integer, CopyProgress> copies = new TreeMap<>();
@@ -34,10 +34,10 @@ final class MoveMeter {
 
   /**
    * @param bytesPerSecond maximum rate of all copying together, at least 1
-   * @param running returns whether moves from a group, given by its id, may go on
+   * @param mayMoveFromGroup returns whether moves from a group, given by its id, may go on
    */
-  MoveMeter(long bytesPerSecond, IntPredicate running) {
-    this.running = running;
+  MoveMeter(long bytesPerSecond, IntPredicate mayMoveFromGroup) {
+    this.mayMoveFromGroup = mayMoveFromGroup;
     // A chunk holds at most the bytes that the rate allows in a tenth of a second, because a move
     // can be cancelled only between chunks.
     this.chunkBytes = (int) Math.max(1, Math.min(MAX_CHUNK_BYTES, bytesPerSecond / 10));
@@ -47,11 +47,12 @@ final class MoveMeter {
   /**
    * Notes that the copying of a slot begins. {@link #arrived} or {@link #failed} must follow.
    *
-   * @param from id of the group that owns it
-   * @param to id of the group that it goes to
+   * @param sourceGroupId id of the group that owns it
+   * @param destinationGroupId id of the group that it goes to
    */
-  synchronized CopyProgress begin(int slot, int from, int to, long keys, long bytes) {
-    CopyProgress copy = new CopyProgress(slot, from, to, keys, bytes);
+  synchronized CopyProgress begin(
+      int slot, int sourceGroupId, int destinationGroupId, long keys, long bytes) {
+    CopyProgress copy = new CopyProgress(slot, sourceGroupId, destinationGroupId, keys, bytes);
     copies.put(slot, copy);
     return copy;
   }
@@ -83,8 +84,8 @@ final class MoveMeter {
   }
 
   /** Throws UNAVAILABLE unless moves from this group may go on. */
-  void checkRunning(int from) {
-    if (!running.test(from)) {
+  void requireMovesAllowed(int sourceGroupId) {
+    if (!mayMoveFromGroup.test(sourceGroupId)) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
           "This worker's store is closing, or this worker does not lead the group any more. Moves"
@@ -95,28 +96,29 @@ final class MoveMeter {
   /** The progress of copying one slot. */
   final class CopyProgress {
     private final int slot;
-    private final int from;
-    private final int to;
+    private final int sourceGroupId;
+    private final int destinationGroupId;
     private final long keys;
     private final long bytesTotal;
 
     // Guarded by the meter.
     private long bytesSent;
 
-    private CopyProgress(int slot, int from, int to, long keys, long bytesTotal) {
+    private CopyProgress(
+        int slot, int sourceGroupId, int destinationGroupId, long keys, long bytesTotal) {
       this.slot = slot;
-      this.from = from;
-      this.to = to;
+      this.sourceGroupId = sourceGroupId;
+      this.destinationGroupId = destinationGroupId;
       this.keys = keys;
       this.bytesTotal = bytesTotal;
     }
 
     private MovingSlot progress() {
       long keysSent = bytesTotal == 0 ? 0 : Math.min(keys, keys * bytesSent / bytesTotal);
-      return new MovingSlot(slot, to, keysSent, bytesSent, bytesTotal);
+      return new MovingSlot(slot, destinationGroupId, keysSent, bytesSent, bytesTotal);
     }
 
-    private void sent(int bytes) {
+    private void addSentBytes(int bytes) {
       synchronized (MoveMeter.this) {
         bytesSent += bytes;
       }
@@ -124,20 +126,20 @@ final class MoveMeter {
 
     /** Counts the bytes that are written and limits their rate. */
     OutputStream throttled(OutputStream out) {
-      return new Metered(out, this, true);
+      return new MeteredOutputStream(out, this, true);
     }
 
     /** Counts the bytes that are written. */
     OutputStream counted(OutputStream out) {
-      return new Metered(out, this, false);
+      return new MeteredOutputStream(out, this, false);
     }
   }
 
-  private final class Metered extends FilterOutputStream {
+  private final class MeteredOutputStream extends FilterOutputStream {
     private final CopyProgress copy;
     private final boolean throttled;
 
-    Metered(OutputStream out, CopyProgress copy, boolean throttled) {
+    MeteredOutputStream(OutputStream out, CopyProgress copy, boolean throttled) {
       super(out);
       this.copy = copy;
       this.throttled = throttled;
@@ -152,12 +154,12 @@ final class MoveMeter {
     public void write(byte[] bytes, int offset, int length) throws IOException {
       for (int done = 0; done < length; done += chunkBytes) {
         int chunk = Math.min(chunkBytes, length - done);
-        checkRunning(copy.from);
+        requireMovesAllowed(copy.sourceGroupId);
         if (throttled) {
           limiter.acquire(chunk);
         }
         out.write(bytes, offset + done, chunk);
-        copy.sent(chunk);
+        copy.addSentBytes(chunk);
       }
     }
   }

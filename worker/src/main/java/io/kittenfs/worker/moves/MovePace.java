@@ -16,56 +16,57 @@ public final class MovePace {
   private static final long QUIET_NANOS = QUIET_MILLIS * 1_000_000;
 
   private final Duration pause;
-  private final LongSupplier requests;
+  private final LongSupplier requestCount;
   private final LongSupplier nanoTime;
 
   // Guarded by this.
-  private long seen;
-  private long seenAt;
-  private long pausedSince;
+  private long lastRequestCount;
+  private long lastRequestSeenAtNanos;
+  private long pausedSinceNanos;
 
   /**
    * The pace of the moves from one worker.
    *
    * @param pause after each slot with keys; with 0 moves never give way
-   * @param requests returns how many requests came so far that moves give way to
+   * @param requestCount returns how many requests came so far that moves give way to
    * @param nanoTime as {@link System#nanoTime}
    */
-  public MovePace(Duration pause, LongSupplier requests, LongSupplier nanoTime) {
+  public MovePace(Duration pause, LongSupplier requestCount, LongSupplier nanoTime) {
     this.pause = pause;
-    this.requests = requests;
+    this.requestCount = requestCount;
     this.nanoTime = nanoTime;
-    this.seen = requests.getAsLong();
-    this.seenAt = nanoTime.getAsLong() - QUIET_NANOS;
-    this.pausedSince = nanoTime.getAsLong() - pause.toNanos();
+    this.lastRequestCount = requestCount.getAsLong();
+    this.lastRequestSeenAtNanos = nanoTime.getAsLong() - QUIET_NANOS;
+    this.pausedSinceNanos = nanoTime.getAsLong() - pause.toNanos();
   }
 
   /** Begins the pause after a slot with keys has moved, or its move has failed. */
   synchronized void pause() {
-    pausedSince = nanoTime.getAsLong();
+    pausedSinceNanos = nanoTime.getAsLong();
   }
 
   /**
    * In how many milliseconds to check again whether a slot may move; 0 when it may move now.
    *
-   * @param othersMove whether other slots are moving
+   * @param areOtherSlotsMoving whether other slots are moving
    */
-  synchronized long millisUntilNextCheck(boolean othersMove) {
+  synchronized long millisUntilNextCheck(boolean areOtherSlotsMoving) {
     long now = nanoTime.getAsLong();
     if (pause.isZero() || !hasRecentRequests(now)) {
       return 0;
     }
-    long left = othersMove ? QUIET_MILLIS : pause.minusNanos(now - pausedSince).toMillis();
+    long left =
+        areOtherSlotsMoving ? QUIET_MILLIS : pause.minusNanos(now - pausedSinceNanos).toMillis();
     // Check again soon, because the worker may be idle by then.
     return Math.min(QUIET_MILLIS, Math.max(0, left));
   }
 
-  private boolean hasRecentRequests(long now) {
-    long came = requests.getAsLong();
-    if (came != seen) {
-      seen = came;
-      seenAt = now;
+  private boolean hasRecentRequests(long nowNanos) {
+    long came = requestCount.getAsLong();
+    if (came != lastRequestCount) {
+      lastRequestCount = came;
+      lastRequestSeenAtNanos = nowNanos;
     }
-    return now - seenAt < QUIET_NANOS;
+    return nowNanos - lastRequestSeenAtNanos < QUIET_NANOS;
   }
 }

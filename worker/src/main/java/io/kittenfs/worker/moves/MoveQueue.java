@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class MoveQueue {
   // Guarded by this.
   private final Deque<MoveOrder> waiting = new ArrayDeque<>();
-  private final Set<MoveOrder> begun = new HashSet<>();
+  private final Set<MoveOrder> runningOrders = new HashSet<>();
 
   /** Replaces the waiting orders by these; running ones go on. */
   synchronized void replace(Collection<MoveOrder> orders) {
@@ -34,14 +34,14 @@ final class MoveQueue {
 
   /** Whether any order is running. */
   synchronized boolean hasRunning() {
-    return !begun.isEmpty();
+    return !runningOrders.isEmpty();
   }
 
-  /** Begins the next order, if there is one; {@link #done} must follow. */
-  synchronized Optional<MoveOrder> begin() {
+  /** Begins the next order, if there is one; {@link #markDone} must follow. */
+  synchronized Optional<MoveOrder> beginNext() {
     Optional<MoveOrder> next = next();
     next.ifPresent(waiting::remove);
-    next.ifPresent(begun::add);
+    next.ifPresent(runningOrders::add);
     return next;
   }
 
@@ -50,37 +50,41 @@ final class MoveQueue {
   }
 
   /**
-   * Begins more orders between the same groups; {@link #done} must follow for each.
+   * Begins more orders between the same groups; {@link #markDone} must follow for each.
    *
-   * @param slots which slots to choose
-   * @param most maximum number of orders
+   * @param slotFilter which slots to choose
+   * @param maxOrders maximum number of orders
    */
-  synchronized List<MoveOrder> beginMore(MoveOrder like, IntPredicate slots, int most) {
+  synchronized List<MoveOrder> beginMoreBetweenSameGroups(
+      MoveOrder modelOrder, IntPredicate slotFilter, int maxOrders) {
     List<MoveOrder> more =
         waiting.stream()
-            .filter(order -> order.to() == like.to() && Objects.equals(order.from(), like.from()))
-            .filter(order -> slots.test(order.slot()))
+            .filter(
+                order ->
+                    order.to() == modelOrder.to()
+                        && Objects.equals(order.from(), modelOrder.from()))
+            .filter(order -> slotFilter.test(order.slot()))
             .filter(order -> !hasBegun(order.slot()))
-            .limit(most)
+            .limit(maxOrders)
             .toList();
     waiting.removeAll(more);
-    begun.addAll(more);
+    runningOrders.addAll(more);
     return more;
   }
 
   private boolean hasBegun(int slot) {
-    return begun.stream().anyMatch(order -> order.slot() == slot);
+    return runningOrders.stream().anyMatch(order -> order.slot() == slot);
   }
 
   /** Removes orders that were carried out or have failed; returns whether no order waits. */
-  synchronized boolean done(List<MoveOrder> orders) {
-    begun.removeAll(orders);
+  synchronized boolean markDone(List<MoveOrder> orders) {
+    runningOrders.removeAll(orders);
     return waiting.isEmpty();
   }
 
   /** The groups to which slots of this group are moving, or will move by waiting orders. */
   synchronized Set<Integer> destinations(int group) {
-    return Stream.concat(waiting.stream(), begun.stream())
+    return Stream.concat(waiting.stream(), runningOrders.stream())
         .filter(order -> order.isFrom(group))
         .map(MoveOrder::to)
         .collect(Collectors.toSet());

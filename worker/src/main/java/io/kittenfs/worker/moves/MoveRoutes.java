@@ -33,45 +33,47 @@ import java.util.function.Function;
 /** The routes of a move's destination, called by its source. Safe for many threads. */
 public final class MoveRoutes {
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final String GROUP = KvProtocol.GROUP;
+  private static final String GROUP_PARAMETER = KvProtocol.GROUP_PARAMETER;
 
   private final Function<OptionalInt, StoreAccess> stores;
-  private final Runnable arrived;
+  private final Runnable onSlotArrived;
 
   /**
    * @param stores returns the store of a group by its id, and without an id that of this worker's
    *     solo group; refuses when it is not here
-   * @param arrived called when this worker became the owner of a slot, to report that to the master
+   * @param onSlotArrived called when this worker became the owner of a slot, to report that to the
+   *     master
    */
-  public MoveRoutes(Function<OptionalInt, StoreAccess> stores, Runnable arrived) {
+  public MoveRoutes(Function<OptionalInt, StoreAccess> stores, Runnable onSlotArrived) {
     this.stores = stores;
-    this.arrived = arrived;
+    this.onSlotArrived = onSlotArrived;
   }
 
   /** Adds the routes. */
   public void addTo(Routes routes) {
     routes
         .serve(BEGIN, this::begin)
-        .post("/local/slots/{slot}/records", this::receive, "epoch", "move", GROUP)
-        .post("/local/slots/{slot}/last-records", this::receiveLast, "epoch", "move", GROUP)
+        .post("/local/slots/{slot}/records", this::receive, "epoch", "move", GROUP_PARAMETER)
+        .post(
+            "/local/slots/{slot}/last-records", this::receiveLast, "epoch", "move", GROUP_PARAMETER)
         .serve(ABANDON, this::abandon)
         .serve(IMPORT_EMPTY, this::importEmpty)
         .serve(RULES_VERSION, this::rulesVersion)
         .serve(APPLY_RULES, this::applyRules)
-        .serve(MERGE_GAPS, this::merge)
+        .serve(MERGE_GAPS, this::mergeGaps)
         .serve(TAKE_OWNERSHIP, this::takeOwnership);
   }
 
   private void begin(Exchange exchange) throws IOException {
     SlotArrival arrival = arrival(exchange);
-    int from = from(exchange);
+    int from = sourceGroupId(exchange);
     store(exchange).with(store -> store.slots().incoming().beginImport(arrival, from));
     exchange.status(204);
   }
 
   private void receive(Exchange exchange) throws IOException {
     SlotArrival arrival = arrival(exchange);
-    store(exchange).with(store -> take(exchange, store, arrival));
+    store(exchange).with(store -> readRecords(exchange, store, arrival));
     exchange.status(204);
   }
 
@@ -80,12 +82,13 @@ public final class MoveRoutes {
     store(exchange)
         .with(
             store -> {
-              take(exchange, store, arrival);
+              readRecords(exchange, store, arrival);
               Json.write(exchange, 200, store.slots().incoming().sealImport(arrival));
             });
   }
 
-  private static void take(Exchange exchange, Store store, SlotArrival arrival) throws IOException {
+  private static void readRecords(Exchange exchange, Store store, SlotArrival arrival)
+      throws IOException {
     try (SlotImport session = store.slots().incoming().openImport(arrival)) {
       InputStream body = new BufferedInputStream(exchange.body(), BUFFER_BYTES);
       session.readFrom(body);
@@ -105,7 +108,7 @@ public final class MoveRoutes {
 
   private void importEmpty(Exchange exchange) throws IOException {
     List<SlotArrival> arrivals = checked(IMPORT_EMPTY.read(exchange));
-    int from = from(exchange);
+    int from = sourceGroupId(exchange);
     List<SlotArrival> imported =
         store(exchange).call(store -> store.slots().incoming().importEmpty(arrivals, from));
     IMPORT_EMPTY.reply(exchange, imported.toArray(SlotArrival[]::new));
@@ -121,7 +124,7 @@ public final class MoveRoutes {
     exchange.status(204);
   }
 
-  private void merge(Exchange exchange) throws IOException {
+  private void mergeGaps(Exchange exchange) throws IOException {
     StoreGaps gaps = MERGE_GAPS.read(exchange);
     store(exchange).with(store -> store.slots().gaps().merge(gaps));
     exchange.status(204);
@@ -137,7 +140,7 @@ public final class MoveRoutes {
     List<SlotArrival> owned =
         store(exchange)
             .call(store -> store.slots().incoming().takeOwnership(arrivals, lastVersion, horizon));
-    arrived.run();
+    onSlotArrived.run();
     TAKE_OWNERSHIP.reply(exchange, owned.toArray(SlotArrival[]::new));
   }
 
@@ -156,7 +159,7 @@ public final class MoveRoutes {
   }
 
   /** The id of the group that a slot comes from. */
-  private static int from(Exchange exchange) {
+  private static int sourceGroupId(Exchange exchange) {
     return exchange.query().number("from", 0, 0, Group.MAX_ID);
   }
 

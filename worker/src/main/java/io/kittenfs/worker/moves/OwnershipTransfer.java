@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 final class OwnershipTransfer {
   private static final Logger LOGGER = LoggerFactory.getLogger(OwnershipTransfer.class);
 
-  private final SlotMover.Groups groups;
+  private final SlotMover.GroupDirectory groups;
   private final MoveObserver observer;
   private String lastFailure = "";
 
-  OwnershipTransfer(SlotMover.Groups groups, MoveObserver observer) {
+  OwnershipTransfer(SlotMover.GroupDirectory groups, MoveObserver observer) {
     this.groups = groups;
     this.observer = observer;
   }
@@ -55,7 +55,7 @@ final class OwnershipTransfer {
   private boolean transferOwnership(int group, Slots slots) {
     slots.all().stream()
         .filter(SlotStatus::isGivenAway)
-        .forEach(status -> settle(group, slots, status));
+        .forEach(status -> finishMoveWithoutDestination(group, slots, status));
     boolean all = true;
     for (int peer : released(slots).map(SlotStatus::peer).collect(Collectors.toSet())) {
       Optional<Destination> destination = groups.find(peer);
@@ -73,31 +73,33 @@ final class OwnershipTransfer {
    * asked: either the map shows a new owner already, or the destination group was removed, and this
    * group takes the slot back.
    */
-  private void settle(int group, Slots slots, SlotStatus gone) {
-    int slot = gone.slot();
-    boolean isReleased = gone.role() == SlotRole.RELEASED;
-    boolean isRemoved = groups.isRemoved(gone.peer());
+  private void finishMoveWithoutDestination(int group, Slots slots, SlotStatus givenAwaySlot) {
+    int slot = givenAwaySlot.slot();
+    boolean isReleased = givenAwaySlot.role() == SlotRole.RELEASED;
+    boolean isRemoved = groups.isRemoved(givenAwaySlot.peer());
     // The map is read after the check for removal, because the destination may have passed the
     // slot on to a third group before it was removed.
     SlotTable known = groups.known();
     boolean isHere = known.group(slot) == group;
-    if (isReleased && !isHere && known.epoch(slot) >= gone.epoch()) {
-      slots.outgoing().confirm(List.of(gone.arrival()));
+    if (isReleased && !isHere && known.epoch(slot) >= givenAwaySlot.epoch()) {
+      slots.outgoing().confirm(List.of(givenAwaySlot.arrival()));
     } else if (isReleased && isRemoved) {
       // The removed destination may have owned the slot for a while. Its changes are lost, so the
       // feed's cursors for the slot are ended. All older data is still here, so the slot is taken
       // back.
       slots.invalidateFeedCursors(slot);
-      slots.outgoing().reclaim(List.of(gone.arrival()));
+      slots.outgoing().reclaim(List.of(givenAwaySlot.arrival()));
       LOGGER.warn(
-          "Slot {} stays here: group {}, to which it moved, was removed", slot, gone.peer());
-    } else if (isRemoved && isHere && known.epoch(slot) < gone.epoch()) {
+          "Slot {} stays here: group {}, to which it moved, was removed",
+          slot,
+          givenAwaySlot.peer());
+    } else if (isRemoved && isHere && known.epoch(slot) < givenAwaySlot.epoch()) {
       // The owner was removed before it reported the slot. For the master, the slot is still here.
-      slots.assign(slot, gone.epoch() + EpochSteps.WITH_REMAINING_DATA);
+      slots.assign(slot, givenAwaySlot.epoch() + EpochSteps.INCREASE_WITH_REMAINING_DATA);
       LOGGER.warn(
           "Slot {} is owned here again, without keys: group {}, to which it had moved, was removed",
           slot,
-          gone.peer());
+          givenAwaySlot.peer());
     }
   }
 
@@ -105,16 +107,19 @@ final class OwnershipTransfer {
    * Hands over all slots that were released for this group. If the group does not answer, it is
    * asked again later, when another worker may lead it.
    */
-  private boolean transferOwnership(Slots slots, Destination destination, int peer) {
+  private boolean transferOwnership(Slots slots, Destination destination, int destinationGroupId) {
     // Read again: the mover may have handed some over while another group did not answer.
     List<SlotArrival> released =
-        released(slots).filter(status -> status.peer() == peer).map(SlotStatus::arrival).toList();
+        released(slots)
+            .filter(status -> status.peer() == destinationGroupId)
+            .map(SlotStatus::arrival)
+            .toList();
     try {
       int owned = SlotMove.transferOwnership(slots, destination, released, observer).size();
       if (owned < released.size()) {
         LOGGER.warn(
             "Group {} lost what it had received of {} of {} released slots; they stay here",
-            peer,
+            destinationGroupId,
             released.size() - owned,
             released.size());
       }
@@ -125,7 +130,10 @@ final class OwnershipTransfer {
       // slots meanwhile.
       if (e.code() != ErrorCode.CONFLICT && !lastFailure.equals(e.getMessage())) {
         lastFailure = e.getMessage();
-        LOGGER.warn("Released slots are not yet handed over to group {}: {}", peer, lastFailure);
+        LOGGER.warn(
+            "Released slots are not yet handed over to group {}: {}",
+            destinationGroupId,
+            lastFailure);
       }
       return false;
     }

@@ -37,13 +37,13 @@ final class SlotMove {
    */
   private static final long MAX_BYTES_TO_FREEZE = 1 << 20;
 
-  private static final int CATCH_UP_CHANGES = 10_000;
-  private static final int CATCH_UP_ROUNDS = 32;
+  private static final int MAX_CHANGES_PER_CATCH_UP_ROUND = 10_000;
+  private static final int MAX_CATCH_UP_ROUNDS = 32;
 
   private final Slots slots;
   private final Destination destination;
-  private final int self;
-  private final int to;
+  private final int sourceGroupId;
+  private final int destinationGroupId;
   private final MoveMeter meter;
   private final MoveObserver observer;
 
@@ -51,25 +51,25 @@ final class SlotMove {
   private MoveMeter.CopyProgress copy;
 
   /** The changes of the slot that were sent last. */
-  private StoreExport.Changes sent;
+  private StoreExport.ChangesSummary lastSentChanges;
 
   /**
    * @param slots the slots of the source
-   * @param self id of the group that owns the slots
-   * @param to id of the group that receives them
+   * @param sourceGroupId id of the group that owns the slots
+   * @param destinationGroupId id of the group that receives them
    * @param meter counts and throttles what is sent; may end the move by throwing
    */
   SlotMove(
       Slots slots,
       Destination destination,
-      int self,
-      int to,
+      int sourceGroupId,
+      int destinationGroupId,
       MoveMeter meter,
       MoveObserver observer) {
     this.slots = slots;
     this.destination = destination;
-    this.self = self;
-    this.to = to;
+    this.sourceGroupId = sourceGroupId;
+    this.destinationGroupId = destinationGroupId;
     this.meter = meter;
     this.observer = observer;
   }
@@ -82,7 +82,7 @@ final class SlotMove {
    *     it
    */
   List<Integer> run(int slot) {
-    SlotArrival arrival = slots.outgoing().beginMove(slot, to);
+    SlotArrival arrival = slots.outgoing().beginMove(slot, destinationGroupId);
     return run(List.of(arrival), () -> copy(arrival));
   }
 
@@ -90,42 +90,45 @@ final class SlotMove {
    * Moves all of these slots that are owned here and empty, together. Like {@link #run(int)}, it
    * returns the slots that the destination has refused.
    */
-  List<Integer> runEmpty(Collection<Integer> candidates) {
-    List<SlotArrival> frozen = slots.outgoing().freezeEmpty(candidates, to);
-    return run(frozen, () -> offer(frozen));
+  List<Integer> moveEmptySlots(Collection<Integer> candidateSlots) {
+    List<SlotArrival> frozen = slots.outgoing().freezeEmpty(candidateSlots, destinationGroupId);
+    return run(frozen, () -> offerEmptySlots(frozen));
   }
 
   /**
-   * @param preparation brings the slots to the destination; returns those that it is ready to own
+   * @param bringToDestination brings the slots to the destination; returns those that it is ready
+   *     to own
    */
-  private List<Integer> run(List<SlotArrival> begun, Supplier<List<SlotArrival>> preparation) {
+  private List<Integer> run(
+      List<SlotArrival> movingSlots, Supplier<List<SlotArrival>> bringToDestination) {
     try {
-      reached(observer, MoveStep.BEGUN, begun);
-      List<SlotArrival> owned = transferOwnership(slots, destination, preparation.get(), observer);
+      notifyStepReached(observer, MoveStep.BEGUN, movingSlots);
+      List<SlotArrival> owned =
+          transferOwnership(slots, destination, bringToDestination.get(), observer);
       owned.forEach(arrival -> meter.arrived(arrival.slot()));
-      return without(begun, owned).stream().map(SlotArrival::slot).toList();
+      return without(movingSlots, owned).stream().map(SlotArrival::slot).toList();
     } catch (RuntimeException | Error e) {
-      giveUp(begun, e);
+      giveUp(movingSlots, e);
       throw e;
     }
   }
 
-  private List<SlotArrival> offer(List<SlotArrival> frozen) {
-    frozen.forEach(arrival -> meter.begin(arrival.slot(), self, to, 0, 0));
-    reached(observer, MoveStep.FROZEN, frozen);
-    meter.checkRunning(self);
-    List<SlotArrival> taken = destination.importEmpty(frozen, self);
+  private List<SlotArrival> offerEmptySlots(List<SlotArrival> frozen) {
+    frozen.forEach(arrival -> meter.begin(arrival.slot(), sourceGroupId, destinationGroupId, 0, 0));
+    notifyStepReached(observer, MoveStep.FROZEN, frozen);
+    meter.requireMovesAllowed(sourceGroupId);
+    List<SlotArrival> taken = destination.importEmpty(frozen, sourceGroupId);
     List<SlotArrival> unused = slots.outgoing().abandon(without(frozen, taken));
-    reached(observer, MoveStep.IMPORTING, taken);
-    reached(observer, MoveStep.EQUAL, taken);
+    notifyStepReached(observer, MoveStep.IMPORTING, taken);
+    notifyStepReached(observer, MoveStep.EQUAL, taken);
     return taken;
   }
 
   private List<SlotArrival> copy(SlotArrival arrival) {
     int slot = arrival.slot();
     SlotStatus status = slots.status(slot);
-    copy = meter.begin(slot, self, to, status.keys(), status.bytes());
-    destination.begin(arrival, self);
+    copy = meter.begin(slot, sourceGroupId, destinationGroupId, status.keys(), status.bytes());
+    destination.begin(arrival, sourceGroupId);
     observer.reached(MoveStep.IMPORTING, slot);
     sendAll(arrival);
     observer.reached(MoveStep.COPIED, slot);
@@ -139,21 +142,21 @@ final class SlotMove {
   private void sendAll(SlotArrival arrival) {
     try (StoreExport export = slots.outgoing().export(arrival)) {
       destination.receive(arrival, out -> export.writeTo(copy.throttled(out)));
-      sent = new StoreExport.Changes(export.position(), 0, 0, true);
+      lastSentChanges = new StoreExport.ChangesSummary(export.commandIndex(), 0, 0, true);
     }
   }
 
   private void catchUp(SlotArrival arrival) {
-    for (int round = 0; round < CATCH_UP_ROUNDS; round++) {
+    for (int round = 0; round < MAX_CATCH_UP_ROUNDS; round++) {
       try (StoreExport export = slots.outgoing().export(arrival)) {
-        if (!export.hasChangesAfter(sent.upTo())) {
+        if (!export.hasChangesAfter(lastSentChanges.upTo())) {
           return;
         }
-        destination.receive(arrival, changes(export));
+        destination.receive(arrival, unsentChanges(export));
       }
-      if (!sent.more()
-          && sent.records() <= MAX_CHANGES_TO_FREEZE
-          && sent.bytes() <= MAX_BYTES_TO_FREEZE) {
+      if (!lastSentChanges.more()
+          && lastSentChanges.records() <= MAX_CHANGES_TO_FREEZE
+          && lastSentChanges.bytes() <= MAX_BYTES_TO_FREEZE) {
         return;
       }
     }
@@ -164,8 +167,8 @@ final class SlotMove {
     slots.outgoing().freeze(arrival);
     observer.reached(MoveStep.FROZEN, slot);
     try (StoreExport export = slots.outgoing().export(arrival)) {
-      SlotDigest theirs = destination.receiveLast(arrival, changes(export), MAX_FREEZE);
-      if (sent.more()) {
+      SlotDigest theirs = destination.receiveLast(arrival, unsentChanges(export), MAX_FREEZE);
+      if (lastSentChanges.more()) {
         throw new KittenException(
             ErrorCode.UNAVAILABLE,
             "Slot " + slot + " changes faster than it can be sent; it stays here for now.");
@@ -181,15 +184,17 @@ final class SlotMove {
   }
 
   /** The changes since those that were sent last. */
-  private Destination.Records changes(StoreExport export) {
-    long after = sent.upTo();
-    return out -> sent = export.writeChangesTo(copy.counted(out), after, CATCH_UP_CHANGES);
+  private Destination.RecordsWriter unsentChanges(StoreExport export) {
+    long after = lastSentChanges.upTo();
+    return out ->
+        lastSentChanges =
+            export.writeChangesTo(copy.counted(out), after, MAX_CHANGES_PER_CATCH_UP_ROUND);
   }
 
   /** Gives up the move. Has no effect on slots that are released already. */
-  private void giveUp(List<SlotArrival> begun, Throwable why) {
+  private void giveUp(List<SlotArrival> movingSlots, Throwable why) {
     try {
-      List<SlotArrival> abandoned = slots.outgoing().abandon(begun);
+      List<SlotArrival> abandoned = slots.outgoing().abandon(movingSlots);
       if (copy != null) {
         abandoned.forEach(destination::abandon);
       }
@@ -211,7 +216,7 @@ final class SlotMove {
   static List<SlotArrival> transferOwnership(
       Slots slots, Destination destination, List<SlotArrival> frozen, MoveObserver observer) {
     long lastVersion = slots.outgoing().release(frozen);
-    reached(observer, MoveStep.RELEASED, frozen);
+    notifyStepReached(observer, MoveStep.RELEASED, frozen);
     // The rules are read after the release. Until then these slots followed this store's rules, so
     // the master may have confirmed any of them as in force, and the destination must not use
     // older ones.
@@ -226,20 +231,21 @@ final class SlotMove {
         .forEach(
             (horizon, some) ->
                 owned.addAll(destination.takeOwnership(List.copyOf(some), lastVersion, horizon)));
-    reached(observer, MoveStep.OWNED, owned);
+    notifyStepReached(observer, MoveStep.OWNED, owned);
     slots.outgoing().confirm(owned);
-    reached(observer, MoveStep.CONFIRMED, owned);
+    notifyStepReached(observer, MoveStep.CONFIRMED, owned);
     // The destination lost what it had received of the other slots, and never owns them from now
     // on.
     slots.outgoing().reclaim(without(frozen, owned));
     return owned;
   }
 
-  private static void reached(MoveObserver observer, MoveStep step, List<SlotArrival> arrivals) {
+  private static void notifyStepReached(
+      MoveObserver observer, MoveStep step, List<SlotArrival> arrivals) {
     arrivals.forEach(arrival -> observer.reached(step, arrival.slot()));
   }
 
-  private static List<SlotArrival> without(List<SlotArrival> all, List<SlotArrival> these) {
-    return all.stream().filter(arrival -> !these.contains(arrival)).toList();
+  private static List<SlotArrival> without(List<SlotArrival> all, List<SlotArrival> excluded) {
+    return all.stream().filter(arrival -> !excluded.contains(arrival)).toList();
   }
 }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SlotMover implements Closeable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SlotMover.class);
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
   private static final int MAX_PARALLEL_MOVES = 4;
   private static final Duration HAND_OVER_RETRY = Duration.ofMillis(250);
 
@@ -54,9 +54,9 @@ public final class SlotMover implements Closeable {
    * The most empty slots in one move: few enough that writes to them wait no longer than for a slot
    * with keys.
    */
-  private static final int EMPTY_SLOTS_TOGETHER = 128;
+  private static final int MAX_EMPTY_SLOTS_PER_MOVE = 128;
 
-  private final Groups groups;
+  private final GroupDirectory groups;
   private final MoveMeter meter;
   private final MoveObserver observer;
   private final Runnable onIdle;
@@ -73,13 +73,13 @@ public final class SlotMover implements Closeable {
   private final Signal permitReleased = new Signal();
 
   /** The slots whose last move failed, each with a number that rises with every failure. */
-  private final Map<Integer, Long> failures = new ConcurrentHashMap<>();
+  private final Map<Integer, Long> lastFailureNumberBySlot = new ConcurrentHashMap<>();
 
   private final AtomicLong failed = new AtomicLong();
   private volatile boolean closed;
 
   /** The groups between which a mover moves slots. Safe for many threads. */
-  public interface Groups {
+  public interface GroupDirectory {
     /**
      * The open stores of the groups that this worker leads, by group id. When a store closes, the
      * moves from it end.
@@ -112,7 +112,7 @@ public final class SlotMover implements Closeable {
    * @param jitter varies the pauses after failures
    */
   public SlotMover(
-      Groups groups,
+      GroupDirectory groups,
       long bytesPerSecond,
       MovePace pace,
       MoveObserver observer,
@@ -129,8 +129,9 @@ public final class SlotMover implements Closeable {
     OwnershipTransfer transfer = new OwnershipTransfer(groups, observer);
     this.ownershipTransfers =
         new TaskQueue(scheduler, "slot-hand-over")
-            .job(HAND_OVER_RETRY, () -> transfer.run() ? HAND_OVER_IDLE_PAUSE : HAND_OVER_RETRY);
-    this.starter = new TaskQueue(scheduler, "move-starter").job(PAUSE, this::startMoves);
+            .newJob(HAND_OVER_RETRY, () -> transfer.run() ? HAND_OVER_IDLE_PAUSE : HAND_OVER_RETRY);
+    this.starter =
+        new TaskQueue(scheduler, "move-starter").newJob(PAUSE_AFTER_FAILURE, this::startMoves);
   }
 
   /** Starts the mover; call once. */
@@ -145,8 +146,8 @@ public final class SlotMover implements Closeable {
    * the others.
    */
   public void accept(List<MoveOrder> newOrders) {
-    failures.keySet().retainAll(newOrders.stream().map(MoveOrder::slot).toList());
-    Map<Integer, Long> known = Map.copyOf(failures);
+    lastFailureNumberBySlot.keySet().retainAll(newOrders.stream().map(MoveOrder::slot).toList());
+    Map<Integer, Long> known = Map.copyOf(lastFailureNumberBySlot);
     List<MoveOrder> sorted = new ArrayList<>(newOrders);
     sorted.sort(Comparator.comparing(order -> known.getOrDefault(order.slot(), 0L)));
     orders.replace(sorted);
@@ -176,7 +177,7 @@ public final class SlotMover implements Closeable {
         break;
       }
       orders
-          .begin()
+          .beginNext()
           .ifPresentOrElse(
               order -> scheduler.threads("mover").execute(() -> run(order)), movePermits::release);
     }
@@ -208,7 +209,8 @@ public final class SlotMover implements Closeable {
    * again at once. Other slots move meanwhile.
    */
   private void releasePermitLater() {
-    scheduler.after(closed ? Duration.ZERO : jitter.spread(PAUSE), this::releasePermit);
+    scheduler.after(
+        closed ? Duration.ZERO : jitter.spread(PAUSE_AFTER_FAILURE), this::releasePermit);
     starter.wake();
   }
 
@@ -217,7 +219,7 @@ public final class SlotMover implements Closeable {
     try {
       carryOut(order);
     } finally {
-      none = orders.done(List.of(order));
+      none = orders.markDone(List.of(order));
     }
     if (none && !closed) {
       onIdle.run();
@@ -232,20 +234,20 @@ public final class SlotMover implements Closeable {
     }
   }
 
-  private void move(Slots slots, int self, MoveOrder order) {
+  private void move(Slots slots, int sourceGroupId, MoveOrder order) {
     int to = order.to();
     Optional<Destination> destination = groups.find(to);
     SlotStatus status = slots.status(order.slot());
-    if (status.role() != SlotRole.OWNED || destination.isEmpty() || self == to) {
+    if (status.role() != SlotRole.OWNED || destination.isEmpty() || sourceGroupId == to) {
       return;
     }
     boolean empty = mayMoveAsEmpty(status);
-    List<MoveOrder> more = empty ? moreEmpty(slots, order) : List.of();
+    List<MoveOrder> more = empty ? beginMoreEmptyMoves(slots, order) : List.of();
     List<Integer> remaining =
         Stream.concat(Stream.of(order), more.stream()).map(MoveOrder::slot).toList();
-    SlotMove move = new SlotMove(slots, destination.get(), self, to, meter, observer);
+    SlotMove move = new SlotMove(slots, destination.get(), sourceGroupId, to, meter, observer);
     try {
-      remaining = empty ? move.runEmpty(remaining) : move.run(order.slot());
+      remaining = empty ? move.moveEmptySlots(remaining) : move.run(order.slot());
       if (!remaining.isEmpty()) {
         throw new KittenException(
             ErrorCode.CONFLICT, "The destination refused, or lost what it had received.");
@@ -257,7 +259,7 @@ public final class SlotMover implements Closeable {
           e instanceof KittenException ? e.getMessage() : "The move failed; see the worker's log.");
       throw e;
     } finally {
-      boolean unused = orders.done(more);
+      boolean unused = orders.markDone(more);
       if (!empty) {
         pace.pause();
       }
@@ -272,29 +274,30 @@ public final class SlotMover implements Closeable {
     return status.role() == SlotRole.OWNED
         && status.keys() == 0
         && status.aside() == 0
-        && !failures.containsKey(status.slot());
+        && !lastFailureNumberBySlot.containsKey(status.slot());
   }
 
-  private List<MoveOrder> moreEmpty(Slots slots, MoveOrder like) {
+  private List<MoveOrder> beginMoreEmptyMoves(Slots slots, MoveOrder modelOrder) {
     Set<Integer> empty =
         slots.all().stream()
             .filter(this::mayMoveAsEmpty)
             .map(SlotStatus::slot)
             .collect(Collectors.toSet());
-    return orders.beginMore(like, empty::contains, EMPTY_SLOTS_TOGETHER - 1);
+    return orders.beginMoreBetweenSameGroups(
+        modelOrder, empty::contains, MAX_EMPTY_SLOTS_PER_MOVE - 1);
   }
 
-  private void failed(int to, List<Integer> moving, String why) {
+  private void failed(int destinationGroupId, List<Integer> failedSlots, String why) {
     ownershipTransfers.wake();
-    for (int slot : moving) {
-      failures.put(slot, failed.incrementAndGet());
+    for (int slot : failedSlots) {
+      lastFailureNumberBySlot.put(slot, failed.incrementAndGet());
       meter.failed(slot, why);
     }
     LOGGER.warn(
         "{} {} did not move to group {}: {}",
-        moving.size() == 1 ? "Slot" : "Slots",
-        moving.size() == 1 ? moving.get(0) : moving,
-        to,
+        failedSlots.size() == 1 ? "Slot" : "Slots",
+        failedSlots.size() == 1 ? failedSlots.get(0) : failedSlots,
+        destinationGroupId,
         why);
   }
 

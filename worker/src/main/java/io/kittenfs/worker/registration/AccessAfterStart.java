@@ -19,11 +19,11 @@ public final class AccessAfterStart {
    * The longest wait for a master's first reply. It equals the time for which the stores wait until
    * a master has compared this worker's clock.
    */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(4);
+  private static final Duration MAX_WAIT_FOR_MASTER = Duration.ofSeconds(4);
 
   private final WorkerIdentity identity;
   private final LongSupplier nanoTime;
-  private final long end;
+  private final long waitDeadlineNanos;
 
   /**
    * Begins to wait for a master.
@@ -33,7 +33,7 @@ public final class AccessAfterStart {
   public AccessAfterStart(WorkerIdentity identity, boolean isAlone, LongSupplier nanoTime) {
     this.identity = identity;
     this.nanoTime = nanoTime;
-    this.end = nanoTime.getAsLong() + (isAlone ? 0 : MAX_WAIT.toNanos());
+    this.waitDeadlineNanos = nanoTime.getAsLong() + (isAlone ? 0 : MAX_WAIT_FOR_MASTER.toNanos());
   }
 
   /**
@@ -41,25 +41,25 @@ public final class AccessAfterStart {
    * try again.
    */
   public List<Credential> tokens() {
-    if (waits() && !identity.tokens().isEmpty()) {
-      throw notYet();
+    if (isWaitingForMaster() && !identity.tokens().isEmpty()) {
+      throw stillWaitingException();
     }
     return identity.tokens();
   }
 
   /** The rules for prefixes. Refuses like {@link #tokens} if they have a public folder. */
   public ClusterSettings rules() {
-    if (waits() && !identity.rules().publicPrefixes().equals(PublicPrefixes.NONE)) {
-      throw notYet();
+    if (isWaitingForMaster() && !identity.rules().publicPrefixes().equals(PublicPrefixes.NONE)) {
+      throw stillWaitingException();
     }
     return identity.rules();
   }
 
-  private boolean waits() {
-    return !identity.hasReceivedView() && nanoTime.getAsLong() - end < 0;
+  private boolean isWaitingForMaster() {
+    return !identity.hasReceivedView() && nanoTime.getAsLong() - waitDeadlineNanos < 0;
   }
 
-  private static KittenException notYet() {
+  private static KittenException stillWaitingException() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
         "This worker has just started, and asks its master for the latest tokens and settings. Try again.");

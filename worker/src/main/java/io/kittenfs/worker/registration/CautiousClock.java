@@ -35,37 +35,37 @@ import org.slf4j.LoggerFactory;
  */
 public final class CautiousClock implements Closeable {
   /** The file with a time that the operator has confirmed. The worker takes it and deletes it. */
-  public static final String CONFIRMED = "confirmed-time";
+  public static final String CONFIRMED_TIME_FILE = "confirmed-time";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(CautiousClock.class);
   private static final String SAVED_TIME_FILE = "cautious-time";
-  private static final String LEADS_FILE = "clock-leads.json";
-  private static final Duration PAUSE = Duration.ofSeconds(3);
+  private static final String WALL_CLOCK_LEADS_FILE = "clock-leads.json";
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(3);
 
   /**
    * For this long after the wall clock has jumped ahead, the clock is not trusted to let anything
    * expire. A machine that starts with a wrong clock usually gets the right time within this
    * period.
    */
-  private static final Duration SETTLING_TIME = Duration.ofMinutes(1);
+  private static final Duration DISTRUST_PERIOD_AFTER_JUMP = Duration.ofMinutes(1);
 
   /** The pause between two saves, and so the most time that a crash loses. */
   private static final Duration SAVE_PAUSE = Duration.ofMinutes(10);
 
-  private final Path data;
+  private final Path dataDirectory;
   private final PinnedDirectory disk;
-  private final LongSupplier wall;
+  private final LongSupplier wallClockMillis;
   private final Scheduler scheduler;
   private final Job job;
 
   /** The offset from the steady clock to this one, in milliseconds; null until it is set. */
-  private final AtomicReference<Long> offset = new AtomicReference<>();
+  private final AtomicReference<Long> offsetFromMonotonicMillis = new AtomicReference<>();
 
   /**
    * The time that was last saved to the disk, in milliseconds since 1970; used only by the job, and
    * after its end.
    */
-  private long saved;
+  private long lastSavedMillis;
 
   /** Guarded by this. */
   private ClockLeads leads;
@@ -74,7 +74,7 @@ public final class CautiousClock implements Closeable {
    * When the settling time after the wall clock's last jump ahead ends, in milliseconds of the
    * monotonic clock; empty without a jump. Guarded by this.
    */
-  private OptionalLong settlesAt = OptionalLong.empty();
+  private OptionalLong distrustEndsAtMillis = OptionalLong.empty();
 
   /**
    * The last saved record of how far the wall clock has been ahead of this one; used only by the
@@ -85,20 +85,23 @@ public final class CautiousClock implements Closeable {
   /**
    * Goes on from the time that was saved.
    *
-   * @param wall the wall clock; if no time was saved, it sets this clock at the first reading
+   * @param wallClockMillis the wall clock; if no time was saved, it sets this clock at the first
+   *     reading
    */
-  public CautiousClock(Path data, LongSupplier wall, Scheduler scheduler) throws IOException {
-    this.data = data;
-    this.disk = new PinnedDirectory(data);
-    this.wall = wall;
+  public CautiousClock(Path dataDirectory, LongSupplier wallClockMillis, Scheduler scheduler)
+      throws IOException {
+    this.dataDirectory = dataDirectory;
+    this.disk = new PinnedDirectory(dataDirectory);
+    this.wallClockMillis = wallClockMillis;
     this.scheduler = scheduler;
-    this.job = new TaskQueue(scheduler, "cautious-clock").job(PAUSE, this::run);
+    this.job = new TaskQueue(scheduler, "cautious-clock").newJob(CHECK_INTERVAL, this::run);
     this.leads =
-        SyncedFile.read(data.resolve(LEADS_FILE))
+        SyncedFile.read(dataDirectory.resolve(WALL_CLOCK_LEADS_FILE))
             .map(CautiousClock::parseLeads)
-            .orElse(ClockLeads.FIRST);
+            .orElse(ClockLeads.INITIAL);
     this.savedLeads = leads;
-    SyncedFile.read(data.resolve(SAVED_TIME_FILE)).ifPresent(content -> resume(parse(content)));
+    SyncedFile.read(dataDirectory.resolve(SAVED_TIME_FILE))
+        .ifPresent(content -> resume(parse(content)));
   }
 
   /**
@@ -108,15 +111,16 @@ public final class CautiousClock implements Closeable {
   private synchronized void resume(Optional<Instant> time) {
     set(time.orElse(Instant.EPOCH).toEpochMilli());
     if (time.isEmpty()) {
-      leads = leads.movedTo(wall.getAsLong());
+      leads = leads.shiftedToEndAt(wallClockMillis.getAsLong());
     }
   }
 
   private static ClockLeads parseLeads(byte[] content) {
     try {
-      return Objects.requireNonNullElse(WireJson.read(content, ClockLeads.class), ClockLeads.FIRST);
+      return Objects.requireNonNullElse(
+          WireJson.read(content, ClockLeads.class), ClockLeads.INITIAL);
     } catch (IOException e) {
-      return ClockLeads.FIRST;
+      return ClockLeads.INITIAL;
     }
   }
 
@@ -132,43 +136,47 @@ public final class CautiousClock implements Closeable {
     }
   }
 
-  private long steady() {
+  private long monotonicMillis() {
     return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime());
   }
 
   private void set(long millis) {
-    offset.set(millis - steady());
+    offsetFromMonotonicMillis.set(millis - monotonicMillis());
   }
 
   /** The time in milliseconds since 1970. */
   public long millis() {
-    if (offset.get() == null && offset.compareAndSet(null, wall.getAsLong() - steady())) {
+    if (offsetFromMonotonicMillis.get() == null
+        && offsetFromMonotonicMillis.compareAndSet(
+            null, wallClockMillis.getAsLong() - monotonicMillis())) {
       job.wake();
     }
-    return steady() + offset.get();
+    return monotonicMillis() + offsetFromMonotonicMillis.get();
   }
 
   /** How far this clock is behind a time; zero until it is set. */
-  public Duration behind(Instant now) {
-    return Duration.ofMillis(offset.get() == null ? 0 : now.toEpochMilli() - millis());
+  public Duration lagBehind(Instant now) {
+    return Duration.ofMillis(
+        offsetFromMonotonicMillis.get() == null ? 0 : now.toEpochMilli() - millis());
   }
 
   /** Compares the wall clock with this one now. */
   public synchronized ClockTrust trust() {
-    if (offset.get() == null) {
+    if (offsetFromMonotonicMillis.get() == null) {
       return ClockTrust.PLAUSIBLE;
     }
-    long lead = wall.getAsLong() - millis();
-    if (new ClockSkew(lead - leads.last()).isFarAhead()) {
-      settlesAt = OptionalLong.of(steady() + SETTLING_TIME.toMillis());
+    long lead = wallClockMillis.getAsLong() - millis();
+    if (new ClockSkew(lead - leads.lastLeadMillis()).isFarAhead()) {
+      distrustEndsAtMillis =
+          OptionalLong.of(monotonicMillis() + DISTRUST_PERIOD_AFTER_JUMP.toMillis());
     }
-    Optional<ClockLeads> next = leads.with(lead);
+    Optional<ClockLeads> next = leads.withMeasuredLead(lead);
     leads = next.orElse(leads);
     if (next.isEmpty()) {
       return ClockTrust.DOUBTED;
     }
-    if ((settlesAt.isPresent() && steady() < settlesAt.getAsLong())
-        || leads.farJump().isPresent()) {
+    if ((distrustEndsAtMillis.isPresent() && monotonicMillis() < distrustEndsAtMillis.getAsLong())
+        || leads.implausibleForwardJump().isPresent()) {
       return ClockTrust.AHEAD;
     }
     return leads.confirmedAt() == null ? ClockTrust.PLAUSIBLE : ClockTrust.CONFIRMED;
@@ -178,8 +186,8 @@ public final class CautiousClock implements Closeable {
    * The size of a forward jump of the wall clock that is too large to be believed; empty if there
    * was none. After such a jump nothing expires until the operator confirms the time.
    */
-  public Optional<Duration> farJump() {
-    return leads().farJump();
+  public Optional<Duration> implausibleForwardJump() {
+    return leads().implausibleForwardJump();
   }
 
   /** When the operator has last confirmed the time. */
@@ -194,11 +202,11 @@ public final class CautiousClock implements Closeable {
   private synchronized void confirm(Instant time) {
     set(time.toEpochMilli());
     leads = ClockLeads.confirmedAt(time);
-    settlesAt = OptionalLong.empty();
+    distrustEndsAtMillis = OptionalLong.empty();
   }
 
   private Duration run() throws IOException {
-    Path confirmation = data.resolve(CONFIRMED);
+    Path confirmation = dataDirectory.resolve(CONFIRMED_TIME_FILE);
     Optional<Instant> confirmed =
         Files.exists(confirmation)
             ? SyncedFile.read(confirmation).flatMap(CautiousClock::parse)
@@ -208,25 +216,26 @@ public final class CautiousClock implements Closeable {
       save();
       Files.delete(confirmation);
       LOGGER.info("The operator has confirmed the time {}", confirmed.get());
-    } else if (offset.get() != null) {
+    } else if (offsetFromMonotonicMillis.get() != null) {
       ClockTrust unused = trust();
-      if (Math.abs(millis() - saved) >= SAVE_PAUSE.toMillis() || !leads().equals(savedLeads)) {
+      if (Math.abs(millis() - lastSavedMillis) >= SAVE_PAUSE.toMillis()
+          || !leads().equals(savedLeads)) {
         save();
       }
     }
-    return PAUSE;
+    return CHECK_INTERVAL;
   }
 
   private void save() throws IOException {
-    disk.require();
+    disk.requireInPlace();
     long now = millis();
     SyncedFile.replace(
-        data.resolve(SAVED_TIME_FILE),
+        dataDirectory.resolve(SAVED_TIME_FILE),
         (Instant.ofEpochMilli(now) + "\n").getBytes(StandardCharsets.US_ASCII));
-    saved = now;
+    lastSavedMillis = now;
     ClockLeads present = leads();
     if (!present.equals(savedLeads)) {
-      SyncedFile.replace(data.resolve(LEADS_FILE), WireJson.write(present));
+      SyncedFile.replace(dataDirectory.resolve(WALL_CLOCK_LEADS_FILE), WireJson.write(present));
       savedLeads = present;
     }
   }
@@ -236,7 +245,7 @@ public final class CautiousClock implements Closeable {
   public void close() {
     job.close();
     try {
-      if (offset.get() != null) {
+      if (offsetFromMonotonicMillis.get() != null) {
         save();
       }
     } catch (IOException e) {

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param confirmedAt when the operator has last confirmed the clock; null if never
  */
 record ClockLeads(List<Long> millis, Instant confirmedAt) {
-  static final ClockLeads FIRST = confirmedAt(null);
+  static final ClockLeads INITIAL = confirmedAt(null);
 
   private static final int MAX_LEADS = 8;
 
@@ -33,7 +33,7 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
    * A jump of more than this needs the operator's confirmation. Few machines are off for so long,
    * but a wrong year is a common mistake.
    */
-  private static final Duration FAR_JUMP = Duration.ofDays(300);
+  private static final Duration MAX_PLAUSIBLE_JUMP = Duration.ofDays(300);
 
   ClockLeads {
     millis = millis == null || millis.isEmpty() ? List.of(0L) : List.copyOf(millis);
@@ -44,58 +44,59 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
   }
 
   /** A jump ahead that is too large to be believed without the operator. */
-  Optional<Duration> farJump() {
+  Optional<Duration> implausibleForwardJump() {
     return IntStream.range(1, millis.size())
         .mapToObj(i -> Duration.ofMillis(millis.get(i) - millis.get(i - 1)))
-        .filter(ClockLeads::isFar)
+        .filter(ClockLeads::isImplausible)
         .findFirst();
   }
 
-  long last() {
+  long lastLeadMillis() {
     return Iterables.getLast(millis);
   }
 
   /** These leads, all shifted by the same amount so that the last one equals this lead. */
-  ClockLeads movedTo(long lead) {
-    return new ClockLeads(millis.stream().map(it -> it + lead - last()).toList(), confirmedAt);
+  ClockLeads shiftedToEndAt(long leadMillis) {
+    return new ClockLeads(
+        millis.stream().map(it -> it + leadMillis - lastLeadMillis()).toList(), confirmedAt);
   }
 
   /**
    * Returns this record updated with a newly measured lead of the wall clock, in milliseconds.
    * Empty if the clock was set back to a lead that matches none of the earlier ones.
    */
-  Optional<ClockLeads> with(long lead) {
-    long last = last();
-    if (!new ClockSkew(lead - last).isFar()) {
+  Optional<ClockLeads> withMeasuredLead(long leadMillis) {
+    long last = lastLeadMillis();
+    if (!new ClockSkew(leadMillis - last).isFar()) {
       return Optional.of(this);
     }
-    if (lead > last) {
-      return Optional.of(truncatedAndAppended(millis.size(), lead));
+    if (leadMillis > last) {
+      return Optional.of(truncatedAndAppended(millis.size(), leadMillis));
     }
     for (int i = millis.size() - 2; i >= 0; i--) {
-      long above = lead - millis.get(i);
+      long above = leadMillis - millis.get(i);
       if (!new ClockSkew(above).isFar()
-          || (above > 0 && above <= (last - lead) / CORRECTION_TOLERANCE_DIVISOR)) {
-        return Optional.of(truncatedAndAppended(i, lead));
+          || (above > 0 && above <= (last - leadMillis) / CORRECTION_TOLERANCE_DIVISOR)) {
+        return Optional.of(truncatedAndAppended(i, leadMillis));
       }
     }
     return Optional.empty();
   }
 
   /**
-   * The first {@code count} leads, followed by this one. If they become too many, the oldest is
-   * dropped, unless it shows a far jump.
+   * The first {@code keptLeadCount} leads, followed by this one. If they become too many, the
+   * oldest is dropped, unless it shows a far jump.
    */
-  private ClockLeads truncatedAndAppended(int count, long lead) {
-    List<Long> kept = new ArrayList<>(millis.subList(0, count));
-    kept.add(lead);
+  private ClockLeads truncatedAndAppended(int keptLeadCount, long leadMillis) {
+    List<Long> kept = new ArrayList<>(millis.subList(0, keptLeadCount));
+    kept.add(leadMillis);
     if (kept.size() > MAX_LEADS) {
-      kept.remove(isFar(Duration.ofMillis(kept.get(1) - kept.get(0))) ? 2 : 0);
+      kept.remove(isImplausible(Duration.ofMillis(kept.get(1) - kept.get(0))) ? 2 : 0);
     }
     return new ClockLeads(kept, confirmedAt);
   }
 
-  private static boolean isFar(Duration jump) {
-    return jump.compareTo(FAR_JUMP) > 0;
+  private static boolean isImplausible(Duration jump) {
+    return jump.compareTo(MAX_PLAUSIBLE_JUMP) > 0;
   }
 }

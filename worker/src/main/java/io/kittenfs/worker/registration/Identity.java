@@ -62,18 +62,18 @@ record Identity(
     return commonFormat != null && commonFormat >= Releases.PREVIOUS_FORMAT;
   }
 
-  Identity started(String withEngine, String process) {
-    StartHistory before = starts == null ? StartHistory.upTo(incarnation) : starts;
+  Identity afterStart(String engineName, String processId) {
+    StartHistory before = starts == null ? StartHistory.acceptedUpTo(incarnation) : starts;
     return with()
         .formatVersion(Releases.FORMAT)
         .incarnation(incarnation + 1)
-        .engine(withEngine)
-        .starts(before.withStart(process))
+        .engine(engineName)
+        .starts(before.withStart(processId))
         .build();
   }
 
   /** This identity after a master has accepted its last start with this reply. */
-  Identity accepted(HeartbeatReply reply) {
+  Identity afterMasterAccepted(HeartbeatReply reply) {
     // A master omits what it does not know yet.
     Long keep = reply.keepDeletedMs() == null ? keepDeletedMs : reply.keepDeletedMs();
     Integer common =

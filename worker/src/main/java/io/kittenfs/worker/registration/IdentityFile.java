@@ -14,9 +14,9 @@ import java.util.Optional;
  * or the one before. Used by one thread at a time.
  */
 final class IdentityFile {
-  private static final String NAME = "identity.json";
-  private static final String REMOVED = "removed";
-  private static final String SUPERSEDED = "superseded";
+  private static final String FILE_NAME = "identity.json";
+  private static final String REMOVED_MARKER_FILE = "removed";
+  private static final String SUPERSEDED_MARKER_FILE = "superseded";
 
   private final Path directory;
 
@@ -33,13 +33,13 @@ final class IdentityFile {
    * @throws IOException when it cannot be read or is invalid
    */
   Optional<Identity> load() throws IOException {
-    Optional<byte[]> content = SyncedFile.read(directory.resolve(NAME));
+    Optional<byte[]> content = SyncedFile.read(directory.resolve(FILE_NAME));
     if (content.isEmpty()) {
       if (Files.exists(directory.resolve("own"))) {
         throw new IOException(
             directory
                 + " has data, but its "
-                + NAME
+                + FILE_NAME
                 + " is missing. Restore it from a backup of the directory.");
       }
       return Optional.empty();
@@ -49,7 +49,8 @@ final class IdentityFile {
       identity = WireJson.read(content.get(), Identity.class);
     } catch (IOException e) {
       throw new IOException(
-          NAME + " in the data directory is damaged. Restore it from a backup of the directory.",
+          FILE_NAME
+              + " in the data directory is damaged. Restore it from a backup of the directory.",
           e);
     }
     if (identity.formatVersion() < 1 || identity.formatVersion() > Releases.FORMAT) {
@@ -65,24 +66,24 @@ final class IdentityFile {
 
   /** Whether the worker of this directory was removed from its cluster. */
   static boolean wasRemoved(Path directory) {
-    return Files.exists(directory.resolve(REMOVED));
+    return Files.exists(directory.resolve(REMOVED_MARKER_FILE));
   }
 
   /** Notes that the worker was removed from its cluster. */
   void markRemoved() throws IOException {
     SyncedFile.write(
-        directory.resolve(REMOVED),
+        directory.resolve(REMOVED_MARKER_FILE),
         "This worker was removed from its cluster. Its directory is no longer needed.\n");
   }
 
   boolean isSuperseded() {
-    return Files.exists(directory.resolve(SUPERSEDED));
+    return Files.exists(directory.resolve(SUPERSEDED_MARKER_FILE));
   }
 
   /** Notes that the master knows a later start of this directory. */
   void markSuperseded() throws IOException {
     SyncedFile.write(
-        directory.resolve(SUPERSEDED),
+        directory.resolve(SUPERSEDED_MARKER_FILE),
         """
         This directory is older than the last start of its worker, so its replicated copies will be
         replaced. Delete this file only if all workers were restored to the same moment.
@@ -90,7 +91,7 @@ final class IdentityFile {
   }
 
   void unmarkSuperseded() throws IOException {
-    Files.deleteIfExists(directory.resolve(SUPERSEDED));
+    Files.deleteIfExists(directory.resolve(SUPERSEDED_MARKER_FILE));
   }
 
   /** Replaces the identity, durably when this returns. */
@@ -98,7 +99,7 @@ final class IdentityFile {
     if (disk == null) {
       disk = new PinnedDirectory(Files.createDirectories(directory));
     }
-    disk.require();
-    SyncedFile.replace(directory.resolve(NAME), WireJson.write(identity));
+    disk.requireInPlace();
+    SyncedFile.replace(directory.resolve(FILE_NAME), WireJson.write(identity));
   }
 }

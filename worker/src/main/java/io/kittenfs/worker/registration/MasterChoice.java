@@ -25,7 +25,7 @@ public final class MasterChoice {
   private final NodeClient client;
   private final LocalWorkers local;
   private final AtomicReference<NodeUrl> current;
-  private volatile boolean isInterim;
+  private volatile boolean isWithoutActingMaster;
 
   /**
    * @param configured the URLs of {@code --master}, at least one; the worker's view names the
@@ -51,12 +51,12 @@ public final class MasterChoice {
   }
 
   /** Whether the last reply said that no master acts. */
-  boolean isInterim() {
-    return isInterim;
+  boolean isWithoutActingMaster() {
+    return isWithoutActingMaster;
   }
 
   /** Whether there is another master to try. */
-  boolean hasSeveral() {
+  boolean hasSeveralMasters() {
     return all().size() > 1;
   }
 
@@ -64,7 +64,7 @@ public final class MasterChoice {
    * Switches to the next master after a request to this one has failed. It also probes the other
    * masters, and switches to the first one that reports an acting master.
    */
-  void failed(NodeUrl master) {
+  void onRequestFailed(NodeUrl master) {
     List<NodeUrl> all = all();
     current.compareAndSet(master, all.get((all.indexOf(master) + 1) % all.size()));
     all.stream().filter(other -> !other.equals(master)).forEach(this::probe);
@@ -74,8 +74,8 @@ public final class MasterChoice {
    * Records a master's reply, and probes for a better master to use: the acting one, or, if the
    * reply says that none acts, any master that knows an acting one.
    */
-  void answered(HeartbeatReply reply) {
-    isInterim = reply.interim();
+  void onReply(HeartbeatReply reply) {
+    isWithoutActingMaster = reply.interim();
     (reply.interim() ? all().stream() : acting().stream()).forEach(this::probe);
   }
 

@@ -40,14 +40,14 @@ public final class Registration implements Closeable {
   private static final Duration LAST_HEARTBEAT_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration EARLY_HEARTBEAT_DELAY = Duration.ofMillis(50);
-  private static final Duration WAITING_INTERVAL = Duration.ofMillis(250);
+  private static final Duration INTERVAL_WHILE_UNREGISTERED = Duration.ofMillis(250);
 
   private final WorkerIdentity identity;
   private final NodeClient client;
   private final ReleaseCheck releases;
   private final MasterChoice masters;
   private final RegistrationHooks hooks;
-  private final Pace pace;
+  private final HeartbeatTiming pace;
 
   private final WorkerClock clock;
   private final TaskQueue queue;
@@ -59,9 +59,9 @@ public final class Registration implements Closeable {
 
   // Only the queue uses these fields.
   private final Map<NodeUrl, RepeatedFailure> failures = new HashMap<>();
-  private UsageStats lastFigures = UsageStats.NONE;
+  private UsageStats lastUsageStats = UsageStats.NONE;
   private boolean stopped;
-  private CompletableFuture<Optional<HeartbeatReply>> localCall =
+  private CompletableFuture<Optional<HeartbeatReply>> heartbeatToLocalMaster =
       CompletableFuture.completedFuture(Optional.empty());
 
   /**
@@ -72,10 +72,11 @@ public final class Registration implements Closeable {
    * @param timeout how long an operator waits for an attempt
    * @param jitter of the pauses between heartbeats
    */
-  public record Pace(Duration interval, Duration deadline, Duration timeout, Jitter jitter) {
+  public record HeartbeatTiming(
+      Duration interval, Duration deadline, Duration timeout, Jitter jitter) {
     /** The usual times with this interval, which is one second except in tests. */
-    public static Pace every(Duration interval, Jitter jitter) {
-      return new Pace(interval, Duration.ofSeconds(4), Duration.ofSeconds(5), jitter);
+    public static HeartbeatTiming every(Duration interval, Jitter jitter) {
+      return new HeartbeatTiming(interval, Duration.ofSeconds(4), Duration.ofSeconds(5), jitter);
     }
   }
 
@@ -91,7 +92,7 @@ public final class Registration implements Closeable {
       NodeClient client,
       MasterChoice masters,
       RegistrationHooks hooks,
-      Pace pace,
+      HeartbeatTiming pace,
       WorkerClock clock,
       Scheduler scheduler) {
     this.clock = clock;
@@ -103,7 +104,7 @@ public final class Registration implements Closeable {
     this.pace = pace;
 
     this.queue = new TaskQueue(scheduler, "registration");
-    this.heartbeats = queue.job(pace.interval(), this::run);
+    this.heartbeats = queue.newJob(pace.interval(), this::run);
     this.scheduler = scheduler;
   }
 
@@ -119,7 +120,7 @@ public final class Registration implements Closeable {
 
   /** Whether the last heartbeat reached an acting master, which knows this worker. */
   public boolean hasActingMaster() {
-    return status.state() == State.REGISTERED && !masters.isInterim();
+    return status.state() == State.REGISTERED && !masters.isWithoutActingMaster();
   }
 
   /** The state of the registration. */
@@ -147,18 +148,19 @@ public final class Registration implements Closeable {
 
   private Duration run() {
     State before = status.state();
-    return pause(before, register().state());
+    return pauseUntilNextHeartbeat(before, register().state());
   }
 
-  private Duration pause(State before, State now) {
-    if (now == State.REGISTERED && before != State.REGISTERED) {
+  private Duration pauseUntilNextHeartbeat(State before, State after) {
+    if (after == State.REGISTERED && before != State.REGISTERED) {
       // The next heartbeat is sent soon, because it is the first that reports under the index
       // which this worker has just received.
       return EARLY_HEARTBEAT_DELAY;
     }
-    boolean isUrgent = now == State.WAITING || (now != State.REGISTERED && masters.hasSeveral());
-    boolean waits = isUrgent && pace.interval().compareTo(WAITING_INTERVAL) > 0;
-    return pace.jitter().spread(waits ? WAITING_INTERVAL : pace.interval());
+    boolean isUrgent =
+        after == State.WAITING || (after != State.REGISTERED && masters.hasSeveralMasters());
+    boolean waits = isUrgent && pace.interval().compareTo(INTERVAL_WHILE_UNREGISTERED) > 0;
+    return pace.jitter().spread(waits ? INTERVAL_WHILE_UNREGISTERED : pace.interval());
   }
 
   private RegistrationStatus register() {
@@ -184,12 +186,12 @@ public final class Registration implements Closeable {
       }
       Optional<String> tooOld = releases.objection(reply, master, identity);
       if (tooOld.isPresent()) {
-        masters.failed(master);
+        masters.onRequestFailed(master);
         identity.forgetSession();
         return new RegistrationStatus(State.REFUSED, tooOld.get());
       }
-      identity.learn(reply);
-      masters.answered(reply);
+      identity.applyReply(reply);
+      masters.onReply(reply);
       if (reply.index() != null) {
         hooks.replied().accept(reply);
       }
@@ -200,7 +202,7 @@ public final class Registration implements Closeable {
                   + " process of this one.")
           : new RegistrationStatus(State.REGISTERED, null);
     } catch (NodeRefusedException e) {
-      masters.failed(master);
+      masters.onRequestFailed(master);
       // The next heartbeat may reach a master with another session, so it must send everything.
       identity.forgetSession();
       Optional<RejectionReason> reason = e.rejection();
@@ -212,7 +214,7 @@ public final class Registration implements Closeable {
       }
       return new RegistrationStatus(State.REFUSED, e.getMessage());
     } catch (NodeUnreachableException e) {
-      masters.failed(master);
+      masters.onRequestFailed(master);
       return new RegistrationStatus(
           e.isWrongNode() ? State.REFUSED : State.UNREACHABLE, e.getMessage());
     } catch (KittenException e) {
@@ -246,14 +248,14 @@ public final class Registration implements Closeable {
    */
   private Optional<HeartbeatReply> sendLocally(Heartbeat heartbeat) {
     Optional<LocalWorkers.Master> own = masters.localMaster();
-    if (own.isEmpty() || !localCall.isDone()) {
+    if (own.isEmpty() || !heartbeatToLocalMaster.isDone()) {
       return Optional.empty();
     }
-    localCall =
+    heartbeatToLocalMaster =
         CompletableFuture.supplyAsync(
             () -> own.get().answer(heartbeat), scheduler.threads("local-heartbeat"));
-    return scheduler.awaitUninterruptibly(localCall, pace.interval())
-        ? localCall.join()
+    return scheduler.awaitUninterruptibly(heartbeatToLocalMaster, pace.interval())
+        ? heartbeatToLocalMaster.join()
         : Optional.empty();
   }
 
@@ -262,24 +264,25 @@ public final class Registration implements Closeable {
   }
 
   private Heartbeat heartbeat(WorkerReport report) {
-    return identity.heartbeat(hooks.url().get(), figures(), report, clock.offset().orElse(null));
+    return identity.heartbeat(
+        hooks.url().get(), usageStats(), report, clock.offsetFromMasterMillis().orElse(null));
   }
 
-  private UsageStats figures() {
+  private UsageStats usageStats() {
     try {
-      lastFigures = hooks.figures().get();
+      lastUsageStats = hooks.figures().get();
     } catch (KittenException e) {
       // The store is closed.
       LOGGER.debug("Sending the last known figures", e);
     }
-    return lastFigures;
+    return lastUsageStats;
   }
 
   private void updateStatus(NodeUrl master, RegistrationStatus next) {
     RegistrationStatus before = status;
     status = next;
     if (next.state() == State.REGISTERED) {
-      failures.values().forEach(RepeatedFailure::ended);
+      failures.values().forEach(RepeatedFailure::reset);
       if (before.state() != State.REGISTERED) {
         LOGGER.info("Registered with {} as index {}", master, identity.index().orElseThrow());
       }
@@ -296,25 +299,25 @@ public final class Registration implements Closeable {
     } else if (!queue.isStopped()) {
       failures
           .computeIfAbsent(master, first -> new RepeatedFailure(clock))
-          .failed(next.detail())
-          .ifPresent(times -> warn(master, times, explained(next)));
+          .countAndGetIfLogDue(next.detail())
+          .ifPresent(times -> warn(master, times, failureMessage(next)));
     }
   }
 
-  private String explained(RegistrationStatus failed) {
+  private String failureMessage(RegistrationStatus failed) {
     return failed.detail()
         + (failed.state() == State.UNREACHABLE && identity.waitsToVote()
             ? " " + StartHistory.COPIES_CLOSED_MESSAGE
             : "");
   }
 
-  private void warn(NodeUrl master, long times, String detail) {
-    if (times == 1 && status.state() == State.WAITING) {
+  private void warn(NodeUrl master, long failureCount, String detail) {
+    if (failureCount == 1 && status.state() == State.WAITING) {
       LOGGER.info("Not registered with {}: {}", master, detail);
-    } else if (times == 1) {
+    } else if (failureCount == 1) {
       LOGGER.warn("Not registered with {}: {}", master, detail);
     } else {
-      LOGGER.warn("Not registered with {} after {} attempts: {}", master, times, detail);
+      LOGGER.warn("Not registered with {} after {} attempts: {}", master, failureCount, detail);
     }
   }
 

@@ -64,13 +64,13 @@ public final class ReleaseCheck {
             asked ->
                 client.http().scheduler().join(asked.getValue().handle(ReleaseCheck::isTooOld)))
         .findFirst()
-        .map(asked -> Releases.tooOld("The node at " + asked.getKey()));
+        .map(asked -> Releases.tooOldError("The node at " + asked.getKey()));
   }
 
   /** Why a worker must not follow this reply to its heartbeat; empty if it may. */
   Optional<String> objection(HeartbeatReply reply, NodeUrl master, WorkerIdentity identity) {
     if (reply.commonFormat() != null && reply.commonFormat() < Releases.PREVIOUS_FORMAT) {
-      return Optional.of(Releases.tooOld("A worker of the master at " + master).getMessage());
+      return Optional.of(Releases.tooOldError("A worker of the master at " + master).getMessage());
     }
     // A reply without a format may come from 1.1.0, which is supported, or from an older master.
     // To tell them apart, the nodes are asked for their versions.

@@ -10,10 +10,10 @@ import java.util.Optional;
  * count. Used by one thread.
  */
 final class RepeatedFailure {
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
   private final InstantSource clock;
-  private String detail;
+  private String lastLoggedMessage;
   private Instant loggedAt;
   private long count;
 
@@ -26,20 +26,20 @@ final class RepeatedFailure {
    *
    * @return how many there were in a row, if it should be logged now
    */
-  Optional<Long> failed(String why) {
+  Optional<Long> countAndGetIfLogDue(String why) {
     count++;
     Instant now = clock.instant();
-    if (why.equals(detail) && now.isBefore(loggedAt.plus(PAUSE))) {
+    if (why.equals(lastLoggedMessage) && now.isBefore(loggedAt.plus(LOG_INTERVAL))) {
       return Optional.empty();
     }
-    detail = why;
+    lastLoggedMessage = why;
     loggedAt = now;
     return Optional.of(count);
   }
 
   /** Notes that the failure has ended: the next one is new. */
-  void ended() {
-    detail = null;
+  void reset() {
+    lastLoggedMessage = null;
     count = 0;
   }
 }

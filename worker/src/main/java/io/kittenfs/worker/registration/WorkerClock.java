@@ -39,7 +39,7 @@ public final class WorkerClock implements InstantSource {
   private static final long MAX_UNCHECKED_MILLIS = 60_000;
 
   private final InstantSource wall;
-  private final long startedAt;
+  private final long startedAtSteadyMillis;
   private final LongSupplier nanoTime;
   private final CompletableFuture<Void> firstComparison = new CompletableFuture<>();
 
@@ -47,18 +47,18 @@ public final class WorkerClock implements InstantSource {
    * The offset from this steady clock to the master's, in milliseconds; null before the first
    * reply.
    */
-  private volatile Long toMaster;
+  private volatile Long steadyToMasterOffsetMillis;
 
   /**
    * The offset from this steady clock to the median of the wall clocks; null before a reply has it.
    */
-  private volatile Long toMedian;
+  private volatile Long steadyToMedianOffsetMillis;
 
   /**
    * The offset from this steady clock to the last median on which most workers agreed; null before
    * there is one.
    */
-  private volatile Long toAgreed;
+  private volatile Long steadyToAgreedMedianOffsetMillis;
 
   /**
    * Whether the skew was last logged as too large. Only the thread that sends the heartbeats uses
@@ -75,7 +75,7 @@ public final class WorkerClock implements InstantSource {
   public WorkerClock(InstantSource wall, LongSupplier nanoTime) {
     this.wall = wall;
     this.nanoTime = nanoTime;
-    this.startedAt = steadyMillis();
+    this.startedAtSteadyMillis = steadyMillis();
   }
 
   @Override
@@ -92,54 +92,57 @@ public final class WorkerClock implements InstantSource {
    * Learns from the clocks in a reply that has just arrived. Called by the thread that sends the
    * heartbeats.
    *
-   * @param told the clocks in the reply; null when it has none
-   * @param sent what {@link #steadyMillis} was when the heartbeat was sent
+   * @param clockInReply the clocks in the reply; null when it has none
+   * @param sentAtSteadyMillis what {@link #steadyMillis} was when the heartbeat was sent
    */
-  void learn(HeartbeatReply.Clock told, long sent) {
-    long roundTrip = steadyMillis() - sent;
-    if (told == null) {
+  void learn(HeartbeatReply.Clock clockInReply, long sentAtSteadyMillis) {
+    long roundTrip = steadyMillis() - sentAtSteadyMillis;
+    if (clockInReply == null) {
       // The reply is from a master of an old release, which compares no clocks, so there is
       // nothing to wait for.
-      stopWaiting();
+      stopWaitingForComparison();
       return;
     }
     if (roundTrip > MAX_ROUND_TRIP_MILLIS) {
       return;
     }
-    long master = told.steadyMs() - (sent + roundTrip / 2);
-    toMaster = master;
-    if (told.medianOffsetMs() != null) {
-      if (Objects.equals(told.agreed(), true)) {
-        toAgreed = master + told.medianOffsetMs();
+    long master = clockInReply.steadyMs() - (sentAtSteadyMillis + roundTrip / 2);
+    steadyToMasterOffsetMillis = master;
+    if (clockInReply.medianOffsetMs() != null) {
+      if (Objects.equals(clockInReply.agreed(), true)) {
+        steadyToAgreedMedianOffsetMillis = master + clockInReply.medianOffsetMs();
       }
-      toMedian = master + told.medianOffsetMs();
+      steadyToMedianOffsetMillis = master + clockInReply.medianOffsetMs();
       ClockSkew skew = skew().orElseThrow();
-      report(skew);
+      logSkewIfChanged(skew);
       // The stores may stop waiting if most workers agree on the time, or if this clock is near
       // the median. With only two clocks that differ, it is unknown which is right, so they keep
       // waiting.
-      if (toAgreed != null || !skew.isFar()) {
-        stopWaiting();
+      if (steadyToAgreedMedianOffsetMillis != null || !skew.isFar()) {
+        stopWaitingForComparison();
       }
     }
   }
 
-  /** Completes when the right time is known for the first time, or by {@link #stopWaiting}. */
+  /**
+   * Completes when the right time is known for the first time, or by {@link
+   * #stopWaitingForComparison}.
+   */
   public CompletableFuture<?> firstComparison() {
     return firstComparison;
   }
 
   /** Lets the stores use this clock, whether or not it was compared. */
-  public void stopWaiting() {
+  public void stopWaitingForComparison() {
     firstComparison.complete(null);
   }
 
   /** Forgets the steady clock of the master, because another one has answered. */
   void forgetMaster() {
-    toMaster = null;
+    steadyToMasterOffsetMillis = null;
   }
 
-  private void report(ClockSkew skew) {
+  private void logSkewIfChanged(ClockSkew skew) {
     boolean before = isSkewLogged;
     isSkewLogged = skew.isTooLargeToLead(before);
     if (isSkewLogged && !before) {
@@ -156,43 +159,45 @@ public final class WorkerClock implements InstantSource {
    * The offset from the master's steady clock to this wall clock, in milliseconds; empty while
    * unknown.
    */
-  Optional<Long> offset() {
-    return wallLeadOver(toMaster);
+  Optional<Long> offsetFromMasterMillis() {
+    return wallClockLeadMillis(steadyToMasterOffsetMillis);
   }
 
   /** How far this clock is from the median of all workers' clocks; empty while unknown. */
   public Optional<ClockSkew> skew() {
-    return wallLeadOver(toMedian).map(ClockSkew::new);
+    return wallClockLeadMillis(steadyToMedianOffsetMillis).map(ClockSkew::new);
   }
 
   /**
    * The present time, together with how far it can be trusted, for example to date writes or to
    * delete expired data.
    *
-   * @param expectsOthers whether this worker is part of a cluster, so that a median will arrive
+   * @param expectsOtherWorkers whether this worker is part of a cluster, so that a median will
+   *     arrive
    */
-  public CheckedTime checked(boolean expectsOthers) {
-    Long median = toMedian;
-    Long agreed = toAgreed;
+  public CheckedTime checked(boolean expectsOtherWorkers) {
+    Long median = steadyToMedianOffsetMillis;
+    Long agreed = steadyToAgreedMedianOffsetMillis;
     long now = wall.millis();
     long steady = steadyMillis();
     if (median != null) {
       return CheckedTime.of(now, steady + median, agreed == null ? null : steady + agreed);
     }
-    return expectsOthers && steady - startedAt < MAX_UNCHECKED_MILLIS
+    return expectsOtherWorkers && steady - startedAtSteadyMillis < MAX_UNCHECKED_MILLIS
         ? CheckedTime.unchecked(now)
         : CheckedTime.trusted(now);
   }
 
   /**
-   * How many milliseconds the wall clock is ahead of another clock. {@code ahead} is that other
-   * clock's offset from the steady clock; if it is null, the result is empty.
+   * How many milliseconds the wall clock is ahead of another clock. {@code otherClockOffsetMillis}
+   * is that other clock's offset from the steady clock; if it is null, the result is empty.
    */
-  private Optional<Long> wallLeadOver(Long ahead) {
+  private Optional<Long> wallClockLeadMillis(Long otherClockOffsetMillis) {
     // The wall clock is read first, so that a pause of this thread in between never looks like a
     // fast clock.
     long now = wall.millis();
-    return Optional.ofNullable(ahead).map(millis -> now - (steadyMillis() + millis));
+    return Optional.ofNullable(otherClockOffsetMillis)
+        .map(millis -> now - (steadyMillis() + millis));
   }
 
   /**

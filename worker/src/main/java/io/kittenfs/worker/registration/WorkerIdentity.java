@@ -41,17 +41,17 @@ public final class WorkerIdentity {
    * The highest index that can be claimed, so that one claim never uses up the indices of later
    * workers.
    */
-  private static final int HIGHEST_CLAIM = Member.MAX_INDEX / 2;
+  private static final int MAX_CLAIMABLE_INDEX = Member.MAX_INDEX / 2;
 
   private final IdentityFile file;
-  private final String process;
+  private final String processId;
   private volatile Identity identity;
 
   /** Guarded by this. */
   private boolean hasFailedToSave;
 
   /** The last view that was received, even if it could not be saved. */
-  private volatile ClusterView received;
+  private volatile ClusterView lastReceivedView;
 
   // The last view that this process and the master have in common; null when everything must be
   // sent.
@@ -59,11 +59,11 @@ public final class WorkerIdentity {
 
   private volatile boolean hasReceivedView;
 
-  private WorkerIdentity(IdentityFile file, Identity identity, String process) {
+  private WorkerIdentity(IdentityFile file, Identity identity, String processId) {
     this.file = file;
     this.identity = identity;
-    this.received = identity.view();
-    this.process = process;
+    this.lastReceivedView = identity.view();
+    this.processId = processId;
   }
 
   /**
@@ -82,7 +82,7 @@ public final class WorkerIdentity {
     Identity identity =
         before.isPresent() ? before.get() : Identity.fresh(newUuid.get(), clock.instant());
     String process = newUuid.get().toString();
-    Identity started = identity.started(engine, process);
+    Identity started = identity.afterStart(engine, process);
     file.save(started);
     return new WorkerIdentity(file, started, process);
   }
@@ -130,8 +130,8 @@ public final class WorkerIdentity {
   }
 
   /** The random id of this process. */
-  public String process() {
-    return process;
+  public String processId() {
+    return processId;
   }
 
   /** How often the data directory was started, this time included. */
@@ -212,7 +212,7 @@ public final class WorkerIdentity {
 
   /** Whether the worker of a data directory has joined a cluster. */
   public static boolean hasJoined(Path directory) throws IOException {
-    return saved(directory).filter(known -> known.view().cluster() != null).isPresent();
+    return readSaved(directory).filter(known -> known.view().cluster() != null).isPresent();
   }
 
   /**
@@ -220,11 +220,13 @@ public final class WorkerIdentity {
    *
    * @param index null while it has none
    */
-  public record Saved(Integer index, ClusterView view) {}
+  public record SavedIndexAndView(Integer index, ClusterView view) {}
 
   /** Reads the directory of a worker, which may be running; empty if it is new. */
-  public static Optional<Saved> saved(Path directory) throws IOException {
-    return new IdentityFile(directory).load().map(known -> new Saved(known.index(), known.view()));
+  public static Optional<SavedIndexAndView> readSaved(Path directory) throws IOException {
+    return new IdentityFile(directory)
+        .load()
+        .map(known -> new SavedIndexAndView(known.index(), known.view()));
   }
 
   /** The permanent id of the worker in a directory; empty if it has none. */
@@ -234,12 +236,12 @@ public final class WorkerIdentity {
 
   /** The tokens of the cluster, as last received. */
   public List<Credential> tokens() {
-    return received.tokens();
+    return lastReceivedView.tokens();
   }
 
   /** The cluster's rules for prefixes, as last received. */
   public ClusterSettings rules() {
-    return received.settings();
+    return lastReceivedView.settings();
   }
 
   /** Whether this process has received a view from a master. */
@@ -259,7 +261,7 @@ public final class WorkerIdentity {
 
   /** The answer to {@code GET /health}, by which a master recognises this process. */
   public NodeHealth health() {
-    return new NodeHealth(uuid(), process, identity.index());
+    return new NodeHealth(uuid(), processId, identity.index());
   }
 
   /**
@@ -269,16 +271,16 @@ public final class WorkerIdentity {
    * @throws KittenException INVALID_REQUEST when no worker can have this index; CONFLICT when the
    *     worker has another, which the detail names; OUTCOME_UNKNOWN when the disk fails
    */
-  public synchronized void claim(int index) {
+  public synchronized void claimIndex(int index) {
     if (index < 0 || index > Member.MAX_INDEX) {
       throw invalid(
           "The index must be a number from 0 to " + Member.MAX_INDEX + ", such as POST /worker/0.");
     }
     Integer own = identity.index();
-    if (own == null && index > HIGHEST_CLAIM) {
+    if (own == null && index > MAX_CLAIMABLE_INDEX) {
       throw invalid(
           "The index can be at most "
-              + HIGHEST_CLAIM
+              + MAX_CLAIMABLE_INDEX
               + ", because later workers get higher ones. Choose a lower index, or let the master"
               + " give one.");
     }
@@ -295,26 +297,26 @@ public final class WorkerIdentity {
    * The next heartbeat for the master.
    *
    * @param report the report about the worker's part of the cluster
-   * @param clockOffset from the master's steady clock to the worker's; null while unknown
+   * @param clockOffsetMillis from the master's steady clock to the worker's; null while unknown
    */
-  Heartbeat heartbeat(NodeUrl url, UsageStats figures, WorkerReport report, Long clockOffset) {
+  Heartbeat heartbeat(NodeUrl url, UsageStats usage, WorkerReport report, Long clockOffsetMillis) {
     Identity now = identity;
     Heartbeat.AcknowledgedView known = acknowledgedView;
     return new Heartbeat(
         now.uuid(),
-        process,
+        processId,
         now.incarnation(),
         now.index(),
         url.toString(),
         now.createdAt(),
-        figures,
+        usage,
         known == null ? now.view() : null,
         known,
         report.slots(),
         report.moves(),
         report.vote(),
         report.groups(),
-        clockOffset,
+        clockOffsetMillis,
         report.version(),
         report.disk(),
         report.traffic(),
@@ -342,7 +344,7 @@ public final class WorkerIdentity {
   }
 
   /** Applies a reply of the master: the index when there was none, and the view of the cluster. */
-  synchronized void learn(HeartbeatReply reply) {
+  synchronized void applyReply(HeartbeatReply reply) {
     if (reply.index() == null) {
       return;
     }
@@ -354,9 +356,10 @@ public final class WorkerIdentity {
     ClusterView view = reply.viewAfter(known.view());
     // The view takes effect before it is saved, because saving may fail, and a deleted token must
     // stop working at once.
-    received = view;
+    lastReceivedView = view;
     hasReceivedView = true;
-    Identity learned = (known.view().equals(view) ? known : known.withView(view)).accepted(reply);
+    Identity learned =
+        (known.view().equals(view) ? known : known.withView(view)).afterMasterAccepted(reply);
     if (!learned.equals(identity)) {
       save(learned);
     }

@@ -59,7 +59,7 @@ class FirstAnswerAfterARecoveryTest {
             new SystemScheduler());
     copy.tryToOpen();
     assertThat(
-            copy.ask(
+            copy.applyIfOpen(
                 store -> {
                   store.slots().assignAll(List.of(new SlotRange(SLOT, SLOT, 1)));
                   return store.slots().isOwned(SLOT);

@@ -82,7 +82,7 @@ class LeaderChoiceTest {
         faulty, report(faulty, Fault.values()[choices.between(1, Fault.values().length - 1)]));
     LeaderChoice choice = new LeaderChoice(GROUP, 0, reports);
 
-    assertThat(choice.ranking()).containsExactly(sound, faulty);
+    assertThat(choice.otherMembersBestFirst()).containsExactly(sound, faulty);
     assertThat(choice.successorIfMasterPrefers(faulty)).contains(sound);
     assertThat(choice.betterLeaders()).doesNotContain(faulty);
   }

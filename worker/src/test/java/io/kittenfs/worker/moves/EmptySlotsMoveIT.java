@@ -67,7 +67,7 @@ class EmptySlotsMoveIT {
             DESTINATION,
             new MoveMeter(1 << 30, from -> true),
             observer)
-        .runEmpty(EMPTY);
+        .moveEmptySlots(EMPTY);
   }
 
   private List<Integer> slotsAtDestination() {
@@ -307,23 +307,23 @@ class EmptySlotsMoveIT {
     }
 
     @Override
-    public void begin(SlotArrival arrival, int from) {
-      to.begin(arrival, from);
+    public void begin(SlotArrival arrival, int sourceGroupId) {
+      to.begin(arrival, sourceGroupId);
     }
 
     @Override
-    public void receive(SlotArrival arrival, Records records) {
+    public void receive(SlotArrival arrival, RecordsWriter records) {
       to.receive(arrival, records);
     }
 
     @Override
-    public SlotDigest receiveLast(SlotArrival arrival, Records records, Duration deadline) {
+    public SlotDigest receiveLast(SlotArrival arrival, RecordsWriter records, Duration deadline) {
       return to.receiveLast(arrival, records, deadline);
     }
 
     @Override
-    public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int from) {
-      return to.importEmpty(arrivals, from);
+    public List<SlotArrival> importEmpty(List<SlotArrival> arrivals, int sourceGroupId) {
+      return to.importEmpty(arrivals, sourceGroupId);
     }
 
     @Override

@@ -104,7 +104,8 @@ final class MoveFixture implements AutoCloseable {
         new SystemScheduler());
   }
 
-  private record OneDestination(StoreAccess source, Destination only) implements SlotMover.Groups {
+  private record OneDestination(StoreAccess source, Destination only)
+      implements SlotMover.GroupDirectory {
     @Override
     public SlotTable known() {
       return SlotTable.EMPTY;

@@ -18,23 +18,23 @@ class MoveQueueTest {
   @Test
   void aSlotNeverMovesTwiceAtOnce() {
     book.replace(List.of(order(1, 5), order(2, 5)));
-    MoveOrder first = book.begin().orElseThrow();
+    MoveOrder first = book.beginNext().orElseThrow();
     book.replace(List.of(order(1, 6), order(2, 5)));
-    assertThat(book.begin()).contains(order(2, 5));
+    assertThat(book.beginNext()).contains(order(2, 5));
 
-    assertThat(book.done(List.of(first))).isFalse();
-    assertThat(book.begin()).contains(order(1, 6));
-    assertThat(book.done(List.of(order(1, 6)))).isTrue();
+    assertThat(book.markDone(List.of(first))).isFalse();
+    assertThat(book.beginNext()).contains(order(1, 6));
+    assertThat(book.markDone(List.of(order(1, 6)))).isTrue();
   }
 
   @Test
   void itTellsEveryWorkerThatSlotsMayGoTo() {
     book.replace(List.of(order(1, 5), order(2, 6)));
-    MoveOrder begun = book.begin().orElseThrow();
+    MoveOrder begun = book.beginNext().orElseThrow();
     assertThat(book.destinations(0)).containsExactlyInAnyOrder(5, 6);
     book.replace(List.of(order(3, 7)));
     assertThat(book.destinations(0)).containsExactlyInAnyOrder(5, 7);
-    book.done(List.of(begun));
+    book.markDone(List.of(begun));
     assertThat(book.destinations(0)).containsExactly(7);
   }
 }

@@ -104,7 +104,7 @@ class SlotMoverTest {
         KittenException.class, () -> fixture.move(Failures.at(MoveStep.RELEASED)).run(SLOT));
     Others others = new Others(fixture.source, true, fixture.destination.destination(), () -> {});
     long epoch = fixture.source.store().slots().status(SLOT).epoch() + 1;
-    others.known = SlotTable.EMPTY.change().set(SLOT, DESTINATION + 1, epoch).build();
+    others.known = SlotTable.EMPTY.toBuilder().set(SLOT, DESTINATION + 1, epoch).build();
     try (SlotMover mover = mover(others, MoveObserver.NONE)) {
       mover.start();
       await().until(() -> fixture.roleAtSource() == SlotRole.NONE);
@@ -118,7 +118,7 @@ class SlotMoverTest {
   void aSlotThatWasGivenUpWithItsDestinationBeginsAnew() {
     fixture.move(MoveObserver.NONE).run(SLOT);
     Others others = new Others(fixture.source, true, fixture.destination.destination(), () -> {});
-    others.known = SlotTable.EMPTY.change().set(SLOT, SOURCE, 1).build();
+    others.known = SlotTable.EMPTY.toBuilder().set(SLOT, SOURCE, 1).build();
     try (SlotMover mover = mover(others, MoveObserver.NONE)) {
       mover.start();
       await().until(() -> fixture.roleAtSource() == SlotRole.OWNED);
@@ -287,7 +287,7 @@ class SlotMoverTest {
     return server;
   }
 
-  private static final class Others implements SlotMover.Groups {
+  private static final class Others implements SlotMover.GroupDirectory {
     private final StoreAccess source;
     private final boolean removed;
     private volatile SlotTable known = SlotTable.EMPTY;

@@ -23,9 +23,10 @@ class ClockLeadsTest {
     "9600 0 -9600, false"
   })
   void afterTheseLeadsInHours(String hours, boolean isBelieved) {
-    Optional<ClockLeads> leads = Optional.of(ClockLeads.FIRST);
+    Optional<ClockLeads> leads = Optional.of(ClockLeads.INITIAL);
     for (String lead : Splitter.on(' ').split(hours)) {
-      leads = leads.orElseThrow().with(Duration.ofHours(Long.parseLong(lead)).toMillis());
+      leads =
+          leads.orElseThrow().withMeasuredLead(Duration.ofHours(Long.parseLong(lead)).toMillis());
     }
     assertThat(leads.isPresent()).isEqualTo(isBelieved);
   }
@@ -33,12 +34,18 @@ class ClockLeadsTest {
   @Test
   void aFarJumpOutlastsAllRestartsUntilItIsCorrected() {
     Duration jump = Duration.ofDays(400);
-    ClockLeads leads = ClockLeads.FIRST;
+    ClockLeads leads = ClockLeads.INITIAL;
     for (int restarts = -10; restarts < 30; restarts++) {
       Duration step = restarts == 0 ? jump : Duration.ofHours(1);
-      leads = leads.with(leads.last() + step.toMillis()).orElseThrow();
-      assertThat(leads.farJump()).isEqualTo(restarts < 0 ? Optional.empty() : Optional.of(jump));
+      leads = leads.withMeasuredLead(leads.lastLeadMillis() + step.toMillis()).orElseThrow();
+      assertThat(leads.implausibleForwardJump())
+          .isEqualTo(restarts < 0 ? Optional.empty() : Optional.of(jump));
     }
-    assertThat(leads.with(leads.last() - jump.toMillis()).orElseThrow().farJump()).isEmpty();
+    assertThat(
+            leads
+                .withMeasuredLead(leads.lastLeadMillis() - jump.toMillis())
+                .orElseThrow()
+                .implausibleForwardJump())
+        .isEmpty();
   }
 }

@@ -26,7 +26,7 @@ class DamagedClockFileTest {
       try (CautiousClock clock =
           new CautiousClock(data, NOW::toEpochMilli, new SystemScheduler())) {
         assertThat(clock.trust()).isEqualTo(ClockTrust.PLAUSIBLE);
-        assertThat(clock.behind(NOW)).isGreaterThan(Duration.ofDays(50 * 365));
+        assertThat(clock.lagBehind(NOW)).isGreaterThan(Duration.ofDays(50 * 365));
       }
     }
   }

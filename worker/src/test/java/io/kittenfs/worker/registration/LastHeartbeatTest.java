@@ -61,7 +61,7 @@ class LastHeartbeatTest {
                   () -> SERVING,
                   reply -> {},
                   why -> {}),
-              Registration.Pace.every(INTERVAL, new Jitter(new Random(1))),
+              Registration.HeartbeatTiming.every(INTERVAL, new Jitter(new Random(1))),
               new WorkerClock(InstantSource.system(), System::nanoTime),
               new SystemScheduler())) {
         registration.start();

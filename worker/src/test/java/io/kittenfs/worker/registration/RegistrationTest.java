@@ -69,7 +69,7 @@ class RegistrationTest {
             client,
             new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
             hooks(),
-            Registration.Pace.every(Duration.ofMillis(20), new Jitter(new Random(1))),
+            Registration.HeartbeatTiming.every(Duration.ofMillis(20), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
             new SystemScheduler());
   }
@@ -235,7 +235,7 @@ class RegistrationTest {
             client,
             new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
             hooks,
-            Registration.Pace.every(Duration.ofHours(1), new Jitter(new Random(1))),
+            Registration.HeartbeatTiming.every(Duration.ofHours(1), new Jitter(new Random(1))),
             new WorkerClock(InstantSource.system(), System::nanoTime),
             new SystemScheduler())) {
       master.answer(heartbeat -> Samples.heartbeatReply(null, ClusterView.EMPTY));
@@ -272,7 +272,7 @@ class RegistrationTest {
               client,
               new MasterChoice(List.of(master.url()), identity, client, new LocalWorkers()),
               hooks(),
-              Registration.Pace.every(Duration.ofMillis(1), new Jitter(new Random(1))),
+              Registration.HeartbeatTiming.every(Duration.ofMillis(1), new Jitter(new Random(1))),
               new WorkerClock(InstantSource.system(), System::nanoTime),
               new SystemScheduler())) {
         refused.start();
@@ -308,7 +308,7 @@ class RegistrationTest {
 
   @Test
   void anIndexGivenByAnOperatorIsClaimed() throws Exception {
-    identity.claim(9);
+    identity.claimIndex(9);
     master.answer(heartbeat -> reply(heartbeat, heartbeat.index()));
 
     assertThat(registration.registerNow().state()).isEqualTo(State.REGISTERED);

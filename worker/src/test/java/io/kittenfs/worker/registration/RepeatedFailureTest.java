@@ -13,29 +13,29 @@ class RepeatedFailureTest {
 
   @Test
   void isSaidAtOnceAndThenEveryMinuteWithItsCount() {
-    assertThat(failure.failed("away")).contains(1L);
+    assertThat(failure.countAndGetIfLogDue("away")).contains(1L);
     for (int second = 1; second < 60; second++) {
       now = now.plusSeconds(1);
-      assertThat(failure.failed("away")).isEmpty();
+      assertThat(failure.countAndGetIfLogDue("away")).isEmpty();
     }
     now = now.plusSeconds(1);
-    assertThat(failure.failed("away")).contains(61L);
+    assertThat(failure.countAndGetIfLogDue("away")).contains(61L);
     now = now.plusSeconds(1);
-    assertThat(failure.failed("away")).isEmpty();
+    assertThat(failure.countAndGetIfLogDue("away")).isEmpty();
   }
 
   @Test
   void isSaidAtOnceForAnotherReason() {
-    failure.failed("away");
-    assertThat(failure.failed("no master")).contains(2L);
-    assertThat(failure.failed("no master")).isEmpty();
+    failure.countAndGetIfLogDue("away");
+    assertThat(failure.countAndGetIfLogDue("no master")).contains(2L);
+    assertThat(failure.countAndGetIfLogDue("no master")).isEmpty();
   }
 
   @Test
   void isNewAfterItEnded() {
-    failure.failed("away");
-    failure.ended();
+    failure.countAndGetIfLogDue("away");
+    failure.reset();
     now = now.plus(Duration.ofSeconds(1));
-    assertThat(failure.failed("away")).contains(1L);
+    assertThat(failure.countAndGetIfLogDue("away")).contains(1L);
   }
 }

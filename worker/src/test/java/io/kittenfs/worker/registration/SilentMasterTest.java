@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A heartbeat without an answer blocks no other thread. */
 @Timeout(60)
 class SilentMasterTest {
-  private static final Registration.Pace PATIENT =
-      new Registration.Pace(
+  private static final Registration.HeartbeatTiming PATIENT =
+      new Registration.HeartbeatTiming(
           Duration.ofHours(1),
           Duration.ofHours(1),
           Duration.ofMillis(10),

@@ -37,7 +37,7 @@ class WorkerClockTest {
   @Test
   void atFirstNothingIsKnown() {
     clock.learn(null, clock.steadyMillis());
-    assertThat(clock.offset()).isEmpty();
+    assertThat(clock.offsetFromMasterMillis()).isEmpty();
     assertThat(clock.skew()).isEmpty();
     assertThat(clock.whyWritesAreRefused()).isEmpty();
   }
@@ -45,10 +45,10 @@ class WorkerClockTest {
   @Test
   void aReplyIsFromTheMiddleOfItsRoundTrip() {
     heartbeat(40, 500, null);
-    assertThat(clock.offset()).contains(1_000_040L - 520);
+    assertThat(clock.offsetFromMasterMillis()).contains(1_000_040L - 520);
     assertThat(clock.skew()).isEmpty();
     heartbeat(60, 570, 999_000L);
-    assertThat(clock.offset()).contains(1_000_100L - 600);
+    assertThat(clock.offsetFromMasterMillis()).contains(1_000_100L - 600);
     assertThat(clock.skew()).contains(new ClockSkew(1_000_100 - 600 - 999_000));
   }
 
@@ -56,7 +56,7 @@ class WorkerClockTest {
   void bothClocksGoOn() {
     heartbeat(0, 500, 999_500L);
     pass(3_600_000);
-    assertThat(clock.offset()).contains(999_500L);
+    assertThat(clock.offsetFromMasterMillis()).contains(999_500L);
     assertThat(skew()).isZero();
   }
 
@@ -65,7 +65,7 @@ class WorkerClockTest {
     heartbeat(0, 500, 999_500L);
     wall += 61_000;
     assertThat(skew()).isEqualTo(61_000);
-    assertThat(clock.offset()).contains(999_500L + 61_000);
+    assertThat(clock.offsetFromMasterMillis()).contains(999_500L + 61_000);
     assertThat(clock.whyWritesAreRefused()).get().asString().contains("61.0 s ahead of", "NTP");
     wall -= 3_600_000;
     assertThat(clock.whyWritesAreRefused()).isEmpty();
@@ -75,10 +75,10 @@ class WorkerClockTest {
   void aReplyThatTookLongTellsNothing() {
     heartbeat(0, 500, 999_500L);
     heartbeat(501, 9_000, 0L);
-    assertThat(clock.offset()).contains(999_500L);
+    assertThat(clock.offsetFromMasterMillis()).contains(999_500L);
     assertThat(skew()).isZero();
     heartbeat(500, 9_000, 1_000_000L);
-    assertThat(clock.offset()).contains(1_001_001L - 9_250);
+    assertThat(clock.offsetFromMasterMillis()).contains(1_001_001L - 9_250);
   }
 
   @Test
@@ -87,7 +87,7 @@ class WorkerClockTest {
     wall += 90_000;
     heartbeat(0, 123_456_789, null);
     assertThat(skew()).isEqualTo(90_000);
-    assertThat(clock.offset()).contains(wall - 123_456_789);
+    assertThat(clock.offsetFromMasterMillis()).contains(wall - 123_456_789);
   }
 
   @Test

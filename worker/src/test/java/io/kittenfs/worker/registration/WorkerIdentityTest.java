@@ -38,12 +38,12 @@ class WorkerIdentityTest {
   void everyStartCountsAndKeepsTheRest() throws IOException {
     WorkerIdentity first = start();
     ClusterView view = viewWith(first.uuid(), 3);
-    first.learn(Samples.heartbeatReply(3, view));
+    first.applyReply(Samples.heartbeatReply(3, view));
     WorkerIdentity second = start();
 
     assertThat(second.uuid()).isEqualTo(first.uuid());
     assertThat(second.incarnation()).isEqualTo(2);
-    assertThat(second.process()).isNotEqualTo(first.process());
+    assertThat(second.processId()).isNotEqualTo(first.processId());
     assertThat(second.index()).contains(3);
     assertThat(second.view()).isEqualTo(view);
     assertThat(second.health().index()).isEqualTo(3);
@@ -54,7 +54,7 @@ class WorkerIdentityTest {
     Credential token =
         new Credential("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null, null);
     WorkerIdentity identity = start();
-    identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 7, token)));
+    identity.applyReply(Samples.heartbeatReply(3, viewWith(identity.uuid(), 7, token)));
     assertThat(identity.tokens()).containsExactly(token);
     Path file = directory.resolve("identity.json");
     Files.delete(file);
@@ -63,7 +63,8 @@ class WorkerIdentityTest {
     Credential tombstone = token.tombstone(Instant.MAX);
     assertThatThrownBy(
             () ->
-                identity.learn(Samples.heartbeatReply(3, viewWith(identity.uuid(), 8, tombstone))))
+                identity.applyReply(
+                    Samples.heartbeatReply(3, viewWith(identity.uuid(), 8, tombstone))))
         .isInstanceOf(KittenException.class);
 
     assertThat(identity.tokens()).containsExactly(tombstone);
@@ -78,10 +79,10 @@ class WorkerIdentityTest {
   @Test
   void anOperatorMayGiveTheFirstIndexOnly() throws IOException {
     WorkerIdentity identity = start();
-    identity.claim(5);
-    identity.claim(5);
+    identity.claimIndex(5);
+    identity.claimIndex(5);
 
-    assertThatThrownBy(() -> identity.claim(6))
+    assertThatThrownBy(() -> identity.claimIndex(6))
         .isInstanceOfSatisfying(
             KittenException.class,
             refused -> assertThat(refused.code()).isEqualTo(ErrorCode.CONFLICT))
@@ -94,7 +95,7 @@ class WorkerIdentityTest {
     WorkerIdentity identity = start();
 
     for (int index : new int[] {-1, 32_768, 65_535, 65_536}) {
-      assertThatThrownBy(() -> identity.claim(index))
+      assertThatThrownBy(() -> identity.claimIndex(index))
           .isInstanceOfSatisfying(
               KittenException.class,
               refused -> assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_REQUEST));
@@ -105,8 +106,8 @@ class WorkerIdentityTest {
   @Test
   void anAnswerThatCrossesAClaimDoesNotOverruleIt() throws IOException {
     WorkerIdentity identity = start();
-    identity.claim(5);
-    identity.learn(Samples.heartbeatReply(0, viewWith(identity.uuid(), 0)));
+    identity.claimIndex(5);
+    identity.applyReply(Samples.heartbeatReply(0, viewWith(identity.uuid(), 0)));
 
     assertThat(identity.index()).contains(5);
     assertThat(identity.view()).isEqualTo(ClusterView.EMPTY);
@@ -115,7 +116,7 @@ class WorkerIdentityTest {
   @Test
   void aWorkerThatIsToldToWaitLearnsNothing() throws IOException {
     WorkerIdentity identity = start();
-    identity.learn(Samples.heartbeatReply(null, viewWith(UUID.randomUUID(), 0)));
+    identity.applyReply(Samples.heartbeatReply(null, viewWith(UUID.randomUUID(), 0)));
 
     assertThat(identity.index()).isEmpty();
     assertThat(identity.view()).isEqualTo(ClusterView.EMPTY);
@@ -162,10 +163,10 @@ class WorkerIdentityTest {
             8,
             4,
             bare.members(),
-            SlotTable.EMPTY.change().set(0, 3, 1).set(1023, 3, 7).build());
-    identity.learn(Samples.heartbeatReply(3, view, "session", null, null, null));
+            SlotTable.EMPTY.toBuilder().set(0, 3, 1).set(1023, 3, 7).build());
+    identity.applyReply(Samples.heartbeatReply(3, view, "session", null, null, null));
     // What a master leaves out, the worker knows already.
-    identity.learn(Samples.heartbeatReply(3, null, "session", null, null, null));
+    identity.applyReply(Samples.heartbeatReply(3, null, "session", null, null, null));
 
     assertThat(start().view()).isEqualTo(view);
   }
@@ -211,9 +212,9 @@ class WorkerIdentityTest {
     Files.writeString(directory.resolve("identity.json"), before);
     WorkerIdentity identity = start();
 
-    assertThat(identity.view().slots().count(0)).isEqualTo(1024);
+    assertThat(identity.view().slots().slotCountOf(0)).isEqualTo(1024);
     assertThat(identity.view().groups()).isEmpty();
-    identity.learn(Samples.heartbeatReply(0, identity.view()));
+    identity.applyReply(Samples.heartbeatReply(0, identity.view()));
     assertThat(directory.resolve("identity.json"))
         .content()
         .isEqualTo(

@@ -37,10 +37,10 @@ final class BlockReader {
   /** The shards from which the present block was read, by their numbers. */
   private final NavigableMap<Integer, byte[]> intactShards = new TreeMap<>();
 
-  private final Iterator<Map.Entry<Long, Long>> parts;
+  private final Iterator<Map.Entry<Long, Long>> remainingPartSizes;
   private long bytesLeftInVersion;
   private long bytesLeftInPart;
-  private long part;
+  private long partNumber;
   private long position;
   private int blockBytes;
   private String lastFault = "a drive lacks its shard.";
@@ -51,7 +51,7 @@ final class BlockReader {
   BlockReader(Layout layout, ListMultimap<Integer, Shard> shards, long size) {
     this.layout = layout;
     this.shards = shards;
-    this.parts = layout.parts().entrySet().iterator();
+    this.remainingPartSizes = layout.parts().entrySet().iterator();
     this.bytesLeftInVersion = size;
     this.bufferBytes = shardBytes((int) Math.min(layout.blockBytes(), size));
   }
@@ -59,7 +59,7 @@ final class BlockReader {
   /**
    * Returns the exception for a version that cannot be read because too few of its shards are left.
    */
-  static Loss.Found tooFewShards(Layout layout, String why) {
+  static Loss.LossException tooFewShards(Layout layout, String why) {
     return layout.dataShards() < layout.distribution().size()
         ? Loss.PARITY.because("more shards are lost than the parity can replace: " + why)
         : Loss.DAMAGED.because(why);
@@ -70,14 +70,14 @@ final class BlockReader {
   }
 
   /** Reads the next block. Returns false if there is none; the last block then stays available. */
-  boolean next() throws Loss.Found {
+  boolean next() throws Loss.LossException {
     if (!hasNext()) {
       return false;
     }
-    position += HighwayHash.BYTES + shardBytes(blockBytes);
+    position += HighwayHash.HASH_BYTES + shardBytes(blockBytes);
     while (bytesLeftInPart == 0) {
-      Map.Entry<Long, Long> following = parts.next();
-      part = following.getKey();
+      Map.Entry<Long, Long> following = remainingPartSizes.next();
+      partNumber = following.getKey();
       bytesLeftInPart = following.getValue();
       position = 0;
     }
@@ -88,19 +88,19 @@ final class BlockReader {
     return true;
   }
 
-  private void readShards() throws Loss.Found {
+  private void readShards() throws Loss.LossException {
     intactShards.clear();
     for (int number = 1; intactShards.size() < layout.dataShards(); number++) {
       if (number > layout.distribution().size()) {
         throw tooFewShards(layout, lastFault);
       }
-      if (read(number)) {
+      if (readShard(number)) {
         intactShards.put(number, buffer(number));
       }
     }
     for (int number = 1; number <= layout.dataShards(); number++) {
       if (!intactShards.containsKey(number)) {
-        ReedSolomon.compute(number, intactShards, buffer(number), shardBytes(blockBytes));
+        ReedSolomon.computeShard(number, intactShards, buffer(number), shardBytes(blockBytes));
       }
     }
   }
@@ -109,16 +109,16 @@ final class BlockReader {
    * Compares the block with the shards that were not needed to read it.
    *
    * @return false if there is no such shard
-   * @throws Loss.Found if such a shard does not match the block
+   * @throws Loss.LossException if such a shard does not match the block
    */
-  boolean compareWithParity() throws Loss.Found {
+  boolean compareWithParity() throws Loss.LossException {
     int length = shardBytes(blockBytes);
     boolean hasWitness = false;
     for (int number = intactShards.lastKey() + 1;
         number <= layout.distribution().size();
         number++) {
-      if (read(number)) {
-        ReedSolomon.compute(number, intactShards, buffer(0), length);
+      if (readShard(number)) {
+        ReedSolomon.computeShard(number, intactShards, buffer(0), length);
         if (!Arrays.equals(buffer(0), 0, length, buffer(number), 0, length)) {
           throw Loss.DAMAGED.because("its shards do not match their parity.");
         }
@@ -137,40 +137,40 @@ final class BlockReader {
   }
 
   /**
-   * Writes the block under the assumption that the shards with the numbers in {@code order} are its
-   * data shards, in that order.
+   * Writes the block under the assumption that the shards with the numbers in {@code
+   * dataShardNumbers} are its data shards, in that order.
    */
-  void writeTo(OutputStream out, List<Integer> order) throws IOException {
+  void writeTo(OutputStream out, List<Integer> dataShardNumbers) throws IOException {
     int length = shardBytes(blockBytes);
     for (int i = 0, left = blockBytes; left > 0; i++, left -= length) {
-      ReedSolomon.compute(order.get(i), intactShards, buffer(0), length);
+      ReedSolomon.computeShard(dataShardNumbers.get(i), intactShards, buffer(0), length);
       out.write(buffer(0), 0, Math.min(length, left));
     }
   }
 
-  private int shardBytes(int ofBlock) {
-    return IntMath.divide(ofBlock, layout.dataShards(), RoundingMode.CEILING);
+  private int shardBytes(int bytesInBlock) {
+    return IntMath.divide(bytesInBlock, layout.dataShards(), RoundingMode.CEILING);
   }
 
-  private byte[] buffer(int number) {
-    return buffers.computeIfAbsent(number, any -> new byte[bufferBytes]);
+  private byte[] buffer(int shardNumber) {
+    return buffers.computeIfAbsent(shardNumber, any -> new byte[bufferBytes]);
   }
 
   /**
    * Reads a shard of the present block into its buffer, and returns whether a drive had it with the
    * right hash.
    */
-  private boolean read(int number) {
+  private boolean readShard(int shardNumber) {
     int length = shardBytes(blockBytes);
-    byte[] hash = new byte[HighwayHash.BYTES];
-    for (Shard shard : shards.get(number)) {
-      Path file = shard.fileOf(part);
+    byte[] hash = new byte[HighwayHash.HASH_BYTES];
+    for (Shard shard : shards.get(shardNumber)) {
+      Path file = shard.fileOf(partNumber);
       try (SeekableByteChannel channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
         InputStream in =
             Channels.newInputStream(channel.position(shard.inlineAt().orElse(0L) + position));
         ByteStreams.readFully(in, hash);
-        ByteStreams.readFully(in, buffer(number), 0, length);
-        if (Arrays.equals(hash, HighwayHash.of(buffer(number), length))) {
+        ByteStreams.readFully(in, buffer(shardNumber), 0, length);
+        if (Arrays.equals(hash, HighwayHash.of(buffer(shardNumber), length))) {
           return true;
         }
         lastFault = file + " has a wrong checksum.";

@@ -46,9 +46,9 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
     void visit(String key, List<MinioVersion> versions) throws IOException;
   }
 
-  private record Place(Drive drive, Path path) {
-    Place resolve(Path name) {
-      return new Place(drive, path.resolve(name));
+  private record DrivePath(Drive drive, Path path) {
+    DrivePath resolve(Path name) {
+      return new DrivePath(drive, path.resolve(name));
     }
   }
 
@@ -56,7 +56,7 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
   void walkFrom(String key) throws IOException {
     enter(
         key,
-        drives.stream().map(drive -> new Place(drive, drive.path().resolve(key))).toList(),
+        drives.stream().map(drive -> new DrivePath(drive, drive.path().resolve(key))).toList(),
         Map.of(),
         false);
   }
@@ -81,22 +81,25 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
   }
 
   /**
-   * @param failedAbove the drives on which a parent directory cannot be read
-   * @param isInObject whether the parent directory has an {@code xl.meta}, so that this directory
-   *     may hold the part files of that object
+   * @param drivesFailedInParent the drives on which a parent directory cannot be read
+   * @param isInObjectDirectory whether the parent directory has an {@code xl.meta}, so that this
+   *     directory may hold the part files of that object
    */
   private void enter(
-      String key, List<Place> places, Map<Drive, Loss.Found> failedAbove, boolean isInObject)
+      String key,
+      List<DrivePath> pathsOnDrives,
+      Map<Drive, Loss.LossException> drivesFailedInParent,
+      boolean isInObjectDirectory)
       throws IOException {
-    Map<Drive, Loss.Found> failed = new HashMap<>(failedAbove);
-    List<Place> directories = new ArrayList<>();
-    List<Place> files = new ArrayList<>();
-    List<Place> lists = new ArrayList<>();
-    for (Place place : places) {
+    Map<Drive, Loss.LossException> failed = new HashMap<>(drivesFailedInParent);
+    List<DrivePath> directories = new ArrayList<>();
+    List<DrivePath> files = new ArrayList<>();
+    List<DrivePath> lists = new ArrayList<>();
+    for (DrivePath place : pathsOnDrives) {
       try {
         Optional<BasicFileAttributes> found = attributes(place.path());
         if (found.filter(BasicFileAttributes::isDirectory).isPresent()) {
-          Place list = place.resolve(Path.of(XlMeta.NAME));
+          DrivePath list = place.resolve(Path.of(XlMeta.NAME));
           attributes(list.path())
               .filter(BasicFileAttributes::isRegularFile)
               .ifPresent(any -> lists.add(list));
@@ -108,16 +111,16 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
         failed.put(place.drive(), unreadable(e));
       }
     }
-    reportFiles(key, files, failed.keySet());
-    Map<Drive, Loss.Found> failedForKey = new HashMap<>(failed);
-    List<Shard> shards = read(lists, failedForKey);
+    reportStrayFiles(key, files, failed.keySet());
+    Map<Drive, Loss.LossException> failedForKey = new HashMap<>(failed);
+    List<Shard> shards = readShards(lists, failedForKey);
     String name =
         key.endsWith(FOLDER_SUFFIX) ? key.substring(0, key.lastIndexOf(FOLDER_SUFFIX)) + "/" : key;
-    reportIfHidden(name, failedAbove, failedForKey);
+    reportIfVersionsMayBeHidden(name, drivesFailedInParent, failedForKey);
     visit(name, shards, lists, failedForKey.keySet());
-    Map<Drive, Loss.Found> failedBelow = new HashMap<>(failed);
-    enterChildren(key, directories, lists, failedBelow, isInObject);
-    reportIfHidden(key + "/", failed, failedBelow);
+    Map<Drive, Loss.LossException> failedBelow = new HashMap<>(failed);
+    enterChildren(key, directories, lists, failedBelow, isInObjectDirectory);
+    reportIfVersionsMayBeHidden(key + "/", failed, failedBelow);
   }
 
   /**
@@ -126,61 +129,61 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
    */
   private void enterChildren(
       String key,
-      List<Place> directories,
-      List<Place> lists,
-      Map<Drive, Loss.Found> failed,
-      boolean isInObject)
+      List<DrivePath> directories,
+      List<DrivePath> xlMetaFiles,
+      Map<Drive, Loss.LossException> failedDrives,
+      boolean isInObjectDirectory)
       throws IOException {
-    List<Place> done = new ArrayList<>();
-    for (Place directory : directories) {
+    List<DrivePath> done = new ArrayList<>();
+    for (DrivePath directory : directories) {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory.path())) {
         for (Path entry : entries) {
           Path name = entry.getFileName();
           boolean isOwnFile =
-              lists.contains(directory.resolve(name))
-                  || (isInObject
+              xlMetaFiles.contains(directory.resolve(name))
+                  || (isInObjectDirectory
                       && name.toString().startsWith("part.")
                       && !Files.isDirectory(entry));
           if (!isOwnFile
               && done.stream()
                   .noneMatch(
                       it -> Files.exists(it.path().resolve(name), LinkOption.NOFOLLOW_LINKS))) {
-            enterChild(key, entry, directories, failed, !lists.isEmpty());
+            enterChild(key, entry, directories, failedDrives, !xlMetaFiles.isEmpty());
           }
         }
         done.add(directory);
       } catch (FileSystemException e) {
-        failed.put(directory.drive(), unreadable(e));
+        failedDrives.put(directory.drive(), unreadable(e));
       } catch (DirectoryIteratorException e) {
-        failed.put(directory.drive(), unreadable(e.getCause()));
+        failedDrives.put(directory.drive(), unreadable(e.getCause()));
       }
     }
   }
 
   private void enterChild(
-      String parent,
+      String parentKey,
       Path entry,
-      List<Place> directories,
-      Map<Drive, Loss.Found> failed,
-      boolean isInObject)
+      List<DrivePath> directories,
+      Map<Drive, Loss.LossException> failedDrives,
+      boolean isInObjectDirectory)
       throws IOException {
     Optional<String> name = nameOf(entry);
     if (name.isEmpty()) {
       findings.reportLoss(
-          parent + "/" + entry.getFileName(), Loss.UNSUPPORTED.because("its name is no UTF-8."));
+          parentKey + "/" + entry.getFileName(), Loss.UNSUPPORTED.because("its name is no UTF-8."));
       return;
     }
     enter(
-        parent + "/" + name.get(),
+        parentKey + "/" + name.get(),
         directories.stream()
-            .filter(it -> !failed.containsKey(it.drive()))
+            .filter(it -> !failedDrives.containsKey(it.drive()))
             .map(it -> it.resolve(entry.getFileName()))
             .toList(),
-        failed,
-        isInObject);
+        failedDrives,
+        isInObjectDirectory);
   }
 
-  private static Loss.Found unreadable(IOException failure) {
+  private static Loss.LossException unreadable(IOException failure) {
     return Loss.DAMAGED.because(CommandFailure.of(failure).getMessage(), failure);
   }
 
@@ -193,7 +196,7 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
     }
   }
 
-  private void reportFiles(String key, List<Place> files, Set<Drive> failed) {
+  private void reportStrayFiles(String key, List<DrivePath> files, Set<Drive> failed) {
     String name = key.substring(key.lastIndexOf('/') + 1);
     if (files.isEmpty() || name.matches("\\..*|xl\\.meta\\.bkp")) {
       return;
@@ -213,20 +216,23 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
    * The quorum for one key. A drive that is still being healed counts as unknown if it lacks the
    * key.
    */
-  private Quorum quorum(List<String> set, Set<Drive> failed, List<Place> having) {
+  private Quorum quorum(List<String> erasureSet, Set<Drive> failed, List<DrivePath> pathsFound) {
     long known =
         drives.stream()
-            .filter(drive -> drive.set().equals(set) && !failed.contains(drive))
+            .filter(drive -> drive.set().equals(erasureSet) && !failed.contains(drive))
             .filter(
                 drive ->
-                    !drive.isHealing() || having.stream().anyMatch(it -> it.drive().equals(drive)))
+                    !drive.isHealing()
+                        || pathsFound.stream().anyMatch(it -> it.drive().equals(drive)))
             .count();
-    return new Quorum(set.size(), set.size() - (int) known);
+    return new Quorum(erasureSet.size(), erasureSet.size() - (int) known);
   }
 
   /** Reports a key for which so many drives have failed that it may have unknown versions. */
-  private void reportIfHidden(
-      String key, Map<Drive, Loss.Found> failedBefore, Map<Drive, Loss.Found> failed) {
+  private void reportIfVersionsMayBeHidden(
+      String key,
+      Map<Drive, Loss.LossException> failedBefore,
+      Map<Drive, Loss.LossException> failed) {
     failed.entrySet().stream()
         .filter(it -> !failedBefore.containsKey(it.getKey()))
         .filter(it -> quorum(it.getKey().set(), failed.keySet(), List.of()).mayHideKeys())
@@ -234,23 +240,24 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
         .ifPresent(it -> findings.reportLoss(key, it.getValue()));
   }
 
-  private static List<Shard> read(List<Place> lists, Map<Drive, Loss.Found> failed) {
+  private static List<Shard> readShards(
+      List<DrivePath> xlMetaFiles, Map<Drive, Loss.LossException> failedDrives) {
     List<Shard> shards = new ArrayList<>();
-    for (Place list : lists) {
+    for (DrivePath list : xlMetaFiles) {
       try {
         shards.addAll(new XlMeta(list.drive(), list.path()).read());
-      } catch (Loss.Found e) {
-        failed.put(list.drive(), e);
+      } catch (Loss.LossException e) {
+        failedDrives.put(list.drive(), e);
       }
     }
     return shards;
   }
 
-  private void visit(String key, List<Shard> shards, List<Place> lists, Set<Drive> failed)
+  private void visit(String key, List<Shard> shards, List<DrivePath> xlMetaFiles, Set<Drive> failed)
       throws IOException {
     List<MinioVersion> versions = new ArrayList<>();
     Multimaps.asMap(Multimaps.index(shards, shard -> shard.meta().drive().set()))
-        .forEach((set, ofSet) -> versions.addAll(quorum(set, failed, lists).versions(ofSet)));
+        .forEach((set, ofSet) -> versions.addAll(quorum(set, failed, xlMetaFiles).versions(ofSet)));
     // As in MinIO, a marker is below an object of the same time.
     versions.sort(
         Comparator.comparingLong((MinioVersion it) -> -it.facts().nanos())

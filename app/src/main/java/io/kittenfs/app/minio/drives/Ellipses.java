@@ -38,13 +38,13 @@ public final class Ellipses {
     return all;
   }
 
-  private static void expand(String name, List<Path> all) {
+  private static void expand(String name, List<Path> expandedPaths) {
     Matcher range = RANGE.matcher(name);
     if (!range.find()) {
-      if (RANGE_LIKE.matcher(name).find() || all.size() == MAX_DISKS) {
-        throw unusable(name);
+      if (RANGE_LIKE.matcher(name).find() || expandedPaths.size() == MAX_DISKS) {
+        throw invalidRangeError(name);
       }
-      all.add(Path.of(name));
+      expandedPaths.add(Path.of(name));
       return;
     }
     String first = range.group(1);
@@ -53,7 +53,7 @@ public final class Ellipses {
     int width =
         (first.length() > 1 && first.startsWith("0")) || last.startsWith("0") ? last.length() : 0;
     if (Integer.parseInt(first, radix) > Integer.parseInt(last, radix)) {
-      throw unusable(name);
+      throw invalidRangeError(name);
     }
     for (int number = Integer.parseInt(first, radix);
         number <= Integer.parseInt(last, radix);
@@ -62,11 +62,11 @@ public final class Ellipses {
           name.substring(0, range.start())
               + Strings.padStart(Integer.toString(number, radix), width, '0')
               + name.substring(range.end()),
-          all);
+          expandedPaths);
     }
   }
 
-  private static KittenException unusable(String name) {
+  private static KittenException invalidRangeError(String name) {
     return KittenException.invalid(
         name
             + " needs a rising range with three dots, such as data{1...4}, of at most "

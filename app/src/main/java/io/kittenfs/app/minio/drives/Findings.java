@@ -7,14 +7,14 @@ public interface Findings {
   Findings IGNORED = (name, loss) -> {};
 
   /** Reports a loss that stops the import unless the operator has accepted its kind. */
-  void reportLoss(String name, Loss.Found loss);
+  void reportLoss(String subject, Loss.LossException loss);
 
   /** Reports a change that does not stop the import. */
-  default void note(String name, String text) {}
+  default void note(String subject, String text) {}
 
   /**
    * Reports a change that does not stop the import, like {@link #note}, but that may apply to many
    * objects. All reports with the same text are printed as one line with a count.
    */
-  default void noteGrouped(String name, String text) {}
+  default void noteGrouped(String subject, String text) {}
 }

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 
 /** The hash of 256 bits by Alakuijala, Cox and Wassenberg, with the key that MinIO uses. */
 final class HighwayHash {
-  static final int BYTES = 32;
+  static final int HASH_BYTES = 32;
   private static final String KEY =
       "4be734fa8e238acd263e83e6bb968552040f935da39f441497e09d1322de36a0";
   private static final int LANES = 4;
@@ -39,7 +39,7 @@ final class HighwayHash {
   static byte[] of(byte[] bytes, int length) {
     HighwayHash hash = new HighwayHash();
     ByteBuffer all = wrap(bytes).limit(length);
-    while (all.remaining() >= BYTES) {
+    while (all.remaining() >= HASH_BYTES) {
       hash.update(all);
     }
     if (all.hasRemaining()) {
@@ -64,33 +64,33 @@ final class HighwayHash {
       long a = from[i];
       long b = from[i + 1];
       to[i] +=
-          move(a, 3, 0)
-              | move(b, 4, 1)
-              | move(a, 2, 2)
-              | move(a, 5, 3)
-              | move(b, 6, 4)
-              | move(a, 1, 5)
-              | move(b, 7, 6)
-              | move(a, 0, 7);
+          moveByte(a, 3, 0)
+              | moveByte(b, 4, 1)
+              | moveByte(a, 2, 2)
+              | moveByte(a, 5, 3)
+              | moveByte(b, 6, 4)
+              | moveByte(a, 1, 5)
+              | moveByte(b, 7, 6)
+              | moveByte(a, 0, 7);
       to[i + 1] +=
-          move(b, 3, 0)
-              | move(a, 4, 1)
-              | move(b, 2, 2)
-              | move(b, 5, 3)
-              | move(b, 1, 4)
-              | move(a, 6, 5)
-              | move(b, 0, 6)
-              | move(a, 7, 7);
+          moveByte(b, 3, 0)
+              | moveByte(a, 4, 1)
+              | moveByte(b, 2, 2)
+              | moveByte(b, 5, 3)
+              | moveByte(b, 1, 4)
+              | moveByte(a, 6, 5)
+              | moveByte(b, 0, 6)
+              | moveByte(a, 7, 7);
     }
   }
 
   /** One byte of a lane, moved to another byte position. */
-  private static long move(long lane, int from, int to) {
-    return ((lane >>> (8 * from)) & 0xff) << (8 * to);
+  private static long moveByte(long lane, int fromByteIndex, int toByteIndex) {
+    return ((lane >>> (8 * fromByteIndex)) & 0xff) << (8 * toByteIndex);
   }
 
-  private void updateLast(byte[] rest) {
-    int size = rest.length;
+  private void updateLast(byte[] remainingBytes) {
+    int size = remainingBytes.length;
     for (int i = 0; i < LANES; i++) {
       v0[i] += ((long) size << 32) + size;
       v1[i] =
@@ -98,17 +98,21 @@ final class HighwayHash {
               | (Integer.rotateLeft((int) v1[i], size) & LOW_32_BITS);
     }
     int whole = size - size % Integer.BYTES;
-    ByteBuffer packet = wrap(new byte[BYTES]).put(0, rest, 0, whole);
-    if (size >= BYTES / 2) {
-      packet.put(BYTES - Integer.BYTES, rest, size - Integer.BYTES, Integer.BYTES);
+    ByteBuffer packet = wrap(new byte[HASH_BYTES]).put(0, remainingBytes, 0, whole);
+    if (size >= HASH_BYTES / 2) {
+      packet.put(HASH_BYTES - Integer.BYTES, remainingBytes, size - Integer.BYTES, Integer.BYTES);
     } else if (size > whole) {
-      packet.put(BYTES / 2, new byte[] {rest[whole], rest[(whole + size) / 2], rest[size - 1]});
+      packet.put(
+          HASH_BYTES / 2,
+          new byte[] {
+            remainingBytes[whole], remainingBytes[(whole + size) / 2], remainingBytes[size - 1]
+          });
     }
     update(packet);
   }
 
   private byte[] finish() {
-    ByteBuffer packet = wrap(new byte[BYTES]);
+    ByteBuffer packet = wrap(new byte[HASH_BYTES]);
     for (int round = 0; round < FINAL_ROUNDS; round++) {
       for (int i = 0; i < LANES; i++) {
         packet.putLong(Long.rotateLeft(v0[i ^ 2], 32));

@@ -43,33 +43,34 @@ public enum Loss implements WireName {
   public static final String FLAG = "--leave-behind";
 
   /** A loss of one kind, with the reason why something cannot be imported. */
-  public static final class Found extends IOException {
+  public static final class LossException extends IOException {
     private static final long serialVersionUID = 1;
     public final Loss kind;
 
-    private Found(Loss kind, String why, Throwable cause) {
+    private LossException(Loss kind, String why, Throwable cause) {
       super(why, cause);
       this.kind = kind;
     }
   }
 
-  public Found because(String why) {
-    return new Found(this, why, null);
+  public LossException because(String why) {
+    return new LossException(this, why, null);
   }
 
-  Found because(String why, Throwable cause) {
-    return new Found(this, why, cause);
+  LossException because(String why, Throwable cause) {
+    return new LossException(this, why, cause);
   }
 
   /**
    * A loss of something that the store would refuse in a request, with the message of that refusal.
    */
-  public Found because(RuntimeException refusal) {
-    return new Found(this, refusal.getMessage().replace(" Nothing was changed.", ""), refusal);
+  public LossException because(RuntimeException refusal) {
+    return new LossException(
+        this, refusal.getMessage().replace(" Nothing was changed.", ""), refusal);
   }
 
   /** Converts a command-line argument to a kind of loss, ignoring case. */
-  public static final class Name implements ITypeConverter<Loss> {
+  public static final class ArgumentConverter implements ITypeConverter<Loss> {
     @Override
     public Loss convert(String text) {
       return Enums.getIfPresent(Loss.class, Ascii.toUpperCase(text.strip()))

@@ -44,7 +44,7 @@ final class MessageReader {
     return position() < length;
   }
 
-  long number() throws IOException {
+  long readLong() throws IOException {
     return input.unpackLong();
   }
 
@@ -52,16 +52,16 @@ final class MessageReader {
     return input.unpackMapHeader();
   }
 
-  private int bytesLength(int most) throws IOException {
+  private int bytesLength(int maxBytes) throws IOException {
     int size = input.tryUnpackNil() ? 0 : input.unpackBinaryHeader();
-    if (size > Math.min(most, length - position())) {
+    if (size > Math.min(maxBytes, length - position())) {
       throw new MessagePackException("too long");
     }
     return size;
   }
 
-  byte[] bytes(int most) throws IOException {
-    return input.readPayload(bytesLength(most));
+  byte[] bytes(int maxBytes) throws IOException {
+    return input.readPayload(bytesLength(maxBytes));
   }
 
   /** Skips a string or binary, and returns the position at which its bytes begin. */
@@ -112,7 +112,7 @@ final class MessageReader {
         yield array;
       }
       case STRING, BINARY -> nodes.textNode(text());
-      case INTEGER -> nodes.numberNode(number());
+      case INTEGER -> nodes.numberNode(readLong());
       case BOOLEAN -> nodes.booleanNode(input.unpackBoolean());
       default -> {
         input.skipValue();

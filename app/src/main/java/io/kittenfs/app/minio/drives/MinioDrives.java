@@ -29,7 +29,7 @@ import org.msgpack.core.MessagePackException;
 /** The drives of one MinIO, of which some may have failed. */
 public final class MinioDrives {
   /** The directory with MinIO's own data. */
-  public static final String SYSTEM = ".minio.sys";
+  public static final String SYSTEM_DIRECTORY = ".minio.sys";
 
   private static final String BUCKET_NAME = "[A-Za-z0-9][\\w.:-]{1,61}[A-Za-z0-9]";
 
@@ -37,46 +37,46 @@ public final class MinioDrives {
   private final List<Drive> drives = new ArrayList<>();
 
   /** The named directories that cannot be used, with the reason. */
-  private final Map<Path, String> failed = new LinkedHashMap<>();
+  private final Map<Path, String> failureReasonsByDrive = new LinkedHashMap<>();
 
-  private final Set<List<String>> sets = new HashSet<>();
+  private final Set<List<String>> erasureSets = new HashSet<>();
   private final Set<JsonNode> pools = new HashSet<>();
-  private final String deployment;
+  private final String deploymentId;
 
   /** Whether MinIO has used a directory. */
   public static boolean isDrive(Path directory) {
-    return Files.isDirectory(directory.resolve(SYSTEM));
+    return Files.isDirectory(directory.resolve(SYSTEM_DIRECTORY));
   }
 
   /** Refuses drives of different servers, and fewer drives than MinIO itself would need. */
   public MinioDrives(List<Path> named) throws IOException {
     Map<Path, JsonNode> formats = new LinkedHashMap<>();
     for (Path path : named) {
-      format(path).ifPresent(format -> formats.put(path, format));
+      readFormatJson(path).ifPresent(format -> formats.put(path, format));
     }
     if (formats.isEmpty()) {
       throw new CommandFailure(
-          named.get(0) + " is no drive of MinIO: " + failed.get(named.get(0)) + ".");
+          named.get(0) + " is no drive of MinIO: " + failureReasonsByDrive.get(named.get(0)) + ".");
     }
-    this.deployment = formats.values().iterator().next().path("id").asText();
+    this.deploymentId = formats.values().iterator().next().path("id").asText();
     for (Map.Entry<Path, JsonNode> format : formats.entrySet()) {
       add(format.getKey(), format.getValue());
     }
     drives.sort(Comparator.comparingInt(Drive::position));
-    requireHalfOfEachSet();
+    requireHalfOfEachErasureSet();
     requireAllPools();
   }
 
   /** The {@code format.json} of a drive; empty for a drive that has failed. */
-  private Optional<JsonNode> format(Path drive) throws CommandFailure {
-    Path file = drive.resolve(SYSTEM).resolve("format.json");
+  private Optional<JsonNode> readFormatJson(Path drive) throws CommandFailure {
+    Path file = drive.resolve(SYSTEM_DIRECTORY).resolve("format.json");
     JsonNode format;
     try {
       format = WireJson.read(Files.readAllBytes(file), JsonNode.class);
       // A drive whose buckets cannot be listed must not count as one without buckets.
       List<String> unused = directoriesIn(drive);
     } catch (IOException e) {
-      failed.put(
+      failureReasonsByDrive.put(
           drive, file + (Files.exists(file) ? " or its drive cannot be read" : " is missing"));
       return Optional.empty();
     }
@@ -87,14 +87,15 @@ public final class MinioDrives {
               + drive.resolve("BUCKET")
               + " kv:");
     }
-    if (!format.path("format").asText().matches("xl|xl-single") || ownSet(format).isEmpty()) {
-      failed.put(drive, file + " is damaged");
+    if (!format.path("format").asText().matches("xl|xl-single")
+        || erasureSetOfDrive(format).isEmpty()) {
+      failureReasonsByDrive.put(drive, file + " is damaged");
       return Optional.empty();
     }
     return Optional.of(format);
   }
 
-  private static List<List<String>> setsOf(JsonNode format) {
+  private static List<List<String>> erasureSetsOf(JsonNode format) {
     return format
         .at("/xl/sets")
         .valueStream()
@@ -102,26 +103,26 @@ public final class MinioDrives {
         .toList();
   }
 
-  private static Optional<List<String>> ownSet(JsonNode format) {
-    return setsOf(format).stream()
+  private static Optional<List<String>> erasureSetOfDrive(JsonNode format) {
+    return erasureSetsOf(format).stream()
         .filter(set -> set.contains(format.at("/xl/this").asText()))
         .findFirst();
   }
 
   private void add(Path path, JsonNode format) throws CommandFailure {
-    List<String> set = ownSet(format).orElseThrow();
+    List<String> set = erasureSetOfDrive(format).orElseThrow();
     int position = set.indexOf(format.at("/xl/this").asText());
-    if (!format.path("id").asText().equals(deployment)
+    if (!format.path("id").asText().equals(deploymentId)
         || drives.stream().anyMatch(it -> it.set().equals(set) && it.position() == position)) {
       throw new CommandFailure(path + " belongs to another MinIO, or is named twice.");
     }
     drives.add(new Drive(path, set, position, isHealing(path)));
-    sets.addAll(setsOf(format));
+    erasureSets.addAll(erasureSetsOf(format));
     pools.add(format.at("/xl/sets"));
   }
 
   private static boolean isHealing(Path drive) {
-    Path tracker = drive.resolve(SYSTEM).resolve("buckets").resolve(".healing.bin");
+    Path tracker = drive.resolve(SYSTEM_DIRECTORY).resolve("buckets").resolve(".healing.bin");
     try {
       return Files.exists(tracker)
           && !MessageReader.treeOf(Files.readAllBytes(tracker)).path("Finished").asBoolean();
@@ -134,22 +135,27 @@ public final class MinioDrives {
    * Fails unless half of each erasure set can be read. Otherwise an object could be on the missing
    * drives alone, and be lost unnoticed.
    */
-  private void requireHalfOfEachSet() throws CommandFailure {
-    for (List<String> set : sets) {
+  private void requireHalfOfEachErasureSet() throws CommandFailure {
+    for (List<String> set : erasureSets) {
       if (quorumOf(set).mayHideKeys()) {
         throw new CommandFailure(
             "This MinIO has %d drives, of which %d are named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
                 .formatted(
                     size(),
                     drives.size(),
-                    failed.values().stream().findFirst().map(why -> " " + why + ".").orElse("")));
+                    failureReasonsByDrive.values().stream()
+                        .findFirst()
+                        .map(why -> " " + why + ".")
+                        .orElse("")));
       }
     }
   }
 
-  private Quorum quorumOf(List<String> set) {
+  private Quorum quorumOf(List<String> erasureSet) {
     return new Quorum(
-        set.size(), set.size() - (int) drives.stream().filter(it -> it.set().equals(set)).count());
+        erasureSet.size(),
+        erasureSet.size()
+            - (int) drives.stream().filter(it -> it.set().equals(erasureSet)).count());
   }
 
   /**
@@ -158,23 +164,23 @@ public final class MinioDrives {
    */
   private void requireAllPools() throws IOException {
     try {
-      if (readMessage("pool.bin").path("pls").size() > pools.size()) {
+      if (readMessagePack("pool.bin").path("pls").size() > pools.size()) {
         throw new CommandFailure("This MinIO has further pools. Name the drives of all.");
       }
-    } catch (Loss.Found e) {
+    } catch (Loss.LossException e) {
       if (areSeveral()) {
         throw new CommandFailure("MinIO's list of pools cannot be read: " + e.getMessage());
       }
     }
   }
 
-  public String deployment() {
-    return deployment;
+  public String deploymentId() {
+    return deploymentId;
   }
 
   /** How many drives MinIO had. */
   private int size() {
-    return sets.stream().mapToInt(List::size).sum();
+    return erasureSets.stream().mapToInt(List::size).sum();
   }
 
   /** Whether MinIO had more than one drive, and so could survive the loss of one. */
@@ -186,7 +192,8 @@ public final class MinioDrives {
    * Reports a note for each drive that cannot be read, and one with the number of missing drives.
    */
   public void reportFailed(Findings findings) {
-    failed.forEach((path, why) -> findings.note(path.toString(), "is not read: " + why + "."));
+    failureReasonsByDrive.forEach(
+        (path, why) -> findings.note(path.toString(), "is not read: " + why + "."));
     if (drives.size() < size()) {
       findings.note(
           "drives",
@@ -198,7 +205,7 @@ public final class MinioDrives {
   /** A text that changes whenever MinIO starts or stores something. Far cheaper than a walk. */
   public static String changeStamp(List<Path> drives) {
     return drives.stream()
-        .map(drive -> drive.resolve(SYSTEM).resolve("tmp").toFile().lastModified())
+        .map(drive -> drive.resolve(SYSTEM_DIRECTORY).resolve("tmp").toFile().lastModified())
         .toList()
         .toString();
   }
@@ -234,13 +241,13 @@ public final class MinioDrives {
   }
 
   /**
-   * The number of directories at a depth below a folder of {@link #SYSTEM}, on the drive that has
-   * the most.
+   * The number of directories at a depth below a folder of {@link #SYSTEM_DIRECTORY}, on the drive
+   * that has the most.
    */
   public long countDirectories(String folder, int depth) {
     long most = 0;
     for (Drive drive : drives) {
-      Path root = drive.path().resolve(SYSTEM).resolve(folder);
+      Path root = drive.path().resolve(SYSTEM_DIRECTORY).resolve(folder);
       try (Stream<Path> found = Files.find(root, depth, (path, file) -> file.isDirectory())) {
         most =
             Math.max(
@@ -267,9 +274,9 @@ public final class MinioDrives {
    * buckets to it gives {@link #fingerprint()}.
    */
   public long fingerprintOfSystem() throws IOException {
-    long sum = fingerprint(SYSTEM + "/config/iam");
+    long sum = fingerprint(SYSTEM_DIRECTORY + "/config/iam");
     for (String bucket : buckets()) {
-      sum += fingerprint(SYSTEM + "/buckets/" + bucket + "/.metadata.bin");
+      sum += fingerprint(SYSTEM_DIRECTORY + "/buckets/" + bucket + "/.metadata.bin");
     }
     return sum;
   }
@@ -298,12 +305,12 @@ public final class MinioDrives {
     return newest.bytes();
   }
 
-  /** The content of an object below {@link #SYSTEM}; empty if there is none. */
+  /** The content of an object below {@link #SYSTEM_DIRECTORY}; empty if there is none. */
   public Optional<byte[]> read(String key) throws IOException {
     List<byte[]> found = new ArrayList<>();
-    List<Loss.Found> losses = new ArrayList<>();
+    List<Loss.LossException> losses = new ArrayList<>();
     walk(
-        SYSTEM + "/" + key,
+        SYSTEM_DIRECTORY + "/" + key,
         (name, versions) -> found.add(contentOf(versions)),
         (name, loss) -> losses.add(loss));
     if (found.isEmpty() && !losses.isEmpty()) {
@@ -313,10 +320,10 @@ public final class MinioDrives {
   }
 
   /**
-   * Parses an object below {@link #SYSTEM} that consists of a four-byte header and MessagePack.
-   * Returns Jackson's missing node if the object does not exist.
+   * Parses an object below {@link #SYSTEM_DIRECTORY} that consists of a four-byte header and
+   * MessagePack. Returns Jackson's missing node if the object does not exist.
    */
-  public JsonNode readMessage(String key) throws IOException {
+  public JsonNode readMessagePack(String key) throws IOException {
     try {
       return read(key)
           .map(

@@ -33,10 +33,10 @@ import java.util.stream.Stream;
  */
 public final class MinioHeaders {
   private static final String LOCK_HEADER_PREFIX = "x-amz-object-lock-";
-  private static final String METADATA = "x-amz-meta-";
+  private static final String USER_METADATA_PREFIX = "x-amz-meta-";
 
   /** The headers that have the same name in KittenFS. */
-  private static final ImmutableList<String> PLAIN =
+  private static final ImmutableList<String> SAME_NAME_HEADERS =
       ImmutableList.of(
           RepresentationFields.CONTENT_TYPE,
           "Content-Encoding",
@@ -64,29 +64,30 @@ public final class MinioHeaders {
 
   private record Checksum(String name, int bytes) {}
 
-  private final String object;
+  private final String objectName;
   private final Findings findings;
 
   /** The stored headers that are not translated yet. */
-  private final Map<String, String> untranslated;
+  private final Map<String, String> untranslatedHeaders;
 
   private RepresentationFields fields = RepresentationFields.ofType(MediaTypes.BYTES);
 
-  private MinioHeaders(String object, XlMeta.Version version, Findings findings) {
-    this.object = object;
+  private MinioHeaders(String objectName, XlMeta.Version version, Findings findings) {
+    this.objectName = objectName;
     this.findings = findings;
-    this.untranslated = new HashMap<>(version.headers());
+    this.untranslatedHeaders = new HashMap<>(version.headers());
   }
 
   /**
    * The header fields that a version keeps in KittenFS.
    *
-   * @param object the name under which problems with this version are reported
+   * @param objectName the name under which problems with this version are reported
    */
-  public static RepresentationFields of(String object, XlMeta.Version version, Findings findings) {
+  public static RepresentationFields of(
+      String objectName, XlMeta.Version version, Findings findings) {
     return version.layout().isEmpty()
         ? RepresentationFields.NONE
-        : new MinioHeaders(object, version, findings).translate(checksum(version));
+        : new MinioHeaders(objectName, version, findings).translate(checksum(version));
   }
 
   /**
@@ -94,63 +95,74 @@ public final class MinioHeaders {
    * important ones are added first.
    */
   private RepresentationFields translate(String checksum) {
-    String etag = take("etag");
+    String etag = removeHeader("etag");
     boolean isMd5 = RecordedDigest.ofEtag(etag).isPresent();
     // The store computes a missing MD5 itself. The zeros reserve the room for it.
     fields =
         fields.with(
-            isMd5 ? RepresentationFields.nameOfMd5(etag) : RepresentationFields.MD5,
+            isMd5 ? RepresentationFields.fieldNameForMd5(etag) : RepresentationFields.MD5,
             isMd5 ? etag : "0".repeat(32));
     addLock();
     add("checksum", RepresentationFields.S3_CHECKSUM, checksum, UnaryOperator.identity());
-    PLAIN.forEach(name -> add(name, name, take(Ascii.toLowerCase(name)), UnaryOperator.identity()));
-    add("Expires", RepresentationFields.S3_EXPIRES, take("expires"), UnaryOperator.identity());
+    SAME_NAME_HEADERS.forEach(
+        name -> add(name, name, removeHeader(Ascii.toLowerCase(name)), UnaryOperator.identity()));
+    add(
+        "Expires",
+        RepresentationFields.S3_EXPIRES,
+        removeHeader("expires"),
+        UnaryOperator.identity());
     add(
         RepresentationFields.DISPOSITION,
         RepresentationFields.DISPOSITION,
-        take("content-disposition"),
+        removeHeader("content-disposition"),
         this::inUtf8);
-    add("tags", RepresentationFields.TAGS, take("x-amz-tagging"), it -> Tags.ofQuery(it).text());
+    add(
+        "tags",
+        RepresentationFields.TAGS,
+        removeHeader("x-amz-tagging"),
+        it -> Tags.ofQuery(it).text());
     addMetadata();
-    untranslated.remove("x-amz-storage-class", "STANDARD");
-    untranslated.forEach(
+    untranslatedHeaders.remove("x-amz-storage-class", "STANDARD");
+    untranslatedHeaders.forEach(
         (name, value) -> {
           if (!value.isEmpty() && !name.startsWith("x-minio-internal-")) {
-            findings.noteGrouped(object, "KittenFS does not keep the header " + name + ".");
+            findings.noteGrouped(objectName, "KittenFS does not keep the header " + name + ".");
           }
         });
     return fields;
   }
 
-  private String take(String header) {
-    return Strings.nullToEmpty(untranslated.remove(header));
+  private String removeHeader(String header) {
+    return Strings.nullToEmpty(untranslatedHeaders.remove(header));
   }
 
   /** Adds a field, or reports its loss and returns false. Empty text needs no field. */
-  private boolean tryAdd(String what, String field, String stored, UnaryOperator<String> convert) {
+  private boolean tryAdd(
+      String nameInMessage, String field, String storedValue, UnaryOperator<String> convert) {
     try {
-      String value = stored.isEmpty() ? "" : convert.apply(stored);
+      String value = storedValue.isEmpty() ? "" : convert.apply(storedValue);
       fields = value.isEmpty() ? fields : fields.with(field, value);
       return true;
     } catch (KittenException | S3Error | DateTimeException | IllegalArgumentException e) {
       findings.reportLoss(
-          object,
+          objectName,
           Loss.HEADERS.because(
               "KittenFS cannot store its %s, which is too long or has an unusual character. The object can come without it."
-                  .formatted(what),
+                  .formatted(nameInMessage),
               e));
       return false;
     }
   }
 
-  private void add(String what, String field, String stored, UnaryOperator<String> convert) {
-    boolean unused = tryAdd(what, field, stored, convert);
+  private void add(
+      String nameInMessage, String field, String storedValue, UnaryOperator<String> convert) {
+    boolean unused = tryAdd(nameInMessage, field, storedValue, convert);
   }
 
   private void addLock() {
-    String until = take(LOCK_HEADER_PREFIX + "retain-until-date");
+    String until = removeHeader(LOCK_HEADER_PREFIX + "retain-until-date");
     Optional<Boolean> hold =
-        Optional.ofNullable(Strings.emptyToNull(take(LOCK_HEADER_PREFIX + "legal-hold")))
+        Optional.ofNullable(Strings.emptyToNull(removeHeader(LOCK_HEADER_PREFIX + "legal-hold")))
             .map(text -> Ascii.equalsIgnoreCase(text, "ON"));
     add(
         "legal hold",
@@ -160,11 +172,11 @@ public final class MinioHeaders {
     add(
         "retention",
         RepresentationFields.LOCK,
-        take(LOCK_HEADER_PREFIX + "mode"),
+        removeHeader(LOCK_HEADER_PREFIX + "mode"),
         mode ->
             new ObjectLock(
                     Optional.of(
-                        new ObjectLock.Period(
+                        new ObjectLock.RetentionPeriod(
                             ObjectLock.Mode.valueOf(Ascii.toUpperCase(mode)),
                             Instant.parse(Ascii.toUpperCase(until)))),
                     hold,
@@ -176,22 +188,22 @@ public final class MinioHeaders {
    * Converts a header that is not UTF-8 from Latin-1. Browsers read such bytes as Latin-1, so they
    * show the same file name.
    */
-  private String inUtf8(String bytes) {
-    if (Utf8.isWellFormed(bytes.getBytes(StandardCharsets.ISO_8859_1))) {
-      return bytes;
+  private String inUtf8(String latin1Text) {
+    if (Utf8.isWellFormed(latin1Text.getBytes(StandardCharsets.ISO_8859_1))) {
+      return latin1Text;
     }
-    findings.note(object, "its Content-Disposition is converted from Latin-1 to UTF-8.");
-    return new String(bytes.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    findings.note(objectName, "its Content-Disposition is converted from Latin-1 to UTF-8.");
+    return new String(latin1Text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
   /** Adds the user's metadata, the shortest first, so that as few entries as possible are lost. */
   private void addMetadata() {
     List<String> kept = new ArrayList<>();
     List<String> names =
-        untranslated.keySet().stream()
-            .filter(name -> name.startsWith(METADATA))
+        untranslatedHeaders.keySet().stream()
+            .filter(name -> name.startsWith(USER_METADATA_PREFIX))
             .sorted(
-                Comparator.comparingInt((String name) -> untranslated.get(name).length())
+                Comparator.comparingInt((String name) -> untranslatedHeaders.get(name).length())
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
     for (String name : names) {
@@ -200,12 +212,13 @@ public final class MinioHeaders {
           RepresentationFields.METADATA,
           name,
           next ->
-              ObjectFields.metadata(
-                  Stream.concat(kept.stream(), Stream.of(next)).toList(), untranslated::get))) {
+              ObjectFields.encodeMetadata(
+                  Stream.concat(kept.stream(), Stream.of(next)).toList(),
+                  untranslatedHeaders::get))) {
         kept.add(name);
       }
     }
-    names.forEach(untranslated::remove);
+    names.forEach(untranslatedHeaders::remove);
   }
 
   /**

@@ -60,7 +60,7 @@ public record MinioVersion(
   }
 
   /** The time of this version, in milliseconds since 1970. */
-  public long millis() {
+  public long modifiedAtMillis() {
     return TimeUnit.NANOSECONDS.toMillis(facts.nanos());
   }
 
@@ -73,7 +73,7 @@ public record MinioVersion(
    * Throws if this version cannot be read: too few drives agree on it, it is encrypted, compressed
    * or in another storage tier, or too many of its part files are missing.
    */
-  public void requireReadable() throws Loss.Found {
+  public void requireReadable() throws Loss.LossException {
     if (state != State.SERVED) {
       throw Loss.DAMAGED.because("too few drives agree on it.");
     }
@@ -96,13 +96,13 @@ public record MinioVersion(
     }
   }
 
-  private void requireFiles(long part) throws Loss.Found {
+  private void requireFiles(long partNumber) throws Loss.LossException {
     int found = 0;
     Path missing = null;
     for (Shard shard : shardsWithoutSymlinks()) {
       if (shard.inlineAt().isEmpty()
-          && !Files.isRegularFile(shard.fileOf(part), LinkOption.NOFOLLOW_LINKS)) {
-        missing = shard.fileOf(part);
+          && !Files.isRegularFile(shard.fileOf(partNumber), LinkOption.NOFOLLOW_LINKS)) {
+        missing = shard.fileOf(partNumber);
       } else if (++found == layout().dataShards()) {
         return;
       }
@@ -132,7 +132,7 @@ public record MinioVersion(
    * back until all bytes are verified, so that a receiver that knows the size never accepts damaged
    * data as a complete object.
    *
-   * @throws Loss.Found if they cannot be read, or are wrong
+   * @throws Loss.LossException if they cannot be read, or are wrong
    */
   @CanIgnoreReturnValue
   public Proof copyTo(OutputStream out) throws IOException {
@@ -171,12 +171,12 @@ public record MinioVersion(
    * The SHA-256 of the bytes that KittenFS 1.2.0 read for this version, if it took the shards in a
    * wrong order. That release trusted the shard number that each drive has recorded.
    */
-  public Optional<HashCode> misreadSha256() throws IOException {
+  public Optional<HashCode> sha256WithWrongShardOrder() throws IOException {
     if (size() == 0 || shards.stream().allMatch(it -> it.number() == it.recordedNumber())) {
       return Optional.empty();
     }
     List<Integer> order =
-        IntStream.rangeClosed(1, layout().dataShards()).mapToObj(this::shardRecordedAs).toList();
+        IntStream.rangeClosed(1, layout().dataShards()).mapToObj(this::trueShardNumber).toList();
     Hasher hasher = Hashing.sha256().newHasher();
     BlockReader blocks = blocks();
     while (blocks.next()) {
@@ -189,7 +189,7 @@ public record MinioVersion(
    * The true number of the shard that a drive has recorded under this number. A drive that has
    * failed since is assumed to have recorded its position, as the others have.
    */
-  private int shardRecordedAs(int number) {
+  private int trueShardNumber(int number) {
     return shards.stream()
         .filter(shard -> shard.recordedNumber() == number)
         .findFirst()

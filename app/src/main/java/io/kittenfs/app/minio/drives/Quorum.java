@@ -26,7 +26,7 @@ record Quorum(int drives, int unknown) {
    * was never acknowledged.
    */
   boolean isRemnant(int copies) {
-    return copies < half() && copies + unknown <= drives / 2;
+    return copies < halfOfDrives() && copies + unknown <= drives / 2;
   }
 
   /** Whether so many drives are unknown that a key may exist although no readable drive has it. */
@@ -34,23 +34,25 @@ record Quorum(int drives, int unknown) {
     return !isRemnant(0);
   }
 
-  private int half() {
+  private int halfOfDrives() {
     return (drives + 1) / 2;
   }
 
   /** For each id among the shards of one key, the version that most drives have. */
   List<MinioVersion> versions(List<Shard> shards) {
     List<MinioVersion> all = new ArrayList<>();
-    for (Collection<Shard> ofId : grouped(shards, Version::id)) {
+    for (Collection<Shard> ofId : groupShardsBy(shards, Version::id)) {
       List<Shard> sameBytes =
           largest(
-              grouped(
+              groupShardsBy(
                   ofId, it -> List.of(it.layout(), it.etag().isEmpty() ? it.nanos() : it.etag())));
       // MinIO changes tags and locks without changing the version's time, so take those that most
       // drives have.
       Version facts =
-          largest(grouped(sameBytes, it -> List.of(it.nanos(), it.headers()))).get(0).version();
-      int needed = facts.size() == 0 ? half() : facts.layout().orElseThrow().dataShards();
+          largest(groupShardsBy(sameBytes, it -> List.of(it.nanos(), it.headers())))
+              .get(0)
+              .version();
+      int needed = facts.size() == 0 ? halfOfDrives() : facts.layout().orElseThrow().dataShards();
       all.add(
           new MinioVersion(
               facts,
@@ -65,7 +67,7 @@ record Quorum(int drives, int unknown) {
     return all;
   }
 
-  private static Collection<Collection<Shard>> grouped(
+  private static Collection<Collection<Shard>> groupShardsBy(
       Collection<Shard> shards, Function<Version, ?> feature) {
     return Multimaps.index(shards, shard -> feature.apply(shard.version())).asMap().values();
   }

@@ -29,7 +29,10 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
   public static Optional<RecordedDigest> ofEtag(String etag) {
     return Optional.of(ETAG.matcher(etag))
         .filter(Matcher::matches)
-        .map(it -> new RecordedDigest("md5", HashCode.fromString(it.group(1)), count(it.group(2))));
+        .map(
+            it ->
+                new RecordedDigest(
+                    "md5", HashCode.fromString(it.group(1)), parsePartCount(it.group(2))));
   }
 
   /** Reads text such as {@code crc32=NhCmhg==-3}. Empty for any other. */
@@ -41,10 +44,10 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
                 new RecordedDigest(
                     it.group(1),
                     HashCode.fromBytes(BaseEncoding.base64().decode(it.group(2))),
-                    count(it.group(3))));
+                    parsePartCount(it.group(3))));
   }
 
-  private static int count(String digits) {
+  private static int parsePartCount(String digits) {
     return digits == null ? 0 : Integer.parseInt(digits);
   }
 
@@ -66,14 +69,14 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
   public static final class Comparison implements Checksum.Sink {
     private final RecordedDigest expected;
     private final Iterator<Long> partSizes;
-    private final Checksum whole;
-    private Optional<Checksum> part = Optional.empty();
-    private long leftOfPart;
+    private final Checksum wholeChecksum;
+    private Optional<Checksum> partChecksum = Optional.empty();
+    private long bytesLeftInPart;
 
     private Comparison(RecordedDigest expected, Iterator<Long> partSizes) {
       this.expected = expected;
       this.partSizes = partSizes;
-      this.whole = Checksum.of(expected.algorithm);
+      this.wholeChecksum = Checksum.of(expected.algorithm);
       if (expected.parts > 0) {
         endFullParts();
       }
@@ -82,14 +85,14 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
     @Override
     public void update(byte[] bytes, int offset, int length) {
       if (expected.parts == 0) {
-        whole.sink().update(bytes, offset, length);
+        wholeChecksum.sink().update(bytes, offset, length);
         return;
       }
       for (int done = 0; done < length; ) {
-        int count = (int) Math.min(leftOfPart, length - done);
-        part.orElseThrow().sink().update(bytes, offset + done, count);
+        int count = (int) Math.min(bytesLeftInPart, length - done);
+        partChecksum.orElseThrow().sink().update(bytes, offset + done, count);
         done += count;
-        leftOfPart -= count;
+        bytesLeftInPart -= count;
         endFullParts();
       }
     }
@@ -99,21 +102,22 @@ public record RecordedDigest(String algorithm, HashCode value, int parts) {
      * empty.
      */
     private void endFullParts() {
-      while (leftOfPart == 0) {
-        part.map(sum -> sum.result().get())
-            .ifPresent(digest -> whole.sink().update(digest, 0, digest.length));
+      while (bytesLeftInPart == 0) {
+        partChecksum
+            .map(sum -> sum.result().get())
+            .ifPresent(digest -> wholeChecksum.sink().update(digest, 0, digest.length));
         if (!partSizes.hasNext()) {
-          part = Optional.empty();
+          partChecksum = Optional.empty();
           return;
         }
-        part = Optional.of(Checksum.of(expected.algorithm));
-        leftOfPart = partSizes.next();
+        partChecksum = Optional.of(Checksum.of(expected.algorithm));
+        bytesLeftInPart = partSizes.next();
       }
     }
 
     /** Whether the bytes have the expected digest. Call it once, after the last bytes. */
     public boolean matches() {
-      return HashCode.fromBytes(whole.result().get()).equals(expected.value);
+      return HashCode.fromBytes(wholeChecksum.result().get()).equals(expected.value);
     }
   }
 }

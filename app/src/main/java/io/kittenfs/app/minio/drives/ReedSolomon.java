@@ -23,17 +23,18 @@ final class ReedSolomon {
    * Computes the shard with the given number, and writes it to the first {@code length} bytes of
    * {@code result}.
    *
-   * @param known shards by their numbers
+   * @param shardsByNumber shards by their numbers
    */
-  static void compute(int number, Map<Integer, byte[]> known, byte[] result, int length) {
+  static void computeShard(
+      int shardNumber, Map<Integer, byte[]> shardsByNumber, byte[] result, int length) {
     Arrays.fill(result, 0, length, (byte) 0);
-    known.forEach(
+    shardsByNumber.forEach(
         (source, bytes) -> {
           int numerator = 1;
           int denominator = 1;
-          for (int other : known.keySet()) {
+          for (int other : shardsByNumber.keySet()) {
             if (other != source) {
-              numerator = multiply(numerator, (number - 1) ^ (other - 1));
+              numerator = multiply(numerator, (shardNumber - 1) ^ (other - 1));
               denominator = multiply(denominator, (source - 1) ^ (other - 1));
             }
           }

@@ -47,7 +47,7 @@ record XlMeta(Drive drive, Path file) {
    * The minor version of the format, by the first bytes of the file. 1 added inline data, 2 a
    * checksum, and 3 a header for each version.
    */
-  private static final ImmutableMap<String, Integer> FORMATS =
+  private static final ImmutableMap<String, Integer> MINOR_VERSIONS_BY_HEADER =
       ImmutableMap.of(
           "XL2 1   ", 0,
           "XL2 \1\0\0\0", 0,
@@ -110,10 +110,10 @@ record XlMeta(Drive drive, Path file) {
   }
 
   /** The versions that the file lists. */
-  List<Shard> read() throws Loss.Found {
+  List<Shard> read() throws Loss.LossException {
     try (SeekableByteChannel channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
       return parse(Channels.newInputStream(channel), channel.size());
-    } catch (Loss.Found e) {
+    } catch (Loss.LossException e) {
       throw e;
     } catch (IOException e) {
       throw Loss.DAMAGED.because(CommandFailure.of(e).getMessage(), e);
@@ -124,15 +124,15 @@ record XlMeta(Drive drive, Path file) {
     try {
       String head = new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
       Preconditions.checkArgument(head.startsWith("XL2 "));
-      if (!FORMATS.containsKey(head)) {
+      if (!MINOR_VERSIONS_BY_HEADER.containsKey(head)) {
         throw unknownFormat();
       }
-      int format = FORMATS.get(head);
+      int format = MINOR_VERSIONS_BY_HEADER.get(head);
       MessageReader outer = new MessageReader(bytes, length - HEAD_BYTES);
       byte[] list = format == 0 ? bytes.readNBytes(MAX_BYTES) : outer.bytes(MAX_BYTES);
       Preconditions.checkArgument(
-          format < 2 || (int) outer.number() == (int) Hashing.xxh64().hashBytesToLong(list));
-      Map<String, Long> inline = format == 0 ? Map.of() : inlinePositions(outer);
+          format < 2 || (int) outer.readLong() == (int) Hashing.xxh64().hashBytesToLong(list));
+      Map<String, Long> inline = format == 0 ? Map.of() : readInlineDataOffsets(outer);
       List<Shard> shards = new ArrayList<>();
       MessageReader entries = new MessageReader(list);
       for (JsonNode entry :
@@ -149,18 +149,18 @@ record XlMeta(Drive drive, Path file) {
     }
   }
 
-  private Loss.Found unknownFormat() {
+  private Loss.LossException unknownFormat() {
     return Loss.UNSUPPORTED.because(file + " has an unknown format.");
   }
 
-  private static Map<String, Long> inlinePositions(MessageReader rest) throws IOException {
+  private static Map<String, Long> readInlineDataOffsets(MessageReader reader) throws IOException {
     Map<String, Long> inline = new HashMap<>();
-    if (rest.hasMore()) {
-      Preconditions.checkArgument(rest.number() == 1);
-      for (int left = rest.mapSize(); left > 0; left--) {
-        String name = rest.text();
-        long start = rest.skipBytes();
-        if (start < rest.position()) {
+    if (reader.hasMore()) {
+      Preconditions.checkArgument(reader.readLong() == 1);
+      for (int left = reader.mapSize(); left > 0; left--) {
+        String name = reader.text();
+        long start = reader.skipBytes();
+        if (start < reader.position()) {
           inline.put(name, HEAD_BYTES + start);
         }
       }
@@ -172,20 +172,21 @@ record XlMeta(Drive drive, Path file) {
    * Reads the version entries of format 3. Each entry is parsed only when the iteration reaches it,
    * since its tree takes far more memory than its bytes.
    */
-  private Iterable<JsonNode> entriesWithHeaders(MessageReader list) throws IOException {
-    long headerFormat = list.number();
-    if (Math.max(headerFormat, list.number()) > 3) {
+  private Iterable<JsonNode> entriesWithHeaders(MessageReader reader) throws IOException {
+    long headerFormat = reader.readLong();
+    if (Math.max(headerFormat, reader.readLong()) > 3) {
       throw unknownFormat();
     }
     List<byte[]> entries = new ArrayList<>();
-    for (long left = list.number(); left > 0; left--) {
-      long unusedHeader = list.skipBytes();
-      entries.add(list.bytes(MAX_BYTES));
+    for (long left = reader.readLong(); left > 0; left--) {
+      long unusedHeader = reader.skipBytes();
+      entries.add(reader.bytes(MAX_BYTES));
     }
     return () -> entries.stream().map(MessageReader::treeOf).iterator();
   }
 
-  private Shard shard(JsonNode entry, Map<String, Long> inline) throws Loss.Found {
+  private Shard shard(JsonNode entry, Map<String, Long> inlineDataOffsets)
+      throws Loss.LossException {
     int type = entry.path("Type").asInt();
     if (type != TYPE_OBJECT && type != TYPE_DELETE_MARKER) {
       throw Loss.UNSUPPORTED.because(file + " has a version from before July 2020.");
@@ -196,8 +197,8 @@ record XlMeta(Drive drive, Path file) {
             uuid(fields.path("ID")),
             fields.path("MTime").asLong(),
             type == TYPE_OBJECT ? Optional.of(layout(fields)) : Optional.empty(),
-            texts(fields.path("MetaUsr")),
-            texts(fields.path("MetaSys")));
+            toStringMap(fields.path("MetaUsr")),
+            toStringMap(fields.path("MetaSys")));
     Preconditions.checkArgument(version.size() == fields.path("Size").asLong());
     String name = type == TYPE_OBJECT ? uuid(fields.path("DDir")) : NULL_VERSION_ID;
     Path directory = file.resolveSibling(name);
@@ -206,7 +207,8 @@ record XlMeta(Drive drive, Path file) {
         this,
         fields.path("EcIndex").asInt(),
         directory,
-        Optional.ofNullable(inline.getOrDefault(version.id(), inline.get(name)))
+        Optional.ofNullable(
+                inlineDataOffsets.getOrDefault(version.id(), inlineDataOffsets.get(name)))
             .filter(any -> version.size() > 0 && prefersInline(version, directory)));
   }
 
@@ -262,7 +264,7 @@ record XlMeta(Drive drive, Path file) {
     return id.equals(new UUID(0, 0)) ? NULL_VERSION_ID : id.toString();
   }
 
-  private static Map<String, String> texts(JsonNode map) {
+  private static Map<String, String> toStringMap(JsonNode map) {
     Map<String, String> texts = new TreeMap<>();
     map.forEachEntry((name, value) -> texts.put(Ascii.toLowerCase(name), value.asText()));
     return texts;

@@ -31,7 +31,7 @@ final class DisabledGroups {
             .disabledGroupOf(name)
             .ifPresent(
                 group ->
-                    report.addDoubt(
+                    report.addFindingToCheck(
                         "user " + name,
                         "has rights here, but had none in MinIO, where its group %s is disabled. To lock it out: mc admin user disable ALIAS %s"
                             .formatted(group, name)));

@@ -53,12 +53,12 @@ final class ImportRepair {
    * Hashes of the time of each version with its size, and with its SHA-256. They find a version
    * under any key, since a rename keeps the time.
    */
-  private final LongStream.Builder signatures = LongStream.builder();
+  private final LongStream.Builder versionFingerprints = LongStream.builder();
 
   /**
    * For each version that 1.2.0 would misread, the first bytes of the SHA-256 of the wrong content.
    */
-  private final Set<Long> misreadDigests = ConcurrentHashMap.newKeySet();
+  private final Set<Long> wrongShardOrderDigests = ConcurrentHashMap.newKeySet();
 
   /** The entries that are reported already, but not repaired. */
   private final Set<String> reportedEntries = ConcurrentHashMap.newKeySet();
@@ -70,7 +70,8 @@ final class ImportRepair {
    * since 1970. All imported objects have older modification times. The times on the drives cannot
    * give this bound, since their newest objects may have been deleted.
    */
-  private final LongAccumulator importMillis = new LongAccumulator(Math::min, Long.MAX_VALUE);
+  private final LongAccumulator earliestImportMillis =
+      new LongAccumulator(Math::min, Long.MAX_VALUE);
 
   ImportRepair(
       MinioDrives drives, RemoteKeys keys, RepairReport report, Instant now, boolean isDryRun) {
@@ -86,7 +87,7 @@ final class ImportRepair {
     // Stop if a comparison has failed. The search below would report each entry of that key as
     // unknown.
     report.requireNoFailure();
-    ListMultimap<HashCode, StoredEntry> copies = searchStore();
+    ListMultimap<HashCode, StoredEntry> copies = findSuspectEntries();
     if (!copies.isEmpty()) {
       walk((key, versions) -> repairCopies(key, versions, copies));
     }
@@ -109,7 +110,7 @@ final class ImportRepair {
             bucket,
             (key, versions) -> {
               report.requireUsableStore();
-              if (BucketName.isValid(bucket) && Key.fits(key)) {
+              if (BucketName.isValid(bucket) && Key.isWithinMaxLength(key)) {
                 tasks.run(versions, () -> report.attempt(key, () -> step.visit(key, versions)));
               }
             },
@@ -119,12 +120,17 @@ final class ImportRepair {
     report.requireUsableStore();
   }
 
-  private static long signature(long millis, long sizeOrDigest) {
-    return Hashing.murmur3_128().newHasher().putLong(millis).putLong(sizeOrDigest).hash().asLong();
+  private static long versionFingerprint(long modifiedAtMillis, long sizeOrDigest) {
+    return Hashing.murmur3_128()
+        .newHasher()
+        .putLong(modifiedAtMillis)
+        .putLong(sizeOrDigest)
+        .hash()
+        .asLong();
   }
 
-  private synchronized void remember(long millis, long sizeOrDigest) {
-    signatures.add(signature(millis, sizeOrDigest));
+  private synchronized void addFingerprint(long modifiedAtMillis, long sizeOrDigest) {
+    versionFingerprints.add(versionFingerprint(modifiedAtMillis, sizeOrDigest));
   }
 
   private void compare(String key, List<MinioVersion> versions) throws IOException {
@@ -153,10 +159,10 @@ final class ImportRepair {
       version.requireReadable();
       right = new ProvedBody(version).readSha256();
       version
-          .misreadSha256()
+          .sha256WithWrongShardOrder()
           .filter(it -> !it.equals(right))
-          .ifPresent(it -> misreadDigests.add(it.asLong()));
-    } catch (Loss.Found e) {
+          .ifPresent(it -> wrongShardOrderDigests.add(it.asLong()));
+    } catch (Loss.LossException e) {
       for (StoredEntry entry : imports) {
         reportedEntries.add(entry.name());
         report.add(
@@ -164,15 +170,15 @@ final class ImportRepair {
       }
       return;
     }
-    remember(version.millis(), version.size());
-    remember(version.millis(), right.asLong());
+    addFingerprint(version.modifiedAtMillis(), version.size());
+    addFingerprint(version.modifiedAtMillis(), right.asLong());
     for (StoredEntry entry : imports) {
       if (!entry.hasIdOfMinio()) {
-        importMillis.accumulate(Metadata.timeOf(entry.id()).toEpochMilli());
+        earliestImportMillis.accumulate(Metadata.timeOf(entry.versionId()).toEpochMilli());
       }
       // MinIO may have given the version a new time since.
-      if (entry.millis() != version.millis()) {
-        remember(entry.millis(), right.asLong());
+      if (entry.modifiedAtMillis() != version.modifiedAtMillis()) {
+        addFingerprint(entry.modifiedAtMillis(), right.asLong());
       }
       if (entry.sha256().equals(Optional.of(right))) {
         report.count(Outcome.RIGHT);
@@ -188,11 +194,12 @@ final class ImportRepair {
     return history;
   }
 
-  private void repair(StoredEntry entry, MinioVersion right, String why) throws IOException {
+  private void repair(StoredEntry entry, MinioVersion correctVersion, String why)
+      throws IOException {
     if (isDryRun) {
       reportedEntries.add(entry.name());
     } else {
-      entry.repair(keys, right);
+      entry.repair(keys, correctVersion);
     }
     report.add(isDryRun ? Outcome.WRONG : Outcome.REPAIRED, entry.name(), why);
   }
@@ -201,37 +208,42 @@ final class ImportRepair {
    * Reports the imported entries that the drives do not have. Returns the entries that may be
    * copies of wrong bytes.
    */
-  private ListMultimap<HashCode, StoredEntry> searchStore() throws IOException {
-    long[] known = signatures.build().sorted().toArray();
+  private ListMultimap<HashCode, StoredEntry> findSuspectEntries() throws IOException {
+    long[] known = versionFingerprints.build().sorted().toArray();
     ListMultimap<HashCode, StoredEntry> copies = ArrayListMultimap.create();
     LongAdder fromDrives = new LongAdder();
     StoredEntry.allIn(keys)
         .forEach(
             entry -> {
               long digest = entry.sha256().map(HashCode::asLong).orElse(0L);
-              boolean isFromDrives = isAmong(known, entry, entry.size());
+              boolean isFromDrives = hasFingerprintIn(known, entry, entry.size());
               fromDrives.add(isFromDrives ? 1 : 0);
-              if (isAmong(known, entry, digest) || reportedEntries.contains(entry.name())) {
+              if (hasFingerprintIn(known, entry, digest)
+                  || reportedEntries.contains(entry.name())) {
                 return;
               }
-              if (misreadDigests.contains(digest)
+              if (wrongShardOrderDigests.contains(digest)
                   && (isFromDrives || entry.size() >= MIN_BYTES_OF_COPY)) {
                 copies.put(entry.sha256().orElseThrow(), entry);
               } else if (entry.hasIdOfMinio()
-                  || (entry.mayBeImported() && entry.millis() <= importMillis.get())) {
+                  || (entry.mayBeImported()
+                      && entry.modifiedAtMillis() <= earliestImportMillis.get())) {
                 report.add(Outcome.UNKNOWN, entry.name(), "MinIO's files do not have it.");
               }
             });
     if (fromDrives.sum() == 0 && report.isAllRight()) {
-      report.addDoubt(
+      report.addFindingToCheck(
           "all objects",
           "the store has nothing from these drives. Check that they are the right ones.");
     }
     return copies;
   }
 
-  private static boolean isAmong(long[] signatures, StoredEntry entry, long sizeOrDigest) {
-    return Arrays.binarySearch(signatures, signature(entry.millis(), sizeOrDigest)) >= 0;
+  private static boolean hasFingerprintIn(
+      long[] sortedFingerprints, StoredEntry entry, long sizeOrDigest) {
+    return Arrays.binarySearch(
+            sortedFingerprints, versionFingerprint(entry.modifiedAtMillis(), sizeOrDigest))
+        >= 0;
   }
 
   private void repairCopies(
@@ -241,8 +253,8 @@ final class ImportRepair {
       Optional<HashCode> wrong;
       try {
         version.requireReadable();
-        wrong = version.misreadSha256();
-      } catch (Loss.Found e) {
+        wrong = version.sha256WithWrongShardOrder();
+      } catch (Loss.LossException e) {
         // An unreadable version is not the source of any of the copies.
         continue;
       }
@@ -258,12 +270,15 @@ final class ImportRepair {
    * bytes, and only one needs to repair their copies.
    */
   private synchronized List<StoredEntry> takeCopiesToRepair(
-      HashCode wrong, MinioVersion version, ListMultimap<HashCode, StoredEntry> copies) {
+      HashCode wrongSha256, MinioVersion version, ListMultimap<HashCode, StoredEntry> copies) {
     List<StoredEntry> taken =
-        copies.get(wrong).stream()
-            .filter(copy -> copy.size() >= MIN_BYTES_OF_COPY || copy.millis() == version.millis())
+        copies.get(wrongSha256).stream()
+            .filter(
+                copy ->
+                    copy.size() >= MIN_BYTES_OF_COPY
+                        || copy.modifiedAtMillis() == version.modifiedAtMillis())
             .toList();
-    copies.get(wrong).removeAll(Set.copyOf(taken));
+    copies.get(wrongSha256).removeAll(Set.copyOf(taken));
     return taken;
   }
 }

@@ -29,7 +29,7 @@ final class ImportSelfCheck {
   private final RepairReport report;
 
   /** The names of the entries that do not match, by their SHA-256. */
-  private final Map<HashCode, String> mismatches = new ConcurrentHashMap<>();
+  private final Map<HashCode, String> mismatchedNamesBySha256 = new ConcurrentHashMap<>();
 
   ImportSelfCheck(RemoteKeys keys, RepairReport report) {
     this.keys = keys;
@@ -49,7 +49,7 @@ final class ImportSelfCheck {
               });
     }
     report.requireUsableStore();
-    if (!mismatches.isEmpty()) {
+    if (!mismatchedNamesBySha256.isEmpty()) {
       StoredEntry.allIn(keys).filter(entry -> !entry.mayBeImported()).forEach(this::reportIfCopy);
     }
     if (report.has(Outcome.UNKNOWN)) {
@@ -69,7 +69,7 @@ final class ImportSelfCheck {
     } else if (matches(entry, recorded.get())) {
       report.count(Outcome.RIGHT);
     } else {
-      entry.sha256().ifPresent(digest -> mismatches.put(digest, entry.name()));
+      entry.sha256().ifPresent(digest -> mismatchedNamesBySha256.put(digest, entry.name()));
       if (recorded.get().parts() <= 1) {
         report.add(Outcome.WRONG, entry.name(), "its bytes do not match MinIO's checksum or ETag.");
       } else {
@@ -84,7 +84,7 @@ final class ImportSelfCheck {
   private void reportIfCopy(StoredEntry entry) {
     entry
         .sha256()
-        .map(mismatches::get)
+        .map(mismatchedNamesBySha256::get)
         .ifPresent(
             source ->
                 report.add(Outcome.UNKNOWN, entry.name(), "has the same bytes as " + source + "."));
@@ -92,7 +92,7 @@ final class ImportSelfCheck {
 
   private boolean matches(StoredEntry entry, RecordedDigest digest) throws IOException {
     List<RecordedDigest.Comparison> comparisons =
-        usualParts(entry.size(), digest.parts()).stream().map(digest::compare).toList();
+        usualPartSizes(entry.size(), digest.parts()).stream().map(digest::compare).toList();
     try (Value value = entry.open(keys, "GET")) {
       RemoteKeys.copy(value, RecordedDigest.streamInto(comparisons));
     }
@@ -100,21 +100,21 @@ final class ImportSelfCheck {
   }
 
   /** The ways in which S3 clients cut an object into so many parts. */
-  private static List<List<Long>> usualParts(long size, int count) {
-    if (count <= 1) {
+  private static List<List<Long>> usualPartSizes(long size, int partCount) {
+    if (partCount <= 1) {
       return List.of(List.of(size));
     }
-    long smallestInMib = (size - 1) / count / MIB + 1;
+    long smallestInMib = (size - 1) / partCount / MIB + 1;
     return LongStream.concat(
             LongStream.of(5, 10, 15, 25, 50, 100, smallestInMib),
             LongStream.iterate(8, mib -> mib <= 4096, mib -> mib * 2))
         .distinct()
         .map(mib -> mib * MIB)
-        .filter(part -> part * (count - 1) < size && size <= part * count)
+        .filter(part -> part * (partCount - 1) < size && size <= part * partCount)
         .mapToObj(
             part -> {
-              List<Long> sizes = new ArrayList<>(Collections.nCopies(count - 1, part));
-              sizes.add(size - part * (count - 1));
+              List<Long> sizes = new ArrayList<>(Collections.nCopies(partCount - 1, part));
+              sizes.add(size - part * (partCount - 1));
               return sizes;
             })
         .toList();

@@ -25,7 +25,7 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
             && history.get(0).entry().kind() == VersionEntry.Kind.MARKER
             && history.get(0).entry().storedBy() == null
             && history.get(1).hasIdOfMinio()
-            && history.get(0).id() == history.get(1).id() + 1
+            && history.get(0).versionId() == history.get(1).versionId() + 1
         ? Optional.of(new InventedMarker(history.get(0), history.get(1)))
         : Optional.empty();
   }
@@ -38,10 +38,10 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
   /**
    * The versions of MinIO that belong above the hidden version, the newest first.
    *
-   * @throws Loss.Found if the key would then differ from MinIO's present object
+   * @throws Loss.LossException if the key would then differ from MinIO's present object
    */
   List<ImportedVersion> missingNewerVersions(List<MinioVersion> versions, Instant now)
-      throws Loss.Found {
+      throws Loss.LossException {
     versions.get(0).requireReadable();
     List<ImportedVersion> all =
         ImportedVersion.allOf(marker.entry().key(), versions, now, Findings.IGNORED);

@@ -41,7 +41,7 @@ record MarkerRepair(
         }
         report.add(Outcome.REPAIRED, name, why);
       }
-    } catch (Loss.Found | CommandFailure e) {
+    } catch (Loss.LossException | CommandFailure e) {
       if (e instanceof CommandFailure failure && !failure.hasStatusOf(ErrorCode.FORBIDDEN)) {
         throw failure;
       }

@@ -26,8 +26,8 @@ final class RepairReport {
   private final PrintWriter messages;
   private final FailureLog failures;
   private final Multiset<Outcome> outcomes = ConcurrentHashMultiset.create();
-  private final AtomicReference<CommandFailure> fatal = new AtomicReference<>();
-  private volatile boolean hasDoubts;
+  private final AtomicReference<CommandFailure> fatalFailure = new AtomicReference<>();
+  private volatile boolean hasFindingsToCheck;
 
   RepairReport(PrintWriter messages) {
     this.messages = messages;
@@ -39,18 +39,18 @@ final class RepairReport {
     outcomes.add(outcome);
   }
 
-  void add(Outcome outcome, String name, String why) {
+  void add(Outcome outcome, String subject, String why) {
     count(outcome);
-    print(outcome.wireName() + ": " + name + ": " + why);
+    print(outcome.wireName() + ": " + subject + ": " + why);
   }
 
   /**
    * Prints a finding that the operator must check and that concerns no single version, such as the
    * rights of a user.
    */
-  void addDoubt(String name, String why) {
-    hasDoubts = true;
-    print("check: " + name + ": " + why);
+  void addFindingToCheck(String subject, String why) {
+    hasFindingsToCheck = true;
+    print("check: " + subject + ": " + why);
   }
 
   boolean has(Outcome outcome) {
@@ -62,19 +62,19 @@ final class RepairReport {
   }
 
   /**
-   * Runs a step. Its failure is printed under {@code name}, or, if other keys would fail too, kept
-   * to end the command.
+   * Runs a step. Its failure is printed under {@code subject}, or, if other keys would fail too,
+   * kept to end the command.
    */
-  void attempt(String name, IoAction step) {
+  void attempt(String subject, IoAction step) {
     try {
       step.run();
     } catch (IOException | RuntimeException | Error e) {
       // Catch errors, too: a version that was not compared must not count as right.
       CommandFailure failure = CommandFailure.of(e);
       if (failure.concernsAllKeys() || failure.hasStatusOf(ErrorCode.FORBIDDEN)) {
-        fatal.set(failure);
+        fatalFailure.set(failure);
       } else {
-        failures.add(name, failure);
+        failures.add(subject, failure);
       }
     }
   }
@@ -84,7 +84,7 @@ final class RepairReport {
    * or a missing permission.
    */
   void requireUsableStore() throws CommandFailure {
-    CommandFailure failure = fatal.get();
+    CommandFailure failure = fatalFailure.get();
     if (failure != null) {
       throw failure;
     }
@@ -99,7 +99,7 @@ final class RepairReport {
   }
 
   boolean isAllRight() {
-    return !has(Outcome.WRONG) && !has(Outcome.UNKNOWN) && !hasDoubts;
+    return !has(Outcome.WRONG) && !has(Outcome.UNKNOWN) && !hasFindingsToCheck;
   }
 
   void printSummary() {

@@ -51,7 +51,7 @@ record StoredEntry(VersionEntry entry) {
     return value().size();
   }
 
-  long id() {
+  long versionId() {
     return VersionId.of(entry.version()).value();
   }
 
@@ -60,7 +60,7 @@ record StoredEntry(VersionEntry entry) {
   }
 
   /** The time of modification, in milliseconds since 1970. */
-  long millis() {
+  long modifiedAtMillis() {
     return value().modifiedAt().toEpochMilli();
   }
 
@@ -87,7 +87,7 @@ record StoredEntry(VersionEntry entry) {
   boolean mayBeImported() {
     return hasIdOfMinio()
         || ((value().md5() != null || value().partsMd5() != null)
-            && value().modifiedAt().isBefore(Metadata.timeOf(id())));
+            && value().modifiedAt().isBefore(Metadata.timeOf(versionId())));
   }
 
   /** The version of MinIO from which this entry was imported, if that is certain. */
@@ -100,7 +100,7 @@ record StoredEntry(VersionEntry entry) {
     if (!mayBeImported() || size() != version.size()) {
       return false;
     }
-    boolean isSameTime = millis() == version.millis();
+    boolean isSameTime = modifiedAtMillis() == version.modifiedAtMillis();
     // Successive unversioned objects of a key all have the version id "null" in MinIO, so for that
     // id the time must match too.
     return hasIdOfMinio() ? hasIdOf(version) && (isSameTime || !version.isNull()) : isSameTime;
@@ -118,18 +118,18 @@ record StoredEntry(VersionEntry entry) {
   }
 
   /** Replaces the bytes of this entry. The store computes its MD5 and its checksum anew. */
-  void repair(RemoteKeys keys, MinioVersion right) throws IOException {
+  void repair(RemoteKeys keys, MinioVersion correctVersion) throws IOException {
     Map<String, String> headers = new HashMap<>(Map.of(RepresentationFields.MD5, "wanted"));
     checksum(keys)
         .filter(sum -> sum.parts() == 0)
         .ifPresent(sum -> headers.put(RepresentationFields.S3_CHECKSUM, sum.algorithm()));
     try {
       keys.put(
-          Call.of("PUT", KvProtocol.VERSIONS).with("key", entry.key()).withHeaders(headers),
-          new ProvedBody(right),
+          Call.of("PUT", KvProtocol.VERSIONS_ROUTE).with("key", entry.key()).withHeaders(headers),
+          new ProvedBody(correctVersion),
           GivenTimes.NONE.with(
               new GivenVersion(
-                  new VersionId(id()), GivenVersion.Kind.REPAIR, false, Optional.empty())));
+                  new VersionId(versionId()), GivenVersion.Kind.REPAIR, false, Optional.empty())));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -141,7 +141,7 @@ class XlMetaTest {
               random);
       try {
         for (XlMeta.Shard shard : META.parse(new ByteArrayInputStream(file), file.length)) {
-          assertThat(MinioHeaders.of("key", shard.version(), Findings.IGNORED).size())
+          assertThat(MinioHeaders.of("key", shard.version(), Findings.IGNORED).totalBytes())
               .isLessThan(file.length);
           shard
               .version()
@@ -153,7 +153,7 @@ class XlMetaTest {
                               part -> shard.fileOf(part).normalize().startsWith(FILE.getParent())));
           outcomes.add("read");
         }
-      } catch (Loss.Found e) {
+      } catch (Loss.LossException e) {
         outcomes.add(e.kind.wireName());
       }
     }

@@ -36,28 +36,31 @@ public record PolicyStatement(String name, JsonNode json) {
   public static final String ARN = "arn:aws:s3:::";
 
   /** The version of AWS's policy language. */
-  public static final String VERSION = "2012-10-17";
+  public static final String POLICY_LANGUAGE_VERSION = "2012-10-17";
 
   /** The condition key for the prefix of a list. */
-  public static final String PREFIX = "s3:prefix";
+  public static final String PREFIX_CONDITION_KEY = "s3:prefix";
 
   /** The only other condition key that is supported. */
-  private static final String DELIMITER = "s3:delimiter";
+  private static final String DELIMITER_CONDITION_KEY = "s3:delimiter";
 
   /** The maximum size of a policy document. */
   public static final int MAX_BYTES = 20 << 10;
 
   /** A wildcard, a variable, an escape such as {@code ${*}}, or one character. */
-  private static final Pattern SYMBOL = Pattern.compile("(?s)\\$\\{([^}]*)}|.");
+  private static final Pattern WILDCARD_VARIABLE_OR_CHARACTER =
+      Pattern.compile("(?s)\\$\\{([^}]*)}|.");
 
   /** The statements of a document. */
   public static List<PolicyStatement> allOf(byte[] document) {
     PolicyStatement whole = new PolicyStatement("", read(document));
     JsonNode root = whole.json;
     whole.requireOnly(root, "Version", "Id", "ID", "Statement");
-    if (!Set.of(VERSION, "2008-10-17").contains(root.path("Version").asText(VERSION))
+    if (!Set.of(POLICY_LANGUAGE_VERSION, "2008-10-17")
+            .contains(root.path("Version").asText(POLICY_LANGUAGE_VERSION))
         || !root.has("Statement")) {
-      throw whole.malformed("A policy has the Version " + VERSION + " and a Statement");
+      throw whole.malformed(
+          "A policy has the Version " + POLICY_LANGUAGE_VERSION + " and a Statement");
     }
     List<PolicyStatement> statements = new ArrayList<>();
     for (JsonNode json : elementsOf(root.get("Statement"))) {
@@ -133,13 +136,14 @@ public record PolicyStatement(String name, JsonNode json) {
     if (condition.size() != 1) {
       throw unsupported("several conditions");
     }
-    requireOnly(condition.iterator().next(), PREFIX);
+    requireOnly(condition.iterator().next(), PREFIX_CONDITION_KEY);
     List<Grant> grants =
         narrowToConditions(
             new Grant(bucket + "/", false, Set.of(Action.LIST_BUCKET)), PolicyVariables.NONE);
     if (condition.toString().matches("(?s).*\\$\\{\\w.*")
         || !grants.stream().allMatch(Grant::isPlain)) {
-      throw unsupported("an " + PREFIX + " that is not a prefix with one * at its end");
+      throw unsupported(
+          "an " + PREFIX_CONDITION_KEY + " that is not a prefix with one * at its end");
     }
     return Lists.transform(grants, Grant::prefix);
   }
@@ -148,25 +152,25 @@ public record PolicyStatement(String name, JsonNode json) {
    * Narrows a grant for listing buckets to the list requests that meet this statement's conditions
    * on the prefix and the delimiter.
    */
-  List<Grant> narrowToConditions(Grant buckets, PolicyVariables variables) {
+  List<Grant> narrowToConditions(Grant bucketGrant, PolicyVariables variables) {
     JsonNode condition = json.path("Condition");
     requireOnly(condition, "StringEquals", "StringLike");
-    List<Grant> left = List.of(buckets);
+    List<Grant> left = List.of(bucketGrant);
     for (Map.Entry<String, JsonNode> operator : condition.properties()) {
-      requireOnly(operator.getValue(), PREFIX, DELIMITER);
+      requireOnly(operator.getValue(), PREFIX_CONDITION_KEY, DELIMITER_CONDITION_KEY);
       if (operator.getValue().isEmpty()) {
-        throw malformed("A Condition needs a key, such as " + PREFIX);
+        throw malformed("A Condition needs a key, such as " + PREFIX_CONDITION_KEY);
       }
       boolean hasWildcards = operator.getKey().equals("StringLike");
       for (Map.Entry<String, JsonNode> key : operator.getValue().properties()) {
         List<String> values = texts(key.getValue());
         List<Grant> meeting =
-            key.getKey().equals(PREFIX)
-                ? withPrefix(buckets, values, hasWildcards, variables)
-                : List.of(withDelimiter(buckets, values, hasWildcards));
+            key.getKey().equals(PREFIX_CONDITION_KEY)
+                ? withPrefix(bucketGrant, values, hasWildcards, variables)
+                : List.of(withDelimiter(bucketGrant, values, hasWildcards));
         left =
             left.stream()
-                .flatMap(own -> meeting.stream().flatMap(it -> own.within(it).stream()))
+                .flatMap(own -> meeting.stream().flatMap(it -> own.intersection(it).stream()))
                 .toList();
       }
     }
@@ -174,45 +178,50 @@ public record PolicyStatement(String name, JsonNode json) {
   }
 
   private List<Grant> withPrefix(
-      Grant buckets, List<String> values, boolean hasWildcards, PolicyVariables variables) {
-    boolean isOneBucket = buckets.prefix().endsWith("/");
-    return values.stream()
-        .flatMap(text -> symbols(text, hasWildcards, variables).stream())
+      Grant bucketGrant,
+      List<String> conditionValues,
+      boolean hasWildcards,
+      PolicyVariables variables) {
+    boolean isOneBucket = bucketGrant.prefix().endsWith("/");
+    return conditionValues.stream()
+        .flatMap(text -> toPatternSymbols(text, hasWildcards, variables).stream())
         .map(
             symbols ->
                 isOneBucket
                     ? new KeyPattern(
-                        KeyPattern.Part.KEY,
+                        KeyPattern.KeyPart.KEY,
                         ImmutableIntArray.builder()
-                            .addAll(bytes(buckets.prefix()))
+                            .addAll(bytes(bucketGrant.prefix()))
                             .addAll(symbols)
                             .build())
-                    : new KeyPattern(KeyPattern.Part.OBJECT, symbols))
-        .map(pattern -> Grant.of(pattern, buckets.actions()).withNeedsPrefix(true))
+                    : new KeyPattern(KeyPattern.KeyPart.OBJECT, symbols))
+        .map(pattern -> Grant.of(pattern, bucketGrant.actions()).withNeedsPrefix(true))
         .toList();
   }
 
-  private Grant withDelimiter(Grant buckets, List<String> values, boolean hasWildcards) {
-    for (String text : values) {
+  private Grant withDelimiter(
+      Grant bucketGrant, List<String> conditionValues, boolean hasWildcards) {
+    for (String text : conditionValues) {
       if (text.contains("${") || (hasWildcards && CharMatcher.anyOf("*?").matchesAnyOf(text))) {
-        throw unsupported("the pattern " + text + " for " + DELIMITER);
+        throw unsupported("the pattern " + text + " for " + DELIMITER_CONDITION_KEY);
       }
     }
-    return buckets.withDelimiters(ImmutableSet.copyOf(values));
+    return bucketGrant.withDelimiters(ImmutableSet.copyOf(conditionValues));
   }
 
   /**
    * Converts a resource, or the value of a condition, to the symbols of a key pattern. Returns
    * empty if the text uses a variable that has no value; such a text matches nothing.
    */
-  Optional<ImmutableIntArray> symbols(
+  Optional<ImmutableIntArray> toPatternSymbols(
       String text, boolean hasWildcards, PolicyVariables variables) {
     ImmutableIntArray.Builder symbols = ImmutableIntArray.builder();
     boolean isComplete = true;
-    for (Matcher next = SYMBOL.matcher(text); next.find(); ) {
+    for (Matcher next = WILDCARD_VARIABLE_OR_CHARACTER.matcher(text); next.find(); ) {
       String name = next.group(1);
       if (name == null && hasWildcards && next.group().matches("[*?]")) {
-        symbols.add(next.group().equals("*") ? KeyPattern.ANY : KeyPattern.ONE);
+        symbols.add(
+            next.group().equals("*") ? KeyPattern.STAR_SYMBOL : KeyPattern.QUESTION_MARK_SYMBOL);
       } else if (name == null || name.matches("[*?$]")) {
         symbols.addAll(bytes(name == null ? next.group() : name));
       } else if (PolicyVariables.NAMES.contains(name)) {
@@ -230,12 +239,12 @@ public record PolicyStatement(String name, JsonNode json) {
         .mapToInt(Byte::toUnsignedInt);
   }
 
-  private void requireOnly(JsonNode object, String... names) {
+  private void requireOnly(JsonNode object, String... allowedMembers) {
     if (!object.isObject()) {
       throw malformed("The policy needs an object in place of " + object);
     }
     for (Map.Entry<String, JsonNode> member : object.properties()) {
-      if (!List.of(names).contains(member.getKey())) {
+      if (!List.of(allowedMembers).contains(member.getKey())) {
         throw unsupported(member.getKey());
       }
     }
@@ -260,10 +269,10 @@ public record PolicyStatement(String name, JsonNode json) {
   }
 
   /** The refusal of a feature that KittenFS does not support, with the name of this statement. */
-  public Refusal unsupported(String what) {
+  public Refusal unsupported(String feature) {
     return new Refusal(
         ErrorCode.NOT_IMPLEMENTED,
-        "KittenFS does not support a policy with " + what + messageSuffix());
+        "KittenFS does not support a policy with " + feature + messageSuffix());
   }
 
   private String messageSuffix() {

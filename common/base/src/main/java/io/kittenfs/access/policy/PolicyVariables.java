@@ -15,14 +15,14 @@ public record PolicyVariables(Map<String, String> values) {
    * The names of the variables that hold the OpenID claims of a single sign-on user. The values are
    * stored under the same names in the notes of the user's account.
    */
-  public static final ImmutableSet<String> CLAIMS =
+  public static final ImmutableSet<String> OPENID_CLAIM_NAMES =
       ImmutableSet.of("jwt:preferred_username", "jwt:email", "jwt:sub");
 
   /** The variables that a policy may have. Those of LDAP never have a value. */
   static final ImmutableSet<String> NAMES =
       ImmutableSet.<String>builder()
           .add("aws:username", "aws:userid", "ldap:username", "ldap:user")
-          .addAll(CLAIMS)
+          .addAll(OPENID_CLAIM_NAMES)
           .build();
 
   /**
@@ -34,7 +34,7 @@ public record PolicyVariables(Map<String, String> values) {
         ImmutableMap.<String, String>builder()
             .put("aws:username", owner.accessKey())
             .put("aws:userid", owner.accessKey())
-            .putAll(Maps.filterKeys(owner.account().notes(), CLAIMS::contains))
+            .putAll(Maps.filterKeys(owner.account().notes(), OPENID_CLAIM_NAMES::contains))
             .buildOrThrow());
   }
 }

@@ -25,17 +25,17 @@ public final class TokenResolver {
   public static final int MAX_PARENTS = 4;
 
   private final Map<String, Credential> byId = new HashMap<>();
-  private final ClusterSettings rules;
-  private final Map<String, Optional<Credential>> resolved = new ConcurrentHashMap<>();
+  private final ClusterSettings settings;
+  private final Map<String, Optional<Credential>> resolvedById = new ConcurrentHashMap<>();
 
   /**
    * @param tokens the stored tokens, and the token of the root user
    */
-  public TokenResolver(Stream<Credential> tokens, ClusterSettings rules) {
+  public TokenResolver(Stream<Credential> tokens, ClusterSettings settings) {
     tokens
         .filter(token -> !token.wasDeleted())
         .forEach(token -> byId.putIfAbsent(token.id(), token));
-    this.rules = rules;
+    this.settings = settings;
   }
 
   /**
@@ -44,23 +44,23 @@ public final class TokenResolver {
    */
   public Optional<Credential> withId(String id) {
     return byId.containsKey(id)
-        ? resolved.computeIfAbsent(id, any -> resolve(id, MAX_PARENTS + 1))
+        ? resolvedById.computeIfAbsent(id, any -> resolve(id, MAX_PARENTS + 1))
         : Optional.empty();
   }
 
-  private Optional<Credential> resolve(String id, int parents) {
+  private Optional<Credential> resolve(String id, int maxParents) {
     Credential token = byId.get(id);
-    if (token == null || parents < 0 || token.account().is(Account.Flag.DISABLED)) {
+    if (token == null || maxParents < 0 || token.account().is(Account.Flag.DISABLED)) {
       return Optional.empty();
     }
     if (token.account().parent() == null) {
       return Optional.of(token.resolved(ownGrants(token), token.expiresAt()));
     }
-    return resolve(token.account().parent(), parents - 1)
+    return resolve(token.account().parent(), maxParents - 1)
         .map(
             parent ->
                 token.resolved(
-                    ownGrants(token).within(parent.grants()),
+                    ownGrants(token).intersection(parent.grants()),
                     Comparators.min(
                         token.expiresAt(),
                         parent.expiresAt(),
@@ -80,7 +80,7 @@ public final class TokenResolver {
     try {
       return token.account().equals(Account.NONE)
           ? token.grants()
-          : UserPolicy.grantsOf(token, rules, variablesOf(token));
+          : UserPolicy.grantsOf(token, settings, variablesOf(token));
     } catch (KittenException e) {
       // The token's policies cannot be compiled, for example after a restore of the token without
       // its policy.

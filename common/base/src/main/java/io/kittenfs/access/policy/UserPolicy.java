@@ -67,7 +67,7 @@ public final class UserPolicy {
   private UserPolicy() {}
 
   /** The documents of all policies, by name. */
-  public static Map<String, String> all(ClusterSettings rules) {
+  public static Map<String, String> documentsByName(ClusterSettings rules) {
     Map<String, String> all = new TreeMap<>(BUILT_IN);
     all.putAll(rules.policies());
     return all;
@@ -87,7 +87,7 @@ public final class UserPolicy {
                 .grants()
                 .plus(
                     new Grants(
-                        account.grants().stream().map(Grant.Given::grant).toList(),
+                        account.grants().stream().map(Grant.PrefixAndVerbs::grant).toList(),
                         false,
                         account.is(Account.Flag.HOLDS)));
     Set<String> names = new LinkedHashSet<>(account.policies());
@@ -113,13 +113,14 @@ public final class UserPolicy {
     return isDisabled ? Grants.NONE : grants;
   }
 
-  private static <T> T required(T found, String what, Credential token) {
-    if (found == null) {
+  private static <T> T required(T policyOrGroup, String description, Credential token) {
+    if (policyOrGroup == null) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "The %s of %s would be missing. Nothing was changed.".formatted(what, token.name()));
+          "The %s of %s would be missing. Nothing was changed."
+              .formatted(description, token.name()));
     }
-    return found;
+    return policyOrGroup;
   }
 
   /**
@@ -140,7 +141,7 @@ public final class UserPolicy {
   }
 
   private static Grants compile(
-      Grants own, List<PolicyStatement> statements, PolicyVariables variables) {
+      Grants ownGrants, List<PolicyStatement> statements, PolicyVariables variables) {
     List<Grant> allowed = new ArrayList<>();
     boolean namesAdmin = false;
     for (PolicyStatement statement : statements) {
@@ -157,7 +158,7 @@ public final class UserPolicy {
     }
     Grants named = new Grants(allowed, false, false);
     boolean isAdmin = namesAdmin && Action.all(action -> !named.allow(action, "", false)).isEmpty();
-    Grants all = own.plus(new Grants(allowed, isAdmin, false));
+    Grants all = ownGrants.plus(new Grants(allowed, isAdmin, false));
     List<Grant> denied =
         statements.stream()
             .filter(it -> !it.allows())
@@ -171,13 +172,13 @@ public final class UserPolicy {
    * if, even without the condition, it forbids nothing that is allowed.
    */
   private static Stream<Grant> deniedBy(
-      PolicyStatement statement, Grants allowed, PolicyVariables variables) {
+      PolicyStatement statement, Grants allowedGrants, PolicyVariables variables) {
     List<Grant> denied;
     try {
       denied = grantsOf(statement, statement.isConditional(), variables);
     } catch (Refusal e) {
       denied = grantsOf(statement, false, variables);
-      if (!allowed.within(new Grants(denied, false, false)).all().isEmpty()) {
+      if (!allowedGrants.intersection(new Grants(denied, false, false)).all().isEmpty()) {
         throw e;
       }
     }
@@ -237,7 +238,7 @@ public final class UserPolicy {
       }
     }
     return statement.resources().stream()
-        .flatMap(resource -> statement.symbols(resource, true, variables).stream())
+        .flatMap(resource -> statement.toPatternSymbols(resource, true, variables).stream())
         .flatMap(
             resource ->
                 isConditional
@@ -252,8 +253,8 @@ public final class UserPolicy {
   private static Stream<Grant> objectGrants(ImmutableIntArray resource, Set<Action> actions) {
     Grant grant =
         Grant.of(
-            new KeyPattern(KeyPattern.Part.KEY, resource),
-            Action.all(it -> it.isOfObject() && actions.contains(it)));
+            new KeyPattern(KeyPattern.KeyPart.KEY, resource),
+            Action.all(it -> it.appliesToObject() && actions.contains(it)));
     return Stream.of(grant).filter(it -> !it.isExact() || it.prefix().contains("/"));
   }
 
@@ -262,8 +263,8 @@ public final class UserPolicy {
    * it is the bucket's name, or matches that name followed by a slash.
    */
   private static Stream<Grant> bucketGrants(ImmutableIntArray resource, Set<Action> actions) {
-    KeyPattern pattern = new KeyPattern(KeyPattern.Part.BUCKET, resource);
-    Set<Action> ofBucket = Action.all(it -> !it.isOfObject() && actions.contains(it));
+    KeyPattern pattern = new KeyPattern(KeyPattern.KeyPart.BUCKET, resource);
+    Set<Action> ofBucket = Action.all(it -> !it.appliesToObject() && actions.contains(it));
     String start = pattern.literalPrefix();
     if (start.contains("/")) {
       return Stream.of(new Grant(start, false, ofBucket))

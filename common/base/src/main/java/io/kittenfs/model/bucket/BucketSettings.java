@@ -21,7 +21,7 @@ public final class BucketSettings {
   public static final BucketSettings NONE = new BucketSettings(Map.of());
 
   private static final int DEFAULT_UPLOAD_DAYS = 7;
-  private static final String VERSIONS_RULE = "kittenfs-keep-versions";
+  private static final String KEEP_VERSIONS_RULE_ID = "kittenfs-keep-versions";
 
   /** Only the settings that differ from their defaults, in the order of {@link Setting#ALL}. */
   private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
@@ -76,9 +76,9 @@ public final class BucketSettings {
     return withAll(Map.of(setting, value));
   }
 
-  BucketSettings withAll(Map<Setting<?>, ?> others) {
+  BucketSettings withAll(Map<Setting<?>, ?> newValues) {
     Map<Setting<?>, Object> all = new HashMap<>(values);
-    all.putAll(others);
+    all.putAll(newValues);
     return new BucketSettings(all);
   }
 
@@ -91,7 +91,7 @@ public final class BucketSettings {
     return get(Setting.PUBLIC_FOLDERS);
   }
 
-  public List<LifecycleRule> expiries() {
+  public List<LifecycleRule> lifecycleRules() {
     return get(Setting.LIFECYCLE);
   }
 
@@ -115,8 +115,8 @@ public final class BucketSettings {
    * The days after which an unfinished upload ends: the minimum of the lifecycle rules that match
    * its key, or else the default.
    */
-  public int uploadDays(String key) {
-    return expiries().stream()
+  public int daysUntilUploadAbort(String key) {
+    return lifecycleRules().stream()
         .filter(rule -> rule.isActive() && key.startsWith(rule.prefix()))
         .mapToInt(LifecycleRule::abortUploadsAfterDays)
         .filter(days -> days > 0)
@@ -154,10 +154,11 @@ public final class BucketSettings {
    * @param days 0 for no such rule
    */
   BucketSettings keepingVersions(String bucket, int days) {
-    List<LifecycleRule> rules = new ArrayList<>(expiries());
-    rules.removeIf(rule -> VERSIONS_RULE.equals(rule.id()));
+    List<LifecycleRule> rules = new ArrayList<>(lifecycleRules());
+    rules.removeIf(rule -> KEEP_VERSIONS_RULE_ID.equals(rule.id()));
     if (days > 0) {
-      rules.add(new LifecycleRule(VERSIONS_RULE, bucket + "/", 0, true, true, days, 0, 0, true));
+      rules.add(
+          new LifecycleRule(KEEP_VERSIONS_RULE_ID, bucket + "/", 0, true, true, days, 0, 0, true));
     }
     return with(Setting.LIFECYCLE, rules);
   }

@@ -47,7 +47,7 @@ public record ClusterSettings(
     long writeVersion,
     NavigableMap<String, BucketSettings> buckets,
     SettingChanges changes,
-    Map<String, Deletion> deletions,
+    Map<String, BucketDeletion> deletions,
     Map<String, String> policies,
     Map<String, UserGroup> groups)
     implements ClusterSettingsBuilder.With {
@@ -60,7 +60,7 @@ public record ClusterSettings(
    * Extra time for which a deletion is remembered, because the stores need some time to remove the
    * kept objects.
    */
-  private static final Duration REMOVAL_TIME = Duration.ofHours(1);
+  private static final Duration EXTRA_TIME_TO_REMEMBER_DELETION = Duration.ofHours(1);
 
   /**
    * The maximum number of former owners that are recorded for all deleted buckets together. That
@@ -73,9 +73,9 @@ public record ClusterSettings(
    *
    * @param owners who may use its history until then, beside admins. Version 1.2.0 recorded none
    */
-  public record Deletion(Instant time, Instant keptUntil, FormerOwners owners) {
+  public record BucketDeletion(Instant time, Instant keptUntil, FormerOwners owners) {
     /** Treats null as no owners. */
-    public Deletion {
+    public BucketDeletion {
       owners = Objects.requireNonNullElse(owners, FormerOwners.NONE);
     }
 
@@ -83,9 +83,11 @@ public record ClusterSettings(
      * Merges the deletions of two buckets with the same name, because undo cannot tell their
      * objects apart.
      */
-    Deletion and(Deletion later) {
-      return new Deletion(
-          later.time, Comparators.max(keptUntil, later.keptUntil), owners.within(later.owners));
+    BucketDeletion and(BucketDeletion later) {
+      return new BucketDeletion(
+          later.time,
+          Comparators.max(keptUntil, later.keptUntil),
+          owners.intersection(later.owners));
     }
   }
 
@@ -110,7 +112,7 @@ public record ClusterSettings(
           Map<String, BucketSettings> buckets,
       @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, Deletion> deletions,
+          Map<String, BucketDeletion> deletions,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
           Map<String, String> policies,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
@@ -123,7 +125,7 @@ public record ClusterSettings(
         publicPrefixes(),
         expiries(),
         writeVersion,
-        newerSettings(),
+        settingsUnknownToEarlierReleases(),
         changes.equals(SettingChanges.NONE) ? null : changes,
         deletions,
         policies,
@@ -135,7 +137,7 @@ public record ClusterSettings(
     return new ClusterSettings(
         json.version(),
         json.writeVersion(),
-        byBucket(json.open(), allRules(json.expiries(), json.buckets()), json.buckets()),
+        byBucket(json.open(), allLifecycleRules(json.expiries(), json.buckets()), json.buckets()),
         Objects.requireNonNullElse(json.changes(), SettingChanges.NONE),
         json.deletions(),
         json.policies(),
@@ -144,53 +146,56 @@ public record ClusterSettings(
 
   /**
    * Reassembles all lifecycle rules from the two forms in which they are serialized: the results of
-   * {@link #expiries} and {@link #newerSettings}.
+   * {@link #expiries} and {@link #settingsUnknownToEarlierReleases}.
    */
-  public static List<LifecycleRule> allRules(
-      List<LifecycleRule> expiries, Map<String, BucketSettings> newer) {
+  public static List<LifecycleRule> allLifecycleRules(
+      List<LifecycleRule> expiries, Map<String, BucketSettings> settingsByBucket) {
     return Stream.concat(
             expiries.stream()
                 .filter(
                     rule ->
-                        newer
+                        settingsByBucket
                             .getOrDefault(firstSegment(rule.prefix()), BucketSettings.NONE)
-                            .expiries()
+                            .lifecycleRules()
                             .isEmpty()),
-            newer.values().stream().flatMap(it -> it.expiries().stream()))
+            settingsByBucket.values().stream().flatMap(it -> it.lifecycleRules().stream()))
         .toList();
   }
 
   /** All lifecycle rules. */
-  public List<LifecycleRule> allRules() {
-    return buckets.values().stream().flatMap(it -> it.expiries().stream()).toList();
+  public List<LifecycleRule> allLifecycleRules() {
+    return buckets.values().stream().flatMap(it -> it.lifecycleRules().stream()).toList();
   }
 
   /**
    * Builds the settings of each bucket from the given public folders and lifecycle rules, and takes
-   * all further settings from {@code others}.
+   * all further settings from {@code otherSettings}.
    */
   public static NavigableMap<String, BucketSettings> byBucket(
-      PublicPrefixes open, List<LifecycleRule> expiries, Map<String, BucketSettings> others) {
-    Set<String> opened = open.all().map(ClusterSettings::firstSegment).collect(Collectors.toSet());
+      PublicPrefixes publicFolders,
+      List<LifecycleRule> expiries,
+      Map<String, BucketSettings> otherSettings) {
+    Set<String> opened =
+        publicFolders.all().map(ClusterSettings::firstSegment).collect(Collectors.toSet());
     IdentityHashMap<List<String>, ListMultimap<String, String>> indexed = new IdentityHashMap<>();
     ListMultimap<String, LifecycleRule> rules =
         Multimaps.index(expiries, rule -> firstSegment(rule.prefix()));
     NavigableMap<String, BucketSettings> all = new TreeMap<>();
-    Stream.of(opened, rules.keySet(), others.keySet())
+    Stream.of(opened, rules.keySet(), otherSettings.keySet())
         .flatMap(Set::stream)
         .distinct()
         .forEach(
             name ->
                 all.put(
                     name,
-                    others
+                    otherSettings
                         .getOrDefault(name, BucketSettings.NONE)
                         .with(
-                            PublicPrefixes.from(
+                            PublicPrefixes.buildEachList(
                                 kind ->
                                     indexed
                                         .computeIfAbsent(
-                                            kind.apply(open),
+                                            kind.apply(publicFolders),
                                             prefixes ->
                                                 Multimaps.index(
                                                     prefixes, ClusterSettings::firstSegment))
@@ -204,10 +209,10 @@ public record ClusterSettings(
   }
 
   /** The settings that apply to a key, or to a prefix. */
-  public BucketSettings of(String start) {
-    return buckets.isEmpty() || start.indexOf('/') < 0
+  public BucketSettings of(String keyOrPrefix) {
+    return buckets.isEmpty() || keyOrPrefix.indexOf('/') < 0
         ? BucketSettings.NONE
-        : ofBucket(firstSegment(start));
+        : ofBucket(firstSegment(keyOrPrefix));
   }
 
   /** The settings of the bucket with this name. */
@@ -217,7 +222,7 @@ public record ClusterSettings(
 
   /** All public folders. Scans all buckets; requests for keys use {@link #of}. */
   public PublicPrefixes publicPrefixes() {
-    return PublicPrefixes.from(
+    return PublicPrefixes.buildEachList(
         kind ->
             buckets.values().stream()
                 .flatMap(it -> kind.apply(it.publicPrefixes()).stream())
@@ -229,14 +234,14 @@ public record ClusterSettings(
    * would take them for rules that delete.
    */
   public List<LifecycleRule> expiries() {
-    return allRules().stream().filter(rule -> rule.days() > 0).toList();
+    return allLifecycleRules().stream().filter(rule -> rule.days() > 0).toList();
   }
 
   /**
    * The settings that {@link #publicPrefixes} and {@link #expiries} leave out, by bucket; earlier
    * releases do not know them. The result has all lifecycle rules of a bucket, or none.
    */
-  public Map<String, BucketSettings> newerSettings() {
+  public Map<String, BucketSettings> settingsUnknownToEarlierReleases() {
     Map<String, BucketSettings> rest =
         new TreeMap<>(
             Maps.transformValues(
@@ -244,9 +249,9 @@ public record ClusterSettings(
                 it ->
                     it.with(
                         PublicPrefixes.NONE,
-                        it.expiries().stream().allMatch(LifecycleRule::onlyDeletes)
+                        it.lifecycleRules().stream().allMatch(LifecycleRule::onlyDeletes)
                             ? List.of()
-                            : it.expiries())));
+                            : it.lifecycleRules())));
     rest.values().removeIf(BucketSettings.NONE::equals);
     return rest;
   }
@@ -273,7 +278,7 @@ public record ClusterSettings(
   public WriteRules writeRulesForStores(boolean queuesEvents) {
     WriteRules all = writeRules();
     return all.withEvents(
-        storeVersion(queuesEvents), queuesEvents ? all.events() : new TreeMap<>());
+        writeRulesVersionForStores(queuesEvents), queuesEvents ? all.events() : new TreeMap<>());
   }
 
   /**
@@ -281,7 +286,7 @@ public record ClusterSettings(
    * such rules, it rises by one when the cluster reaches data format 7, so that the stores see a
    * change and add the event filters.
    */
-  public long storeVersion(boolean queuesEvents) {
+  public long writeRulesVersionForStores(boolean queuesEvents) {
     return queuesEvents && (writeVersion > 0 || haveEvents()) ? writeVersion + 1 : writeVersion;
   }
 
@@ -295,7 +300,8 @@ public record ClusterSettings(
    * that release 1.2.0 would not obey.
    */
   public boolean needFormat7() {
-    return !groups.isEmpty() || allRules().stream().anyMatch(rule -> rule.refinement() != null);
+    return !groups.isEmpty()
+        || allLifecycleRules().stream().anyMatch(rule -> rule.refinement() != null);
   }
 
   /** Whether any bucket has object lock. */
@@ -304,21 +310,21 @@ public record ClusterSettings(
   }
 
   /** The rules after a change in a store without tokens. */
-  public ClusterSettings with(SettingsChange change, Instant now, Duration keepDeleted) {
-    return with(change, now, keepDeleted, Stream::empty);
+  public ClusterSettings with(SettingsChange change, Instant now, Duration undoPeriod) {
+    return with(change, now, undoPeriod, Stream::empty);
   }
 
   /**
    * The rules after a change; this instance if nothing changes.
    *
-   * @param keepDeleted for how long undo keeps objects
+   * @param undoPeriod for how long undo keeps objects
    * @param tokens supplies all valid tokens with their effective grants, from which {@link
    *     FormerOwners#of} finds the owners of a deleted bucket
    */
   public ClusterSettings with(
       SettingsChange change,
       Instant now,
-      Duration keepDeleted,
+      Duration undoPeriod,
       Supplier<Stream<Credential>> tokens) {
     String scope = change.scope();
     String bucket =
@@ -329,7 +335,7 @@ public record ClusterSettings(
     } else {
       next.replaceAll((name, old) -> name.startsWith(scope) ? change.appliedTo(name, old) : old);
     }
-    Map<String, Deletion> recent =
+    Map<String, BucketDeletion> recent =
         new TreeMap<>(Maps.filterValues(deletions, it -> it.keptUntil().isAfter(now)));
     if (change.leavesHistory()) {
       FormerOwners owners = FormerOwners.of(bucket, tokens.get());
@@ -338,24 +344,29 @@ public record ClusterSettings(
           recent.containsKey(bucket) || others + owners.digests().size() <= MAX_FORMER_OWNERS;
       recent.merge(
           bucket,
-          new Deletion(
-              now, now.plus(keepDeleted).plus(REMOVAL_TIME), hasRoom ? owners : FormerOwners.NONE),
-          Deletion::and);
+          new BucketDeletion(
+              now,
+              now.plus(undoPeriod).plus(EXTRA_TIME_TO_REMEMBER_DELETION),
+              hasRoom ? owners : FormerOwners.NONE),
+          BucketDeletion::and);
     }
     return with(next, recent, now);
   }
 
   /** The next version with these settings; this instance if they are unchanged. */
-  public ClusterSettings with(NavigableMap<String, BucketSettings> others, Instant now) {
-    return with(others, deletions, now);
+  public ClusterSettings with(NavigableMap<String, BucketSettings> newBuckets, Instant now) {
+    return with(newBuckets, deletions, now);
   }
 
   private ClusterSettings with(
-      NavigableMap<String, BucketSettings> others, Map<String, Deletion> deleted, Instant now) {
+      NavigableMap<String, BucketSettings> newBuckets,
+      Map<String, BucketDeletion> newDeletions,
+      Instant now) {
     // Rises by at least two, because storeVersion may add one.
     long next = Math.max(version + 2, now.toEpochMilli());
-    ClusterSettings after = with().version(next).buckets(others).deletions(deleted).build();
-    if (after.buckets.equals(buckets) && deleted.equals(deletions)) {
+    ClusterSettings after =
+        with().version(next).buckets(newBuckets).deletions(newDeletions).build();
+    if (after.buckets.equals(buckets) && newDeletions.equals(deletions)) {
       return this;
     }
     return after
@@ -366,16 +377,16 @@ public record ClusterSettings(
   }
 
   /** The next version with these policies; this instance if they are unchanged. */
-  public ClusterSettings withPolicies(Map<String, String> others, Instant now) {
-    return others.equals(policies)
+  public ClusterSettings withPolicies(Map<String, String> newPolicies, Instant now) {
+    return newPolicies.equals(policies)
         ? this
-        : with().version(Math.max(version + 1, now.toEpochMilli())).policies(others).build();
+        : with().version(Math.max(version + 1, now.toEpochMilli())).policies(newPolicies).build();
   }
 
   /** The next version with these groups; this instance if they are unchanged. */
-  public ClusterSettings withGroups(Map<String, UserGroup> others, Instant now) {
-    return others.equals(groups)
+  public ClusterSettings withGroups(Map<String, UserGroup> newGroups, Instant now) {
+    return newGroups.equals(groups)
         ? this
-        : with().version(Math.max(version + 1, now.toEpochMilli())).groups(others).build();
+        : with().version(Math.max(version + 1, now.toEpochMilli())).groups(newGroups).build();
   }
 }

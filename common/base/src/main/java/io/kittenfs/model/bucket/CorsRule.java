@@ -28,10 +28,10 @@ public record CorsRule(
     List<String> exposed,
     Integer maxAgeSeconds) {
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
-  private static final CharMatcher VISIBLE = CharMatcher.inRange('!', '~');
+  private static final CharMatcher VISIBLE_ASCII = CharMatcher.inRange('!', '~');
 
   /** Exposed names go into each response, whose header has limited room. */
-  private static final int MAX_EXPOSED_LENGTH = 2_000;
+  private static final int MAX_EXPOSED_HEADERS_LENGTH = 2_000;
 
   /** Throws a {@link KittenException} with INVALID_REQUEST for what cannot be a rule. */
   public CorsRule {
@@ -43,7 +43,7 @@ public record CorsRule(
       throw invalid(
           "A CORS rule needs an origin, and some of the methods GET, HEAD, PUT, POST and DELETE.");
     }
-    if (String.join(", ", exposed).length() > MAX_EXPOSED_LENGTH) {
+    if (String.join(", ", exposed).length() > MAX_EXPOSED_HEADERS_LENGTH) {
       throw invalid("The headers that a CORS rule exposes have at most 2,000 characters together.");
     }
     if (maxAgeSeconds != null && maxAgeSeconds < 0) {
@@ -51,14 +51,14 @@ public record CorsRule(
     }
   }
 
-  private static List<String> checked(List<String> texts, String what) {
+  private static List<String> checked(List<String> texts, String entryKind) {
     List<String> all = texts == null ? List.of() : List.copyOf(texts);
     for (String text : all) {
       if (text.isEmpty()
-          || !VISIBLE.matchesAllOf(text)
+          || !VISIBLE_ASCII.matchesAllOf(text)
           || text.indexOf('*') != text.lastIndexOf('*')) {
         throw invalid(
-            "Each " + what + " of a CORS rule is one word in ASCII, with at most one star.");
+            "Each " + entryKind + " of a CORS rule is one word in ASCII, with at most one star.");
       }
     }
     return all;
@@ -78,10 +78,10 @@ public record CorsRule(
 
   /** The first of these rules that allows a request with these header fields. */
   public static Optional<CorsRule> find(
-      List<CorsRule> rules, String origin, String method, List<String> names) {
+      List<CorsRule> rules, String origin, String method, List<String> headerNames) {
     return rules.stream()
         .filter(rule -> rule.methods.contains(method) && rule.allows(origin))
-        .filter(rule -> names.stream().allMatch(name -> matches(rule.headers, name)))
+        .filter(rule -> headerNames.stream().allMatch(name -> matches(rule.headers, name)))
         .findFirst();
   }
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param inFilter whether an S3 client has put the prefix into a Filter, where it expects it again
  * @param noncurrentDays the days after which old versions are removed, counted from when they were
  *     deleted or replaced
- * @param abortUploadsAfterDays see {@link BucketSettings#uploadDays}
+ * @param abortUploadsAfterDays see {@link BucketSettings#daysUntilUploadAbort}
  * @param newerVersions how many of the newest old versions of a key stay regardless of their age
  * @param expiredMarkers whether it removes a delete marker that is the only version of its key
  * @param refinement null for none
@@ -120,13 +120,13 @@ public record LifecycleRule(
   }
 
   /** Whether it selects values by tags or size, which neither markers nor uploads have. */
-  public boolean selectsValues() {
+  public boolean filtersByTagsOrSize() {
     return refinement != null
         && (!tags().isEmpty() || refinement.largerThan != null || refinement.smallerThan != null);
   }
 
   /** Whether it applies to values of this size. */
-  public boolean fits(long size) {
+  public boolean appliesToSize(long size) {
     return refinement == null
         || ((refinement.largerThan == null || size > refinement.largerThan)
             && (refinement.smallerThan == null || size < refinement.smallerThan));
@@ -134,7 +134,7 @@ public record LifecycleRule(
 
   /** Whether it is for all keys of its bucket. */
   public boolean coversBucket() {
-    return prefix.indexOf('/') == prefix.length() - 1 && !selectsValues();
+    return prefix.indexOf('/') == prefix.length() - 1 && !filtersByTagsOrSize();
   }
 
   /** Whether this rule only deletes keys, which is all that earlier releases understand. */
@@ -149,19 +149,19 @@ public record LifecycleRule(
    * When a value expires that was stored at this time: as in S3, at the first midnight (UTC) after
    * the rule's days have passed.
    */
-  public Instant dueFor(Instant modified) {
-    return date().orElseGet(() -> midnightAfter(modified, days));
+  public Instant expiryOfValue(Instant modifiedAt) {
+    return date().orElseGet(() -> midnightAfter(modifiedAt, days));
   }
 
   /**
    * When an old version expires that was deleted or replaced at this time: at the first midnight
    * (UTC) after the rule's noncurrent days have passed.
    */
-  public Instant dueForOld(Instant ended) {
-    return midnightAfter(ended, noncurrentDays);
+  public Instant expiryOfOldVersion(Instant replacedAt) {
+    return midnightAfter(replacedAt, noncurrentDays);
   }
 
-  private static Instant midnightAfter(Instant start, int count) {
-    return start.plus(Duration.ofDays(count + 1L)).truncatedTo(ChronoUnit.DAYS);
+  private static Instant midnightAfter(Instant start, int dayCount) {
+    return start.plus(Duration.ofDays(dayCount + 1L)).truncatedTo(ChronoUnit.DAYS);
   }
 }

@@ -37,14 +37,14 @@ public record LockRule(
   public static final Duration DEFAULT_MAX_RETENTION = Duration.ofDays(400);
 
   /** The rule that {@code kittenfs bucket create --lock} sets. */
-  public static LockRule renewing(int days) {
+  public static LockRule withRenewingRetention(int days) {
     return new LockRule(true, ObjectLock.Mode.COMPLIANCE, days, 0, true);
   }
 
   /**
    * The length of the default retention period, with the most leap days that its years can have.
    */
-  public Duration length() {
+  public Duration defaultRetention() {
     return Duration.ofDays(days + 365L * years + (years + 3L) / 4);
   }
 
@@ -53,7 +53,9 @@ public record LockRule(
    */
   public ObjectLock lockUntil(Instant end) {
     return new ObjectLock(
-        Optional.of(new ObjectLock.Period(mode, end)), Optional.empty(), renews ? days : 0);
+        Optional.of(new ObjectLock.RetentionPeriod(mode, end)),
+        Optional.empty(),
+        renews ? days : 0);
   }
 
   /** Whether a present value lacks the protection that a new one would get. */

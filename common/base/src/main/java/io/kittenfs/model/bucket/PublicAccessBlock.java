@@ -17,7 +17,7 @@ public record PublicAccessBlock(@JsonValue Map<String, Boolean> switches) {
   public static final PublicAccessBlock NONE = new PublicAccessBlock(Map.of());
 
   /** The names of all switches. */
-  public static final ImmutableList<String> NAMES =
+  public static final ImmutableList<String> SWITCH_NAMES =
       ImmutableList.of(
           "BlockPublicAcls", "IgnorePublicAcls", "BlockPublicPolicy", "RestrictPublicBuckets");
 

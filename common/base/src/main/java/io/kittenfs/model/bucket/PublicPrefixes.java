@@ -45,13 +45,13 @@ public record PublicPrefixes(
   }
 
   /** Builds each of the four lists with a function, which receives the accessor of that list. */
-  public static PublicPrefixes from(
-      Function<Function<PublicPrefixes, List<String>>, List<String>> each) {
+  public static PublicPrefixes buildEachList(
+      Function<Function<PublicPrefixes, List<String>>, List<String>> listForAccessor) {
     return new PublicPrefixes(
-        each.apply(PublicPrefixes::read),
-        each.apply(PublicPrefixes::list),
-        each.apply(PublicPrefixes::put),
-        each.apply(PublicPrefixes::delete));
+        listForAccessor.apply(PublicPrefixes::read),
+        listForAccessor.apply(PublicPrefixes::list),
+        listForAccessor.apply(PublicPrefixes::put),
+        listForAccessor.apply(PublicPrefixes::delete));
   }
 
   /** The prefixes of all kinds. */
@@ -98,7 +98,7 @@ public record PublicPrefixes(
     return read.stream().filter(it -> it.contains("*")).toList();
   }
 
-  private static List<String> checked(List<String> prefixes, String forbidden) {
+  private static List<String> checked(List<String> prefixes, String forbiddenCharacters) {
     for (String prefix : prefixes) {
       if (!prefix.matches("(?s)[^*]*/.*") || prefix.startsWith(".s3/")) {
         throw KittenException.invalid(
@@ -106,7 +106,7 @@ public record PublicPrefixes(
       }
       // A bucket policy could not express these characters. With a pattern that ends in a slash,
       // the page of a folder would show its index.html.
-      if (CharMatcher.anyOf(forbidden).matchesAnyOf(prefix)
+      if (CharMatcher.anyOf(forbiddenCharacters).matchesAnyOf(prefix)
           || (prefix.contains("*") && prefix.endsWith("/"))
           || prefix.contains("${")) {
         throw KittenException.invalid("A public prefix has no *, ? or ${. Nothing was changed.");
@@ -128,7 +128,7 @@ public record PublicPrefixes(
   }
 
   /** The innermost folder around a key of which anybody may read all keys. */
-  public Optional<String> folderOf(String key) {
+  public Optional<String> publicFolderOf(String key) {
     return read.isEmpty()
         ? Optional.empty()
         : read.stream()
@@ -139,7 +139,7 @@ public record PublicPrefixes(
   /**
    * Whether a wildcard pattern that starts above this prefix may make keys with the prefix public.
    */
-  public boolean hasPatternAround(String prefix) {
+  public boolean hasPatternStartingAbove(String prefix) {
     return patterns().stream()
         .anyMatch(
             it -> !it.startsWith(prefix) && prefix.startsWith(it.substring(0, it.indexOf('*'))));
@@ -150,12 +150,14 @@ public record PublicPrefixes(
     return list.stream().anyMatch(prefix::startsWith);
   }
 
-  PublicPrefixes replacing(String scope, PublicPrefixes others) {
-    return from(kind -> replacing(kind.apply(this), scope, kind.apply(others)));
+  PublicPrefixes replacing(String scopePrefix, PublicPrefixes newPrefixes) {
+    return buildEachList(kind -> replacing(kind.apply(this), scopePrefix, kind.apply(newPrefixes)));
   }
 
-  private static List<String> replacing(List<String> before, String scope, List<String> others) {
-    return Stream.concat(before.stream().filter(it -> !it.startsWith(scope)), others.stream())
+  private static List<String> replacing(
+      List<String> oldPrefixes, String scopePrefix, List<String> newPrefixes) {
+    return Stream.concat(
+            oldPrefixes.stream().filter(it -> !it.startsWith(scopePrefix)), newPrefixes.stream())
         .toList();
   }
 }

@@ -87,7 +87,7 @@ public record Quota(Long bytes, Long objects) {
    */
   public void require(String bucket, Usage used, Usage growth) {
     if (!fits(used.objects(), growth.objects(), maxObjects())) {
-      throw exceeded(
+      throw exceededError(
           bucket,
           used,
           objectsText(used)
@@ -96,18 +96,18 @@ public record Quota(Long bytes, Long objects) {
           "--quota-objects COUNT");
     }
     if (!fits(used.bytes(), growth.bytes(), maxBytes())) {
-      throw exceeded(
+      throw exceededError(
           bucket,
           used,
           bytesText(used)
               + ", so "
-              + number(growth.bytes())
+              + formatNumber(growth.bytes())
               + " more do not fit."
               + unlistedBytesText(used),
           "--quota SIZE");
     }
     if (!fits(used.overheadBytes(), growth.overheadBytes(), maxOverhead())) {
-      throw exceeded(
+      throw exceededError(
           bucket,
           used,
           overheadText(used)
@@ -142,14 +142,15 @@ public record Quota(Long bytes, Long objects) {
     }
   }
 
-  private static Refusal exceeded(String bucket, Usage used, String use, String flag) {
+  private static Refusal exceededError(
+      String bucket, Usage used, String usageText, String quotaFlag) {
     return new Refusal(
         ErrorCode.QUOTA_EXCEEDED,
         "The bucket %s has %s Nothing was stored. %s"
-            .formatted(bucket, use, remedies(bucket, used, flag)));
+            .formatted(bucket, usageText, remedies(bucket, used, quotaFlag)));
   }
 
-  /** What makes room in a bucket that is {@link #nearlyUsedUp}. */
+  /** What makes room in a bucket that is {@link #usageTextIfNearLimit}. */
   public String remedies(String bucket, Usage used) {
     return remedies(
         bucket,
@@ -163,8 +164,8 @@ public record Quota(Long bytes, Long objects) {
    * The remedies for a full bucket. Remedies that destroy data come last, and name what they
    * destroy.
    */
-  private static String remedies(String bucket, Usage used, String flag) {
-    return "Raise the quota with `kittenfs bucket set %s %s`".formatted(bucket, flag)
+  private static String remedies(String bucket, Usage used, String quotaFlag) {
+    return "Raise the quota with `kittenfs bucket set %s %s`".formatted(bucket, quotaFlag)
         + (used.versions() > 0 ? "." : ", or delete objects.")
         + (used.heldBytes() > 0 ? Remedies.removeHeld(bucket) : "")
         + (used.versions() > 0 ? Remedies.removeOldVersions(bucket) : "");
@@ -173,16 +174,16 @@ public record Quota(Long bytes, Long objects) {
   /** Names the bytes that no list of the bucket shows. */
   private static String unlistedBytesText(Usage used) {
     return (used.uploadBytes() > 0
-            ? " Unfinished uploads take " + number(used.uploadBytes()) + "."
+            ? " Unfinished uploads take " + formatNumber(used.uploadBytes()) + "."
             : "")
-        + (used.heldBytes() > 0 ? " Held values take " + number(used.heldBytes()) + "." : "")
+        + (used.heldBytes() > 0 ? " Held values take " + formatNumber(used.heldBytes()) + "." : "")
         + (used.versionBytes() > 0
-            ? " Old versions take " + number(used.versionBytes()) + "."
+            ? " Old versions take " + formatNumber(used.versionBytes()) + "."
             : "");
   }
 
   /** The use in words, such as "9 of the 10 objects of its quota", if it is nine tenths or more. */
-  public Optional<String> nearlyUsedUp(Usage used) {
+  public Optional<String> usageTextIfNearLimit(Usage used) {
     if (isNearLimit(used.bytes(), bytes)) {
       return Optional.of(bytesText(used));
     }
@@ -193,9 +194,9 @@ public record Quota(Long bytes, Long objects) {
   }
 
   private String overheadText(Usage used) {
-    return number(used.overheadBytes())
+    return formatNumber(used.overheadBytes())
         + " of the "
-        + number(maxOverhead())
+        + formatNumber(maxOverhead())
         + " bytes that its quota allows for keys and headers";
   }
 
@@ -204,21 +205,29 @@ public record Quota(Long bytes, Long objects) {
   }
 
   private String bytesText(Usage used) {
-    return number(used.bytes()) + " of the " + number(maxBytes()) + " bytes of its quota";
+    return formatNumber(used.bytes())
+        + " of the "
+        + formatNumber(maxBytes())
+        + " bytes of its quota";
   }
 
   private String objectsText(Usage used) {
-    return number(used.objects()) + " of the " + number(maxObjects()) + " objects of its quota";
+    return formatNumber(used.objects())
+        + " of the "
+        + formatNumber(maxObjects())
+        + " objects of its quota";
   }
 
-  private static String number(long value) {
+  private static String formatNumber(long value) {
     return String.format(Locale.ROOT, "%,d", value);
   }
 
   /** The given share of each limit, rounded down. */
-  public Usage share(long parts, long whole) {
+  public Usage fractionOfLimits(long numerator, long denominator) {
     return limits()
         .combine(
-            Usage.ZERO, (limit, zero) -> limit / whole * parts + limit % whole * parts / whole);
+            Usage.ZERO,
+            (limit, zero) ->
+                limit / denominator * numerator + limit % denominator * numerator / denominator);
   }
 }

@@ -26,7 +26,7 @@ public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times)
    * The maximum number of buckets whose change times are remembered although the bucket no longer
    * has any setting.
    */
-  private static final int MAX_WITHOUT_SETTINGS = 100;
+  private static final int MAX_BUCKETS_WITHOUT_SETTINGS = 100;
 
   /** Copies the maps. */
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -35,7 +35,7 @@ public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times)
   }
 
   /** The times of one bucket. */
-  public Map<String, Instant> of(String bucket) {
+  public Map<String, Instant> changeTimesOf(String bucket) {
     return times.getOrDefault(bucket, Map.of());
   }
 
@@ -44,7 +44,7 @@ public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times)
     Map<String, Map<String, Instant>> next = new TreeMap<>(times);
     for (String bucket : Sets.union(before.buckets().keySet(), after.buckets().keySet())) {
       if (!before.ofBucket(bucket).equals(after.ofBucket(bucket))) {
-        Map<String, Instant> changed = new TreeMap<>(of(bucket));
+        Map<String, Instant> changed = new TreeMap<>(changeTimesOf(bucket));
         before
             .ofBucket(bucket)
             .differences(after.ofBucket(bucket))
@@ -57,7 +57,7 @@ public record SettingChanges(@JsonValue Map<String, Map<String, Instant>> times)
         .sorted(
             Comparator.comparing((String bucket) -> Collections.max(next.get(bucket).values()))
                 .reversed())
-        .skip(MAX_WITHOUT_SETTINGS)
+        .skip(MAX_BUCKETS_WITHOUT_SETTINGS)
         .toList()
         .forEach(next::remove);
     return new SettingChanges(next);

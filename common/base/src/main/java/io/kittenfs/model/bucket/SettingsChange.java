@@ -70,41 +70,42 @@ public final class SettingsChange {
   }
 
   /** Removes the settings of a bucket. */
-  public static SettingsChange removing(String bucket, BucketSettings now) {
-    return of(bucket).setAll(BucketSettings.NONE, now);
+  public static SettingsChange removing(String bucket, BucketSettings currentSettings) {
+    return of(bucket).setAll(BucketSettings.NONE, currentSettings);
   }
 
   /** Gives a new bucket the settings of another. */
-  public static SettingsChange copying(String from, BucketSettings settings, String bucket) {
+  public static SettingsChange copying(
+      String sourceBucket, BucketSettings settings, String targetBucket) {
     if (settings.equals(BucketSettings.NONE)) {
-      return of(bucket);
+      return of(targetBucket);
     }
-    UnaryOperator<String> moved = prefix -> bucket + prefix.substring(from.length());
-    return of(bucket)
+    UnaryOperator<String> moved = prefix -> targetBucket + prefix.substring(sourceBucket.length());
+    return of(targetBucket)
         .setAll(
             settings.with(
-                PublicPrefixes.from(
+                PublicPrefixes.buildEachList(
                     kind -> kind.apply(settings.publicPrefixes()).stream().map(moved).toList()),
-                settings.expiries().stream()
+                settings.lifecycleRules().stream()
                     .map(rule -> rule.withPrefix(moved.apply(rule.prefix())))
                     .toList()),
             settings);
   }
 
   /**
-   * Sets all changeable settings to their values in {@code next}. A setting that writes must obey
-   * is included only if {@code inUse} has it, because a change with such a setting must wait for
-   * all stores.
+   * Sets all changeable settings to their values in {@code newSettings}. A setting that writes must
+   * obey is included only if {@code inUse} has it, because a change with such a setting must wait
+   * for all stores.
    */
   @CanIgnoreReturnValue
-  private SettingsChange setAll(BucketSettings next, BucketSettings inUse) {
+  private SettingsChange setAll(BucketSettings newSettings, BucketSettings inUse) {
     for (Setting<?> setting : Setting.CHANGEABLE) {
       if (setting.equals(Setting.QUOTA)) {
         if (inUse.has(setting)) {
-          quota(next.quota().maxBytes(), next.quota().maxObjects());
+          quota(newSettings.quota().maxBytes(), newSettings.quota().maxObjects());
         }
       } else if (inUse.has(setting) || !setting.is(Setting.Trait.OBEYED_BY_WRITES)) {
-        values.put(setting, next.get(setting));
+        values.put(setting, newSettings.get(setting));
       }
     }
     return this;
@@ -149,15 +150,15 @@ public final class SettingsChange {
 
   /** Notes the token that asks for this change; empty if the sender needs none. */
   @CanIgnoreReturnValue
-  public SettingsChange by(Optional<Credential> token) {
+  public SettingsChange requestedBy(Optional<Credential> token) {
     byWriter = token.filter(it -> !it.has(Credential.Right.ADMIN)).isPresent();
     return this;
   }
 
   /** Notes that the bucket is deleted while undo keeps objects of it. */
   @CanIgnoreReturnValue
-  public SettingsChange leavingHistory(boolean leaves) {
-    leavesHistory = leaves;
+  public SettingsChange leavingHistory(boolean undoKeepsObjects) {
+    leavesHistory = undoKeepsObjects;
     return this;
   }
 
@@ -201,17 +202,17 @@ public final class SettingsChange {
         || !values.keySet().stream().allMatch(it -> it.is(Setting.Trait.OF_PREFIXES));
   }
 
-  public BucketSettings appliedTo(String bucket, BucketSettings now) {
+  public BucketSettings appliedTo(String bucket, BucketSettings currentSettings) {
     Map<Setting<?>, Object> changed = new HashMap<>(values);
     changed.computeIfPresent(
         Setting.PUBLIC_FOLDERS,
-        (same, open) -> now.publicPrefixes().replacing(scope, (PublicPrefixes) open));
+        (same, open) -> currentSettings.publicPrefixes().replacing(scope, (PublicPrefixes) open));
     changed.put(
         Setting.QUOTA,
         new Quota(
-            requireNonNullElse(quotaBytes, now.quota().maxBytes()),
-            requireNonNullElse(quotaObjects, now.quota().maxObjects())));
-    BucketSettings next = now.withAll(changed);
+            requireNonNullElse(quotaBytes, currentSettings.quota().maxBytes()),
+            requireNonNullElse(quotaObjects, currentSettings.quota().maxObjects())));
+    BucketSettings next = currentSettings.withAll(changed);
     return versionDays == null ? next : next.keepingVersions(bucket, versionDays);
   }
 }

@@ -26,7 +26,8 @@ public record StoreGaps(
     List<Gap> gaps,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Gap> ofRecoveries) {
   /** For a store that does not record gaps yet. */
-  public static final StoreGaps UNKNOWN = new StoreGaps(0, Span.OPEN, 0, List.of(), List.of());
+  public static final StoreGaps UNKNOWN =
+      new StoreGaps(0, Span.OPEN_END_MILLIS, 0, List.of(), List.of());
 
   /** Copies the lists. */
   public StoreGaps {
@@ -35,11 +36,11 @@ public record StoreGaps(
   }
 
   /** Splits the list of gaps, so that each part fits into a request and a command. */
-  public List<StoreGaps> parts(int size) {
+  public List<StoreGaps> split(int maxGapsPerPart) {
     return gaps.isEmpty()
         ? List.of(this)
         : Lists.transform(
-            Lists.partition(gaps, size),
+            Lists.partition(gaps, maxGapsPerPart),
             some -> new StoreGaps(founded, completeFrom, undoFrom, some, ofRecoveries));
   }
 

@@ -69,8 +69,9 @@ public record Usage(
   }
 
   /** Combines the three figures that a quota limits, and drops the others. */
-  public Usage combine(Usage other, LongBinaryOperator how) {
-    return of(how.applyAsLong(objects, other.objects), how.applyAsLong(bytes, other.bytes))
-        .withOverheadBytes(how.applyAsLong(overheadBytes, other.overheadBytes));
+  public Usage combine(Usage other, LongBinaryOperator operator) {
+    return of(
+            operator.applyAsLong(objects, other.objects), operator.applyAsLong(bytes, other.bytes))
+        .withOverheadBytes(operator.applyAsLong(overheadBytes, other.overheadBytes));
   }
 }

@@ -58,8 +58,8 @@ public record WriteRules(
   }
 
   /** A copy with other filters for events, under another version. */
-  public WriteRules withEvents(long other, SortedMap<String, List<EventFilter>> filters) {
-    return new WriteRules(other, quotas, versioning, locks, filters);
+  public WriteRules withEvents(long newVersion, SortedMap<String, List<EventFilter>> filters) {
+    return new WriteRules(newVersion, quotas, versioning, locks, filters);
   }
 
   /** The names of the buckets that have a quota or versions. */

@@ -33,19 +33,19 @@ public record Configuration(
 
   /**
    * Whether this configuration may give a peer a vote: it lists the peer, it is newer than the
-   * configuration in {@code known}, and its log entry may still be committed.
+   * configuration in {@code knownGroup}, and its log entry may still be committed.
    *
-   * @param agreed the term of a committed configuration entry that is not newer than the known one;
-   *     0 when unknown. A later entry with a lower term, such as one of the last entries of a
-   *     leader that was cut off, can never be committed
+   * @param committedTerm the term of a committed configuration entry that is not newer than the
+   *     known one; 0 when unknown. A later entry with a lower term, such as one of the last entries
+   *     of a leader that was cut off, can never be committed
    */
-  public boolean mayGiveVoteTo(Group known, long agreed, PeerId vote) {
-    boolean isVoid = term > 0 && term < agreed;
-    return peers.contains(vote) && index > known.configuration() && !isVoid;
+  public boolean mayGiveVoteTo(Group knownGroup, long committedTerm, PeerId peer) {
+    boolean isVoid = term > 0 && term < committedTerm;
+    return peers.contains(peer) && index > knownGroup.configuration() && !isVoid;
   }
 
   /** Whether these are exactly the voters. */
-  public boolean hasVoters(List<PeerId> others) {
-    return Set.copyOf(peers).equals(Set.copyOf(others));
+  public boolean hasVoters(List<PeerId> voters) {
+    return Set.copyOf(peers).equals(Set.copyOf(voters));
   }
 }

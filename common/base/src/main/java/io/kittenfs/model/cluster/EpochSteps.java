@@ -9,13 +9,13 @@ public final class EpochSteps {
    * The increase when the group that owns the slot continues with the data that it still has. It is
    * large enough to override any move that this group does not know of.
    */
-  public static final int WITH_REMAINING_DATA = 16;
+  public static final int INCREASE_WITH_REMAINING_DATA = 16;
 
   /**
    * The increase when a group takes over the slot without any data. It also overrides a group that
    * has continued with the slot's remaining data.
    */
-  public static final int WITHOUT_DATA = 2 * WITH_REMAINING_DATA;
+  public static final int INCREASE_WITHOUT_DATA = 2 * INCREASE_WITH_REMAINING_DATA;
 
   private EpochSteps() {}
 }

@@ -40,8 +40,8 @@ public record FoundProblem(
   }
 
   /** A copy of this problem that is visible only to the readers of all keys with this prefix. */
-  public FoundProblem forReadersOf(String keys) {
-    return withPrefix(Optional.of(keys));
+  public FoundProblem forReadersOf(String keyPrefix) {
+    return withPrefix(Optional.of(keyPrefix));
   }
 
   /** This problem as the routes return it. */

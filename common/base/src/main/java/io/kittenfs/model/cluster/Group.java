@@ -122,7 +122,7 @@ public record Group(
      * The part of this change that is still to do once the group has these members; null if none
      * is. Only an addition is kept, because a removal is planned again for the new members.
      */
-    private Change leftIn(List<Integer> members) {
+    private Change remainingFor(List<Integer> members) {
       return add == null || members.contains(add.worker()) ? null : adding(add);
     }
   }
@@ -169,12 +169,22 @@ public record Group(
   /**
    * A replicated group whose leader is not known yet.
    *
-   * @param preferred the index of the member that should lead it
+   * @param preferredLeader the index of the member that should lead it
    */
-  public static Group replicated(int id, UUID uuid, List<PeerId> peers, int preferred) {
+  public static Group replicated(int id, UUID uuid, List<PeerId> peers, int preferredLeader) {
     List<Integer> members = peers.stream().map(PeerId::worker).toList();
     return new Group(
-        id, Kind.REPLICATED, members, uuid, peers, preferred, null, members.size(), null, 0, 0);
+        id,
+        Kind.REPLICATED,
+        members,
+        uuid,
+        peers,
+        preferredLeader,
+        null,
+        members.size(),
+        null,
+        0,
+        0);
   }
 
   /** The solo group with this id; empty when no worker can have that index. */
@@ -214,7 +224,7 @@ public record Group(
         workers.contains(preferred) ? preferred : workers.get(0),
         led != null && workers.contains(led.worker()) ? led : null,
         copies,
-        isSame || change == null ? change : change.leftIn(workers),
+        isSame || change == null ? change : change.remainingFor(workers),
         agreed.index(),
         recoveries);
   }
@@ -223,16 +233,16 @@ public record Group(
    * This replicated group recovered from the copy of one member, after the others were lost for
    * good. It gets a new identity.
    *
-   * @param name the new identity
+   * @param newUuid the new identity
    */
-  public Group recovered(UUID name, PeerId member) {
+  public Group recovered(UUID newUuid, PeerId survivor) {
     return new Group(
         id,
         kind,
-        List.of(member.worker()),
-        name,
-        List.of(member),
-        member.worker(),
+        List.of(survivor.worker()),
+        newUuid,
+        List.of(survivor),
+        survivor.worker(),
         null,
         copies,
         null,
@@ -263,7 +273,7 @@ public record Group(
   }
 
   /** The voters, as far as this record knows them. */
-  public Configuration configured() {
+  public Configuration voterConfiguration() {
     return new Configuration(configuration, peers);
   }
 
@@ -281,7 +291,7 @@ public record Group(
 
   /** The members without the one to remove. */
   @JsonIgnore
-  public List<PeerId> staying() {
+  public List<PeerId> stayingPeers() {
     return peers.stream().filter(peer -> !leaving().equals(Optional.of(peer))).toList();
   }
 
@@ -291,7 +301,7 @@ public record Group(
   @JsonIgnore
   public List<PeerId> votersAfterChange() {
     return leaving().isPresent()
-        ? staying()
+        ? stayingPeers()
         : Stream.concat(peers.stream(), joining().stream()).toList();
   }
 

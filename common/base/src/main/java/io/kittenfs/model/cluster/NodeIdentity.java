@@ -12,16 +12,16 @@ import java.util.UUID;
  */
 public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
   /** Header field of requests: the sender's cluster, to which the recipient must belong too. */
-  public static final String CLUSTER = "Kitten-Cluster";
+  public static final String CLUSTER_HEADER = "Kitten-Cluster";
 
   /** Header field of requests: the worker that is meant. */
-  public static final String WORKER = "Kitten-Worker";
+  public static final String WORKER_HEADER = "Kitten-Worker";
 
   /**
    * Header field of a request that a node forwards with the credentials of its client. Its value is
    * the credentials of the forwarding node.
    */
-  public static final String FORWARDER = "Kitten-Forwarder";
+  public static final String FORWARDER_HEADER = "Kitten-Forwarder";
 
   /** The remedy when a worker contacts the master of another cluster. */
   public static final String HOW_TO_JOIN =

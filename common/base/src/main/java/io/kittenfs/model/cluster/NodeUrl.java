@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param port from 1 to 65,535
  */
 public record NodeUrl(Scheme scheme, String host, int port) {
-  private static final Pattern FORM =
+  private static final Pattern URL_PATTERN =
       Pattern.compile(
           "(https?)://([a-z0-9_](?:[a-z0-9._-]{0,252})|\\[[0-9a-f:.]{2,45}])(?::([0-9]{1,5}))?/?");
 
@@ -54,7 +54,7 @@ public record NodeUrl(Scheme scheme, String host, int port) {
     if (url == null || url.isBlank()) {
       throw invalid("The url is missing.");
     }
-    Matcher matcher = FORM.matcher(url.strip().toLowerCase(Locale.ROOT));
+    Matcher matcher = URL_PATTERN.matcher(url.strip().toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
       throw invalid("The url is not that of a node.");
     }
@@ -69,9 +69,9 @@ public record NodeUrl(Scheme scheme, String host, int port) {
         Scheme.valueOf(matcher.group(1).toUpperCase(Locale.ROOT)), matcher.group(2), port);
   }
 
-  private static KittenException invalid(String what) {
+  private static KittenException invalid(String problem) {
     return KittenException.invalid(
-        what + " Give url=http://host:port, such as url=http://127.0.0.1:3001.");
+        problem + " Give url=http://host:port, such as url=http://127.0.0.1:3001.");
   }
 
   /** {@code http://host:port}, without a slash at the end. */

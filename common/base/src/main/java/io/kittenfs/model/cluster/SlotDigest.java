@@ -29,7 +29,7 @@ public record SlotDigest(
   }
 
   /** A copy with this digest of the history. */
-  public SlotDigest withHistory(String other) {
-    return new SlotDigest(keys, bytes, digest, other);
+  public SlotDigest withHistory(String historyDigest) {
+    return new SlotDigest(keys, bytes, digest, historyDigest);
   }
 }

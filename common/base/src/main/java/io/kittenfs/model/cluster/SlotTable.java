@@ -19,7 +19,7 @@ public final class SlotTable {
   public static final int SLOTS = 1024;
 
   /** Stands for the group of a slot without an owner. */
-  public static final int NOBODY = -1;
+  public static final int NO_OWNER = -1;
 
   /** No slot has an owner. */
   public static final SlotTable EMPTY = new Builder(null).build();
@@ -32,7 +32,7 @@ public final class SlotTable {
     this.epochs = epochs;
   }
 
-  /** The id of the group that owns this slot, or {@link #NOBODY}. */
+  /** The id of the group that owns this slot, or {@link #NO_OWNER}. */
   public int group(int slot) {
     return groups[slot];
   }
@@ -47,8 +47,8 @@ public final class SlotTable {
     return IntStream.range(0, SLOTS).filter(slot -> groups[slot] == group);
   }
 
-  /** How many slots this group owns; with {@link #NOBODY}, how many have no owner. */
-  public int count(int group) {
+  /** How many slots this group owns; with {@link #NO_OWNER}, how many have no owner. */
+  public int slotCountOf(int group) {
     int count = 0;
     for (int owner : groups) {
       count += owner == group ? 1 : 0;
@@ -56,11 +56,11 @@ public final class SlotTable {
     return count;
   }
 
-  /** How many slots each group owns, by its id; without {@link #NOBODY}. */
+  /** How many slots each group owns, by its id; without {@link #NO_OWNER}. */
   public Map<Integer, Integer> slotsPerGroup() {
     Map<Integer, Integer> counts = new HashMap<>();
     ranges().forEach(it -> counts.merge((int) it[2], (int) (it[1] - it[0] + 1), Integer::sum));
-    counts.remove(NOBODY);
+    counts.remove(NO_OWNER);
     return counts;
   }
 
@@ -74,7 +74,7 @@ public final class SlotTable {
    * when they agree.
    */
   public SlotTable merge(SlotTable other) {
-    Builder merged = change();
+    Builder merged = toBuilder();
     for (int slot = 0; slot < SLOTS; slot++) {
       if (other.epochs[slot] > epochs[slot]) {
         merged.set(slot, other.groups[slot], other.epochs[slot]);
@@ -85,7 +85,7 @@ public final class SlotTable {
 
   /** This table after changes, which have an epoch above 0 for each slot that they change. */
   public SlotTable with(SlotTable changes) {
-    Builder changed = change();
+    Builder changed = toBuilder();
     for (int slot = 0; slot < SLOTS; slot++) {
       if (changes.epochs[slot] > 0) {
         changed.set(slot, changes.groups[slot], changes.epochs[slot]);
@@ -100,7 +100,7 @@ public final class SlotTable {
   }
 
   /** A builder that starts with the content of this table. */
-  public Builder change() {
+  public Builder toBuilder() {
     return new Builder(this);
   }
 
@@ -113,17 +113,17 @@ public final class SlotTable {
       groups = from == null ? new int[SLOTS] : from.groups.clone();
       epochs = from == null ? new long[SLOTS] : from.epochs.clone();
       if (from == null) {
-        Arrays.fill(groups, NOBODY);
+        Arrays.fill(groups, NO_OWNER);
       }
     }
 
     /**
      * Sets the owner of a slot.
      *
-     * @param group the id of a group, or {@link #NOBODY}
+     * @param group the id of a group, or {@link #NO_OWNER}
      */
     public Builder set(int slot, int group, long epoch) {
-      if (group < NOBODY || group > Group.MAX_ID || epoch < 0) {
+      if (group < NO_OWNER || group > Group.MAX_ID || epoch < 0) {
         throw new IllegalArgumentException("no group of a slot: " + group + ", epoch " + epoch);
       }
       groups[slot] = group;
@@ -165,7 +165,7 @@ public final class SlotTable {
       while (to < SLOTS && groups[to] == groups[from] && epochs[to] == epochs[from]) {
         to++;
       }
-      if (groups[from] != NOBODY || epochs[from] > 0) {
+      if (groups[from] != NO_OWNER || epochs[from] > 0) {
         ranges.add(new long[] {from, to - 1, groups[from], epochs[from]});
       }
     }

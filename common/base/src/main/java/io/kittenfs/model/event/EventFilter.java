@@ -26,7 +26,7 @@ public record EventFilter(String target, Set<EventType> types, String prefix, St
   }
 
   /** An upper bound of its size in a row of a store. */
-  public int bytes() {
+  public int maxStoredBytes() {
     return 8 + Utf8.encodedLength(target + prefix + suffix);
   }
 }

@@ -23,7 +23,7 @@ public record EventRule(String id, String arn, List<String> events, String prefi
   public static final String REMOVED_PREFIX = "s3:ObjectRemoved:";
 
   /** The name of the events for reads, which are never sent. */
-  public static final String READS = "s3:ObjectAccessed:*";
+  public static final String READ_EVENTS_NAME = "s3:ObjectAccessed:*";
 
   /** What the name of a webhook looks like. */
   public static final String TARGET_NAME_PATTERN = "[\\w-]{1,64}";

@@ -16,27 +16,28 @@ public record CheckedTime(long forDating, OptionalLong forDeleting) {
    * The time of a clock that no other clock contradicts. It is used both for timestamps and for
    * deleting old data.
    */
-  public static CheckedTime trusted(long own) {
-    return new CheckedTime(own, OptionalLong.of(own));
+  public static CheckedTime trusted(long localMillis) {
+    return new CheckedTime(localMillis, OptionalLong.of(localMillis));
   }
 
   /**
    * The time of a clock that has not yet been compared with the workers' clocks. It is used for
    * timestamps, but not for deleting old data.
    */
-  public static CheckedTime unchecked(long own) {
-    return new CheckedTime(own, OptionalLong.empty());
+  public static CheckedTime unchecked(long localMillis) {
+    return new CheckedTime(localMillis, OptionalLong.empty());
   }
 
   /**
    * The time of a clock that was compared.
    *
-   * @param median the median of the workers' clocks
-   * @param agreed the time on which most of several workers agree; null if there is none
+   * @param medianMillis the median of the workers' clocks
+   * @param majorityMillis the time on which most of several workers agree; null if there is none
    */
-  public static CheckedTime of(long own, long median, Long agreed) {
-    return new ClockSkew(own - median).isFar()
-        ? new CheckedTime(agreed == null ? own : agreed, OptionalLong.empty())
-        : trusted(own);
+  public static CheckedTime of(long localMillis, long medianMillis, Long majorityMillis) {
+    return new ClockSkew(localMillis - medianMillis).isFar()
+        ? new CheckedTime(
+            majorityMillis == null ? localMillis : majorityMillis, OptionalLong.empty())
+        : trusted(localMillis);
   }
 }

@@ -26,10 +26,10 @@ public record ClockSkew(long millis) {
   /**
    * Whether the clock is too far off for its worker to lead replicated groups.
    *
-   * @param already whether it was too far off before; then a lower limit applies
+   * @param wasTooLarge whether it was too far off before; then a lower limit applies
    */
-  public boolean isTooLargeToLead(boolean already) {
-    return Math.abs(millis) > (already ? RECOVERED_SKEW_MILLIS : MAX_LEADER_SKEW_MILLIS);
+  public boolean isTooLargeToLead(boolean wasTooLarge) {
+    return Math.abs(millis) > (wasTooLarge ? RECOVERED_SKEW_MILLIS : MAX_LEADER_SKEW_MILLIS);
   }
 
   /** Whether the other clocks contradict this clock: see {@link CheckedTime}. */

@@ -59,9 +59,9 @@ public record Gap(String prefix, Instant from, Instant to) {
   }
 
   /** The part that concerns keys with a prefix; empty if there is none. */
-  public Optional<Gap> restrictedToPrefix(String wanted) {
-    return Optional.of(concerns(wanted) ? new Gap(wanted, from, to) : this)
-        .filter(part -> part.prefix.startsWith(wanted) && !span().isEmpty());
+  public Optional<Gap> restrictedToPrefix(String keyPrefix) {
+    return Optional.of(concerns(keyPrefix) ? new Gap(keyPrefix, from, to) : this)
+        .filter(part -> part.prefix.startsWith(keyPrefix) && !span().isEmpty());
   }
 
   /**
@@ -79,20 +79,22 @@ public record Gap(String prefix, Instant from, Instant to) {
     if (all.size() <= MAX_PER_BUCKET) {
       return all;
     }
-    Pair nearest =
+    MergeCandidate nearest =
         IntStream.range(0, all.size())
             .boxed()
-            .flatMap(i -> all.subList(0, i).stream().map(other -> new Pair(all.get(i), other)))
+            .flatMap(
+                i -> all.subList(0, i).stream().map(other -> new MergeCandidate(all.get(i), other)))
             .min(
-                Comparator.comparingLong(Pair::distance)
+                Comparator.comparingLong(MergeCandidate::distance)
                     .thenComparingInt(pair -> -pair.prefix().length()))
             .orElseThrow();
     all.remove(nearest.one());
     all.remove(nearest.other());
-    return add(all, of(nearest.prefix(), nearest.one().span().hull(nearest.other().span())));
+    return add(
+        all, of(nearest.prefix(), nearest.one().span().enclosingSpan(nearest.other().span())));
   }
 
-  private record Pair(Gap one, Gap other) {
+  private record MergeCandidate(Gap one, Gap other) {
     long distance() {
       return Math.max(
           0,

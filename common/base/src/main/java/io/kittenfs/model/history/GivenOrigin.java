@@ -50,8 +50,8 @@ public record GivenOrigin(
   public static final ImmutableList<String> PARAMETERS =
       ImmutableList.of("stored_by", "ended_by", "spans", "same_as", "undone", "held", "stored_at");
 
-  private static final Pattern NAME = Pattern.compile("[ -~]{0,128}");
-  private static final Pattern SPAN = Pattern.compile("([0-9]{1,15})-([0-9]{1,15})");
+  private static final Pattern TOKEN_NAME_PATTERN = Pattern.compile("[ -~]{0,128}");
+  private static final Pattern SPAN_PATTERN = Pattern.compile("([0-9]{1,15})-([0-9]{1,15})");
 
   /** For a backup that has recorded no origin. */
   public static final GivenOrigin NONE = new GivenOrigin("", "", List.of(), "", false);
@@ -62,7 +62,8 @@ public record GivenOrigin(
     endedBy = Strings.nullToEmpty(endedBy);
     spans = spans == null ? List.of() : List.copyOf(spans);
     sameAs = Strings.isNullOrEmpty(sameAs) ? "" : VersionId.of(sameAs).text();
-    if (!NAME.matcher(storedBy).matches() || !NAME.matcher(endedBy).matches()) {
+    if (!TOKEN_NAME_PATTERN.matcher(storedBy).matches()
+        || !TOKEN_NAME_PATTERN.matcher(endedBy).matches()) {
       throw KittenException.invalid(
           "The name of a token has at most 128 characters of ASCII. Nothing was stored.");
     }
@@ -87,7 +88,7 @@ public record GivenOrigin(
   }
 
   private static Span parseSpan(String text) {
-    Matcher ends = SPAN.matcher(text);
+    Matcher ends = SPAN_PATTERN.matcher(text);
     if (!ends.matches()) {
       throw KittenException.invalid(
           "Give ?spans= in milliseconds since 1970, as in 100-200,300-400. Nothing was stored.");
@@ -119,8 +120,8 @@ public record GivenOrigin(
   }
 
   /** Replaces the names of the tokens. */
-  public GivenOrigin withTokenNames(String storing, String ending) {
-    return with().storedBy(storing).endedBy(ending).build();
+  public GivenOrigin withTokenNames(String storingTokenName, String deletingTokenName) {
+    return with().storedBy(storingTokenName).endedBy(deletingTokenName).build();
   }
 
   GivenOrigin withoutFormat7() {

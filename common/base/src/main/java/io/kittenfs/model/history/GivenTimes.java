@@ -23,8 +23,8 @@ public record GivenTimes(
   }
 
   /** These times for a value with this place in its history. */
-  public GivenTimes with(GivenVersion place) {
-    return new GivenTimes(modified, expires, Optional.of(place));
+  public GivenTimes with(GivenVersion givenVersion) {
+    return new GivenTimes(modified, expires, Optional.of(givenVersion));
   }
 
   /** A copy without the origin of the version, which data format 5 cannot store. */

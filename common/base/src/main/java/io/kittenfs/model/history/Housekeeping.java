@@ -33,8 +33,8 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
    * A copy of this report with the totals of the values that its worker has erased early to free
    * space; null for none.
    */
-  public Housekeeping with(EarlyRemovals ofWorker) {
-    return new Housekeeping(verifiedAt, ofWorker, clockJump);
+  public Housekeeping with(EarlyRemovals removals) {
+    return new Housekeeping(verifiedAt, removals, clockJump);
   }
 
   /**

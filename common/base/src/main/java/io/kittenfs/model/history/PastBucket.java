@@ -21,7 +21,7 @@ import java.util.Optional;
 public record PastBucket(String bucket, Instant time) {
   private static final String INFIX = "--at-";
   private static final int TIME_LENGTH = 16;
-  private static final DateTimeFormatter TIME =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuuMMdd't'HHmmss'z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC)
           .withResolverStyle(ResolverStyle.STRICT);
@@ -35,17 +35,17 @@ public record PastBucket(String bucket, Instant time) {
    * The past bucket that the first segment of a key or a prefix names. Looks only at the form of
    * the name, which a real bucket of an earlier release may also have.
    */
-  public static Optional<PastBucket> namedIn(String start) {
-    int slash = start.indexOf('/');
+  public static Optional<PastBucket> namedIn(String keyOrPrefix) {
+    int slash = keyOrPrefix.indexOf('/');
     int end = slash - TIME_LENGTH - INFIX.length();
-    if (!start.startsWith(INFIX, end) || !BucketName.isValid(start.substring(0, end))) {
+    if (!keyOrPrefix.startsWith(INFIX, end) || !BucketName.isValid(keyOrPrefix.substring(0, end))) {
       return Optional.empty();
     }
     try {
       return Optional.of(
           new PastBucket(
-              start.substring(0, end),
-              Instant.from(TIME.parse(start.substring(slash - TIME_LENGTH, slash)))));
+              keyOrPrefix.substring(0, end),
+              Instant.from(TIME_FORMAT.parse(keyOrPrefix.substring(slash - TIME_LENGTH, slash)))));
     } catch (DateTimeException e) {
       return Optional.empty();
     }
@@ -53,12 +53,12 @@ public record PastBucket(String bucket, Instant time) {
 
   /** The name of this past bucket, with the time in it. */
   public String name() {
-    return bucket + INFIX + TIME.format(time);
+    return bucket + INFIX + TIME_FORMAT.format(time);
   }
 
   /** Translates a key or a prefix in this past bucket to the key or prefix in the real bucket. */
-  public String toRealKey(String start) {
-    return bucket + start.substring(start.indexOf('/'));
+  public String toRealKey(String keyOrPrefix) {
+    return bucket + keyOrPrefix.substring(keyOrPrefix.indexOf('/'));
   }
 
   /** The inverse of {@link #toRealKey}. */

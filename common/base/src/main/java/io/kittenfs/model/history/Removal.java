@@ -17,30 +17,30 @@ import java.util.List;
  * @param bypassesGovernance whether a lock in governance mode is overridden
  */
 public record Removal(Kind kind, VersionId version, Instant since, boolean bypassesGovernance) {
-  private static final String BYPASS = " bypass";
+  private static final String BYPASS_SUFFIX = " bypass";
 
   /** An ordinary deletion. */
-  public static final Removal PRESENT = of(Kind.PRESENT);
+  public static final Removal OF_PRESENT_VALUE = of(Kind.PRESENT);
 
   /**
    * An ordinary deletion through S3, which adds a delete marker in a bucket with versions even if
    * the key has no value.
    */
-  public static final Removal MARK = of(Kind.MARK);
+  public static final Removal WITH_DELETE_MARKER = of(Kind.MARK);
 
   /** The removal of a key and all its history. */
   public static final Removal FOREVER = of(Kind.FOREVER);
 
   /** The removal of all held values of a key. */
-  public static final Removal HELD = of(Kind.HELD);
+  public static final Removal OF_HELD_VALUES = of(Kind.HELD);
 
   /** Which entries of a history are removed. */
   public enum Kind {
     /** The present value, which goes into the history. */
     PRESENT,
     /**
-     * The present value, which goes into the history. Unlike with {@link #PRESENT}, a bucket with
-     * versions gets a delete marker even if the key has no value.
+     * The present value, which goes into the history. Unlike with {@link #OF_PRESENT_VALUE}, a
+     * bucket with versions gets a delete marker even if the key has no value.
      */
     MARK,
     /** The present value and the history, for good. */
@@ -86,7 +86,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
   }
 
   /** A copy with or without a bypass of governance. */
-  public Removal bypassing(boolean bypasses) {
+  public Removal bypassingGovernance(boolean bypasses) {
     return new Removal(kind, version, since, bypasses);
   }
 
@@ -97,7 +97,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
 
   /** This removal as text, for requests between nodes. */
   public String text() {
-    return kind + " " + version + " " + since + (bypassesGovernance ? BYPASS : "");
+    return kind + " " + version + " " + since + (bypassesGovernance ? BYPASS_SUFFIX : "");
   }
 
   /** Reads {@link #text}, and refuses anything else with INVALID_REQUEST. */
@@ -108,7 +108,7 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
           Kind.valueOf(parts.get(0)),
           VersionId.of(parts.get(1)),
           Instant.parse(parts.get(2)),
-          text.endsWith(BYPASS));
+          text.endsWith(BYPASS_SUFFIX));
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "This kind of deletion is unknown. Nothing was changed.", e);

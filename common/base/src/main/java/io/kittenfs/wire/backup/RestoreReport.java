@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 public record RestoreReport(
     List<String> restored, List<String> needsForce, List<String> leftOut, List<Failure> failed) {
   /** A copy of this report with one more item that was left out. */
-  public RestoreReport leavingOut(String what) {
-    return new RestoreReport(restored, needsForce, concat(leftOut, List.of(what)), failed);
+  public RestoreReport leavingOut(String item) {
+    return new RestoreReport(restored, needsForce, concat(leftOut, List.of(item)), failed);
   }
 
   /**
    * A copy of this report with further failures. If the restore may not change the cluster, they
    * are listed as needing force instead.
    */
-  public RestoreReport with(List<Failure> others, boolean mayChange) {
-    return mayChange
-        ? new RestoreReport(restored, needsForce, leftOut, concat(failed, others))
+  public RestoreReport with(List<Failure> moreFailures, boolean mayChangeCluster) {
+    return mayChangeCluster
+        ? new RestoreReport(restored, needsForce, leftOut, concat(failed, moreFailures))
         : new RestoreReport(
             restored,
-            concat(needsForce, others.stream().map(Failure::name).toList()),
+            concat(needsForce, moreFailures.stream().map(Failure::name).toList()),
             leftOut,
             failed);
   }

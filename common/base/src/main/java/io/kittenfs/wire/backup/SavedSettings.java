@@ -20,8 +20,8 @@ import java.util.Objects;
  * The settings of a cluster. Backups contain this record, so every later release must read it.
  *
  * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
- * @param buckets the remaining settings of each bucket, from {@link ClusterSettings#newerSettings};
- *     omitted without any
+ * @param buckets the remaining settings of each bucket, from {@link
+ *     ClusterSettings#settingsUnknownToEarlierReleases}; omitted without any
  */
 public record SavedSettings(
     @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
@@ -77,7 +77,7 @@ public record SavedSettings(
     buckets.forEach(
         (name, settings) -> {
           String folder = BucketName.require(name) + "/";
-          if (!settings.expiries().stream()
+          if (!settings.lifecycleRules().stream()
               .allMatch(rule -> rule.prefix() != null && rule.prefix().startsWith(folder))) {
             throw KittenException.invalid("A lifecycle rule of a bucket needs a folder in it.");
           }

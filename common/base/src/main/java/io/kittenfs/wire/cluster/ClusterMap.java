@@ -73,11 +73,11 @@ public record ClusterMap(
           group.members(),
           led.map(Group.Leader::worker).orElse(null),
           led.map(Group.Leader::term).orElse(null),
-          slots.count(group.id()));
+          slots.slotCountOf(group.id()));
     }
 
     /** The leader of the group; empty while it is unknown. */
-    public Optional<Group.Leader> led() {
+    public Optional<Group.Leader> knownLeader() {
       return leader == null ? Optional.empty() : Optional.of(new Group.Leader(leader, term));
     }
   }
@@ -136,7 +136,7 @@ public record ClusterMap(
   private static List<Integer> groupsOfSlots(SlotTable slots) {
     return IntStream.range(0, SlotTable.SLOTS)
         .map(slots::group)
-        .mapToObj(group -> group == SlotTable.NOBODY ? null : (Integer) group)
+        .mapToObj(group -> group == SlotTable.NO_OWNER ? null : (Integer) group)
         .toList();
   }
 
@@ -163,10 +163,10 @@ public record ClusterMap(
   /**
    * The groups and epochs as a table; empty when this map has none. In a map without replicated
    * groups, a worker stands for its solo group, the only one that it can lead. A slot without a
-   * known owner has {@link SlotTable#NOBODY}, with the epoch of the map.
+   * known owner has {@link SlotTable#NO_OWNER}, with the epoch of the map.
    */
   public SlotTable table() {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     for (int slot = 0; slot < epochs.size(); slot++) {
       table.set(slot, group(slot), epochs.get(slot));
     }
@@ -176,9 +176,9 @@ public record ClusterMap(
   private int group(int slot) {
     if (!groupOfSlot.isEmpty()) {
       Integer group = groupOfSlot.get(slot);
-      return group == null ? SlotTable.NOBODY : group;
+      return group == null ? SlotTable.NO_OWNER : group;
     }
     Integer leader = slots.get(slot);
-    return leader == null ? SlotTable.NOBODY : Group.solo(leader).id();
+    return leader == null ? SlotTable.NO_OWNER : Group.solo(leader).id();
   }
 }

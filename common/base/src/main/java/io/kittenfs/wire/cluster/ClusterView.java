@@ -55,7 +55,7 @@ public record ClusterView(
     if (version < 0 || nextIndex < 0 || nextIndex > Member.MAX_INDEX + 1) {
       throw new IllegalArgumentException("version or next_index out of range");
     }
-    List<Member> sorted = replaced(members, List.of(), Member::index);
+    List<Member> sorted = mergeById(members, List.of(), Member::index);
     if (sorted.size() != members.size()) {
       throw new IllegalArgumentException("two members have the same index");
     }
@@ -144,9 +144,9 @@ public record ClusterView(
         changes.cluster,
         changes.version,
         changes.nextIndex,
-        replaced(members, changes.members, Member::index),
+        mergeById(members, changes.members, Member::index),
         slots.with(changes.slots),
-        replaced(groups, changes.groups, Group::id),
+        mergeById(groups, changes.groups, Group::id),
         changes.replicas,
         changes.tokens.isEmpty() ? tokens : changes.tokens,
         changes.masters,
@@ -155,9 +155,11 @@ public record ClusterView(
   }
 
   /** One element for each id, by rising id; later ones replace earlier ones. */
-  private static <T> List<T> replaced(List<T> known, List<T> later, ToIntFunction<T> id) {
+  private static <T> List<T> mergeById(
+      List<T> oldElements, List<T> newElements, ToIntFunction<T> idOf) {
     Map<Integer, T> byId = new TreeMap<>();
-    Stream.concat(known.stream(), later.stream()).forEach(it -> byId.put(id.applyAsInt(it), it));
+    Stream.concat(oldElements.stream(), newElements.stream())
+        .forEach(it -> byId.put(idOf.applyAsInt(it), it));
     return List.copyOf(byId.values());
   }
 

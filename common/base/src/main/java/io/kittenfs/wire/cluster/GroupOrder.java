@@ -77,9 +77,9 @@ public record GroupOrder(
   /**
    * An order to give up the copy of a group.
    *
-   * @param agreed a term in which the group agreed on its members; 0 when unknown
+   * @param agreedTerm a term in which the group agreed on its members; 0 when unknown
    */
-  public static GroupOrder leave(Group group, long agreed) {
-    return new GroupOrder(group, false, null, null, null, true, false, agreed);
+  public static GroupOrder leave(Group group, long agreedTerm) {
+    return new GroupOrder(group, false, null, null, null, true, false, agreedTerm);
   }
 }

@@ -94,13 +94,13 @@ public record GroupReport(
   }
 
   /** Whether the report is about this group, and not about another one with the same number. */
-  public boolean isOf(Group known) {
-    return group == known.id() && (uuid == null || uuid.equals(known.uuid()));
+  public boolean isOf(Group knownGroup) {
+    return group == knownGroup.id() && (uuid == null || uuid.equals(knownGroup.uuid()));
   }
 
   /** Whether the copy has applied the entry that gave the group these members, or a later one. */
-  public boolean hasMembersOf(Group known) {
-    return agreed != null && agreed.index() >= known.configuration();
+  public boolean hasMembersOf(Group knownGroup) {
+    return agreed != null && agreed.index() >= knownGroup.configuration();
   }
 
   /** Whether the copy takes part in the group now. */

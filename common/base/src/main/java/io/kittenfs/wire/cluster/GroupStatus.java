@@ -44,7 +44,7 @@ public record GroupStatus(
    * This status for a copy that no longer takes part in the group: the reason replaces the role,
    * and there is no leader and no lease.
    */
-  public GroupStatus asInactive(String why) {
-    return with().role(why).leader(null).leaseMs(0).build();
+  public GroupStatus asInactive(String reason) {
+    return with().role(reason).leader(null).leaseMs(0).build();
   }
 }

@@ -129,7 +129,7 @@ public record Heartbeat(
     groups = groups == null ? List.of() : List.copyOf(groups);
     endingCertificates =
         endingCertificates == null
-            ? Stream.ofNullable(certificateEndsAt).map(CertificateEnd::ofOwn).toList()
+            ? Stream.ofNullable(certificateEndsAt).map(CertificateEnd::ofOwnCertificate).toList()
             : List.copyOf(endingCertificates);
     // An offset is relative to the steady clock of one master. A heartbeat without a session may
     // be accepted by any master, whose steady clock may differ by days, so the offset is dropped.
@@ -142,7 +142,7 @@ public record Heartbeat(
   }
 
   /** This heartbeat with only the reports that match this condition. */
-  public Heartbeat withGroups(Predicate<GroupReport> counts) {
-    return withGroups(groups.stream().filter(counts).toList());
+  public Heartbeat withGroups(Predicate<GroupReport> reportFilter) {
+    return withGroups(groups.stream().filter(reportFilter).toList());
   }
 }

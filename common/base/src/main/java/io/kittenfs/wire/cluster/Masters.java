@@ -27,12 +27,12 @@ public record Masters(List<String> urls, String acting, UUID group, boolean elec
   }
 
   /** A copy with another acting master. */
-  public Masters withActing(String url) {
+  public Masters withActingMaster(String url) {
     return new Masters(urls, url, group, elected);
   }
 
   /** A copy with the registry in another group; null for none. */
-  public Masters withGroup(UUID other) {
-    return new Masters(urls, acting, other, elected || other != null);
+  public Masters withGroup(UUID registryGroup) {
+    return new Masters(urls, acting, registryGroup, elected || registryGroup != null);
   }
 }

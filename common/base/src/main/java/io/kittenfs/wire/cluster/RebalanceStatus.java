@@ -41,7 +41,7 @@ public record RebalanceStatus(
     long bytesLeft,
     long bytesPerSecond,
     Long etaSeconds,
-    List<Source> sources,
+    List<SourceWorker> sources,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<MemberChange> members) {
 
@@ -52,7 +52,7 @@ public record RebalanceStatus(
    * @param slotsLeft how many slots it still has to move
    * @param moves the progress of its moves; null when it reports none
    */
-  public record Source(int worker, int slotsLeft, MoveProgress moves) {}
+  public record SourceWorker(int worker, int slotsLeft, MoveProgress moves) {}
 
   /**
    * A planned change of the members of a replicated group.

@@ -18,7 +18,7 @@ import java.util.UUID;
  *     written
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record ReplicaContents(UUID name, Stored stored, Boolean retired) {
+public record ReplicaContents(UUID name, StoredDataSummary stored, Boolean retired) {
   /** Checks what arrives from other nodes. */
   public ReplicaContents {
     Objects.requireNonNull(name, "name");
@@ -34,10 +34,10 @@ public record ReplicaContents(UUID name, Stored stored, Boolean retired) {
    * @param leaving the slots that are moving to another group, or were given to one that may not
    *     have them yet, as far as this copy knows
    */
-  public record Stored(
+  public record StoredDataSummary(
       long keys, long bytes, Instant lastChange, List<SlotRange> owned, List<Integer> leaving) {
     /** Checks what arrives from other nodes, and copies the lists. */
-    public Stored {
+    public StoredDataSummary {
       Objects.requireNonNull(lastChange, "last_change");
       owned = List.copyOf(owned);
       leaving = List.copyOf(leaving);

@@ -30,21 +30,21 @@ public record StartHistory(long accepted, List<String> later) {
   }
 
   /** The starts of a directory whose last one was accepted. */
-  public static StartHistory upTo(long incarnation) {
+  public static StartHistory acceptedUpTo(long incarnation) {
     return new StartHistory(incarnation, List.of());
   }
 
   /** A copy of this history with one more start, by the process with this id. */
-  public StartHistory withStart(String process) {
+  public StartHistory withStart(String processId) {
     return new StartHistory(
         accepted,
-        Stream.concat(later.stream(), Stream.of(process))
+        Stream.concat(later.stream(), Stream.of(processId))
             .skip(Math.max(0, later.size() + 1 - MAX_UNACCEPTED_STARTS))
             .toList());
   }
 
   /** Whether this start is part of the directory's history. */
-  public boolean include(long incarnation, String process) {
-    return incarnation <= accepted || later.contains(process);
+  public boolean containsStart(long incarnation, String processId) {
+    return incarnation <= accepted || later.contains(processId);
   }
 }

@@ -23,18 +23,18 @@ public record Traffic(long reads, long writes, long failures, List<Long> times) 
 
   /** The sum of these counters and those of another reading. */
   public Traffic plus(Traffic other) {
-    return with(other, 1);
+    return plusOrMinus(other, 1);
   }
 
   /** The requests since an earlier reading of the same counters: this reading minus that one. */
   public Traffic since(Traffic earlier) {
-    return with(earlier, -1);
+    return plusOrMinus(earlier, -1);
   }
 
-  private Traffic with(Traffic other, int sign) {
+  private Traffic plusOrMinus(Traffic other, int sign) {
     List<Long> sums = new ArrayList<>();
     for (int i = 0; i < Math.max(times.size(), other.times.size()); i++) {
-      sums.add(at(times, i) + sign * at(other.times, i));
+      sums.add(countAt(times, i) + sign * countAt(other.times, i));
     }
     return new Traffic(
         reads + sign * other.reads,
@@ -43,7 +43,7 @@ public record Traffic(long reads, long writes, long failures, List<Long> times) 
         sums);
   }
 
-  private static long at(List<Long> counts, int bucket) {
-    return bucket < counts.size() ? counts.get(bucket) : 0;
+  private static long countAt(List<Long> counts, int histogramIndex) {
+    return histogramIndex < counts.size() ? counts.get(histogramIndex) : 0;
   }
 }

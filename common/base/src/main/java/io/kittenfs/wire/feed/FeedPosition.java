@@ -33,8 +33,8 @@ public record FeedPosition(long version, long backlog, String after) {
   }
 
   /** A copy with another version. */
-  public FeedPosition withVersion(long later) {
-    return new FeedPosition(later, backlog, after);
+  public FeedPosition withVersion(long newVersion) {
+    return new FeedPosition(newVersion, backlog, after);
   }
 
   /**

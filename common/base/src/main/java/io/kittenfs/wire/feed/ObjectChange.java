@@ -46,7 +46,7 @@ public record ObjectChange(
         sequence,
         ListedKey.entryOf(value),
         value.fields().values(),
-        value.hasId() ? new VersionId(value.id()).text() : null,
+        value.hasId() ? new VersionId(value.historyId()).text() : null,
         value.origin().sender(),
         date);
   }

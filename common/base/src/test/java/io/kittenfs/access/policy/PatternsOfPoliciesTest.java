@@ -67,7 +67,7 @@ class PatternsOfPoliciesTest {
         choices -> {
           List<Statement> parent = choices.list(1, 4, () -> Statement.any(choices));
           List<Statement> child = choices.list(1, 3, () -> Statement.any(choices));
-          Grants grants = compile(child).within(compile(parent));
+          Grants grants = compile(child).intersection(compile(parent));
           for (String key : KEYS) {
             boolean isAllowed = allows(parent, key) && allows(child, key);
             assertThat(grants.allow(Action.GET_OBJECT, key, true))

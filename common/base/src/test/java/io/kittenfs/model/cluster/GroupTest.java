@@ -38,7 +38,7 @@ class GroupTest {
     assertThat(Group.soloWithId(0)).contains(Group.solo(0));
     assertThat(Group.soloWithId(65_535)).contains(Group.solo(65_535));
     assertThat(Group.soloWithId(65_536)).isEmpty();
-    assertThat(Group.soloWithId(SlotTable.NOBODY)).isEmpty();
+    assertThat(Group.soloWithId(SlotTable.NO_OWNER)).isEmpty();
   }
 
   @Test
@@ -95,10 +95,10 @@ class GroupTest {
     Group going = group.withChange(Group.Change.removing(PeerId.parse("w0-00000000")));
 
     assertThat(coming.votersAfterChange()).hasSize(4).contains(other);
-    assertThat(coming.staying()).isEqualTo(group.peers());
-    assertThat(going.votersAfterChange()).isEqualTo(going.staying()).hasSize(2);
+    assertThat(coming.stayingPeers()).isEqualTo(group.peers());
+    assertThat(going.votersAfterChange()).isEqualTo(going.stayingPeers()).hasSize(2);
     Group both = group.withChange(new Group.Change(other, PeerId.parse("w0-00000000")));
-    assertThat(both.votersAfterChange()).isEqualTo(going.staying());
+    assertThat(both.votersAfterChange()).isEqualTo(going.stayingPeers());
     assertThat(WireJson.read(WireJson.write(both), Group.class)).isEqualTo(both);
     assertThat(WireJson.read(WireJson.write(coming), Group.class)).isEqualTo(coming);
     assertThat(WireJson.write(going))
@@ -120,7 +120,7 @@ class GroupTest {
     assertThat(ended.members()).isEmpty();
     assertThat(ended.leader()).isEmpty();
     assertThat(ended.withAgreedConfiguration(new Configuration(9, group.peers()))).isEqualTo(ended);
-    assertThat(group.withAgreedConfiguration(ended.configured())).isEqualTo(ended);
+    assertThat(group.withAgreedConfiguration(ended.voterConfiguration())).isEqualTo(ended);
     assertThat(WireJson.read(WireJson.write(ended), Group.class)).isEqualTo(ended);
     assertThat(WireJson.write(ended))
         .asString(StandardCharsets.UTF_8)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class SlotTableTest {
   private static SlotTable table(Choices choices) {
-    SlotTable.Builder table = SlotTable.EMPTY.change();
+    SlotTable.Builder table = SlotTable.EMPTY.toBuilder();
     int owner = 0;
     for (int slot = 0; slot < SlotTable.SLOTS; slot++) {
       owner = choices.nextInt(10) == 0 ? choices.nextInt(5) - 1 : owner;
@@ -74,7 +74,7 @@ class SlotTableTest {
       assertThat(with).hasSize(table.group(slot) == 2 ? 1 : 0);
       assertThat(with).allMatch(range -> range.epoch() == table.epoch(wanted));
     }
-    assertThat(table.count(2)).isEqualTo((int) table.slotsOf(2).count());
+    assertThat(table.slotCountOf(2)).isEqualTo((int) table.slotsOf(2).count());
   }
 
   @Test
@@ -82,7 +82,7 @@ class SlotTableTest {
     assertThat(new String(WireJson.write(SlotTable.EMPTY), java.nio.charset.StandardCharsets.UTF_8))
         .isEqualTo("[]");
     assertThat(SlotTable.EMPTY.isEmpty()).isTrue();
-    assertThat(SlotTable.EMPTY.group(0)).isEqualTo(SlotTable.NOBODY);
+    assertThat(SlotTable.EMPTY.group(0)).isEqualTo(SlotTable.NO_OWNER);
     assertThat(ClusterMap.of(ClusterView.EMPTY).slots()).isEmpty();
   }
 }

@@ -51,17 +51,17 @@ public interface LocalWorker {
    * @param group the id of a group of which this worker is a member
    * @param after only keys after this one
    * @param limit how many at most
-   * @param bytes how many bytes the keys may take
+   * @param maxBytes how many bytes the keys may take
    * @throws io.kittenfs.error.NotLeaderException when another member leads the group
    * @throws io.kittenfs.error.KittenException UNAVAILABLE while its store is closed, or not here
    */
-  ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long bytes)
+  ListingPage page(int group, ListScope scope, Optional<Key> after, int limit, long maxBytes)
       throws IOException;
 
   /**
    * The usage of the buckets in a group, starting at a bucket name. Throws as {@link #page} does.
    */
-  UsagePage usage(int group, String from, int limit) throws IOException;
+  UsagePage usage(int group, String firstBucket, int limit) throws IOException;
 
   /**
    * Returns the gaps in one group's history of the keys with a prefix, that is, where past values
@@ -82,7 +82,7 @@ public interface LocalWorker {
    * The keys of a group that have changed after an index of its log, as soon as there are any.
    * Throws as {@link #page} does.
    */
-  CompletableFuture<ChangeHints> hints(int group, long after) throws IOException;
+  CompletableFuture<ChangeHints> hints(int group, long afterLogIndex) throws IOException;
 
   /**
    * Describes a key as one copy stores it.

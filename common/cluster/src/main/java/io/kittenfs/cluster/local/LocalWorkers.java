@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class LocalWorkers {
   private final List<LocalWorker> workers = new CopyOnWriteArrayList<>();
 
-  private final List<Supplier<List<DiskFault>>> disks = new CopyOnWriteArrayList<>();
+  private final List<Supplier<List<DiskFault>>> diskFaultSuppliers = new CopyOnWriteArrayList<>();
 
   private final AtomicInteger diskCount = new AtomicInteger();
   private volatile Optional<Master> master = Optional.empty();
@@ -37,8 +37,8 @@ public final class LocalWorkers {
     Optional<HeartbeatReply> answer(Heartbeat heartbeat);
   }
 
-  public void setMaster(Master own) {
-    master = Optional.of(own);
+  public void setMaster(Master localMaster) {
+    master = Optional.of(localMaster);
   }
 
   public Optional<Master> master() {
@@ -47,12 +47,12 @@ public final class LocalWorkers {
 
   /** Adds a source of {@link #diskFaults}, which must not wait. */
   public void addDisks(Supplier<List<DiskFault>> faults) {
-    disks.add(faults);
+    diskFaultSuppliers.add(faults);
   }
 
   /** The faults of all disks of this process, whether or not their workers run. */
   public List<DiskFault> diskFaults() {
-    return disks.stream().flatMap(faults -> faults.get().stream()).toList();
+    return diskFaultSuppliers.stream().flatMap(faults -> faults.get().stream()).toList();
   }
 
   /**

@@ -55,13 +55,14 @@ public final class NearestBytes {
    * Opens a large value from a copy or cache in this process, after the key's owner has answered
    * with only the value's metadata. Does not block.
    *
-   * @param answer the head of the owner's response
+   * @param ownerHeaders the head of the owner's response
    * @param owner used to read the rest of the value from the owner if the local read fails
    * @return completes empty if this process does not have the bytes
    */
-  public CompletableFuture<Optional<Value>> open(Key key, HttpFields answer, KeyOperations owner) {
-    ValueInfo version = ValueHeaders.info(answer);
-    Optional<ByteRange.Part> range = ValueHeaders.range(answer);
+  public CompletableFuture<Optional<Value>> open(
+      Key key, HttpFields ownerHeaders, KeyOperations owner) {
+    ValueInfo version = ValueHeaders.info(ownerHeaders);
+    Optional<ByteRange.Part> range = ValueHeaders.range(ownerHeaders);
     ByteRange.Part part = range.orElseGet(() -> new ByteRange.Part(0, version.size()));
     Optional<LocalWorker> holder =
         local.find(worker -> worker.hasCopyOf(key.slot())).or(this::firstLocalWorker);
@@ -90,7 +91,7 @@ public final class NearestBytes {
   private static Value readRestFromOwner(
       KeyOperations owner, Key key, ValueInfo version, ByteRange.Part part) {
     return owner
-        .getAgain(key, version, Optional.of(part))
+        .getSameVersion(key, version, Optional.of(part))
         .orElseThrow(
             () ->
                 new KittenException(

@@ -14,20 +14,23 @@ import java.util.Optional;
 public final class RelayedBody extends ReplayableBody implements AutoCloseable {
   private final ReplayableBody body;
   private final ValueSource.Relayed source;
-  private final Checksum.Sink member;
+  private final Checksum.Sink localMemberSink;
   private final Runnable release;
 
   private boolean wasWritten;
 
   /**
-   * @param member receives each byte before the leader does
+   * @param localMemberSink receives each byte before the leader does
    * @param release lets the member drop the bytes, unless the leader has asked for them
    */
   public RelayedBody(
-      ReplayableBody body, ValueSource.Relayed source, Checksum.Sink member, Runnable release) {
+      ReplayableBody body,
+      ValueSource.Relayed source,
+      Checksum.Sink localMemberSink,
+      Runnable release) {
     this.body = body;
     this.source = source;
-    this.member = member;
+    this.localMemberSink = localMemberSink;
     this.release = release;
   }
 
@@ -55,7 +58,7 @@ public final class RelayedBody extends ReplayableBody implements AutoCloseable {
   public void writeTo(OutputStream out) throws IOException {
     boolean isFirst = !wasWritten;
     wasWritten = true;
-    body.writeTo(isFirst ? member.watching(out) : out);
+    body.writeTo(isFirst ? localMemberSink.watching(out) : out);
   }
 
   @Override

@@ -24,25 +24,25 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
   private static final int PIECE_BYTES = 64 << 10;
 
   private final NonBlockingChannel local;
-  private final Function<ByteRange.Part, Value> owner;
+  private final Function<ByteRange.Part, Value> openPartAtOwner;
   private final Scheduler scheduler;
   private final long end;
   private long position;
   private boolean isOpen = true;
 
   /** The next bytes from the owner; null as long as no local read has failed. */
-  private CompletableFuture<ByteBuffer> piece;
+  private CompletableFuture<ByteBuffer> pieceFromOwner;
 
   /** The rest of the value, from the owner; null until the owner has answered. */
-  private Value rest;
+  private Value restFromOwner;
 
   ResumingChannel(
       NonBlockingChannel local,
       ByteRange.Part part,
-      Function<ByteRange.Part, Value> owner,
+      Function<ByteRange.Part, Value> openPartAtOwner,
       Scheduler scheduler) {
     this.local = local;
-    this.owner = owner;
+    this.openPartAtOwner = openPartAtOwner;
     this.scheduler = scheduler;
     this.position = part.first();
     this.end = part.first() + part.length();
@@ -53,7 +53,7 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
     if (position == end) {
       return -1;
     }
-    int count = piece == null ? readLocally(target) : readPiece(target);
+    int count = pieceFromOwner == null ? readLocally(target) : readPiece(target);
     position += count;
     return count;
   }
@@ -68,12 +68,12 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
   }
 
   private int readPiece(ByteBuffer target) {
-    if (!piece.isDone()) {
+    if (!pieceFromOwner.isDone()) {
       return 0;
     }
     ByteBuffer bytes;
     try {
-      bytes = piece.join();
+      bytes = pieceFromOwner.join();
     } catch (CompletionException e) {
       throw new KittenException(ErrorCode.UNAVAILABLE, "The value broke off. Read it again.", e);
     }
@@ -88,13 +88,13 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
 
   private void fetchPiece() {
     ByteRange.Part missing = new ByteRange.Part(position, end - position);
-    piece =
+    pieceFromOwner =
         CompletableFuture.supplyAsync(
             () -> {
-              if (rest == null) {
-                rest = owner.apply(missing);
+              if (restFromOwner == null) {
+                restFromOwner = openPartAtOwner.apply(missing);
               }
-              byte[] bytes = rest.read(PIECE_BYTES);
+              byte[] bytes = restFromOwner.read(PIECE_BYTES);
               Preconditions.checkState(bytes.length > 0, "the owner has sent too few bytes");
               return ByteBuffer.wrap(bytes);
             },
@@ -103,7 +103,9 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
 
   @Override
   public CompletableFuture<?> readable() {
-    return piece == null ? local.readable() : piece.exceptionally(failure -> null);
+    return pieceFromOwner == null
+        ? local.readable()
+        : pieceFromOwner.exceptionally(failure -> null);
   }
 
   @Override
@@ -123,11 +125,11 @@ final class ResumingChannel implements ReadableByteChannel, NonBlockingChannel {
 
   @Override
   public void close() throws IOException {
-    if (isOpen && piece != null) {
+    if (isOpen && pieceFromOwner != null) {
       Future<?> unused =
           readable()
               .thenRunAsync(
-                  () -> Optional.ofNullable(rest).ifPresent(Value::close),
+                  () -> Optional.ofNullable(restFromOwner).ifPresent(Value::close),
                   scheduler.threads("resumed-read"));
     }
     isOpen = false;

@@ -48,7 +48,7 @@ public sealed interface AttemptResult {
   /**
    * The worker has a copy of the slot but does not lead the slot's group; nothing happened.
    *
-   * @param group the id of that group; {@link SlotTable#NOBODY} when unknown
+   * @param group the id of that group; {@link SlotTable#NO_OWNER} when unknown
    * @param leader the leader of the group; empty when the worker names none, or an impossible one
    * @param address the URL and identity of the leader; empty when they are not given
    */
@@ -57,7 +57,7 @@ public sealed interface AttemptResult {
     public static NotLeader of(ProblemDocument problem) {
       boolean isNamed = isIndex(problem.leader()) && problem.term() != null;
       return new NotLeader(
-          problem.group() == null ? SlotTable.NOBODY : problem.group(),
+          problem.group() == null ? SlotTable.NO_OWNER : problem.group(),
           isNamed
               ? Optional.of(new Group.Leader(problem.leader(), problem.term()))
               : Optional.empty(),
@@ -92,7 +92,7 @@ public sealed interface AttemptResult {
    *
    * @param sent how much of the request may have reached the worker
    */
-  record Failed(NodeHttp.Sent sent, String why) implements AttemptResult {}
+  record Failed(NodeHttp.SendProgress sent, String why) implements AttemptResult {}
 
   private static boolean isIndex(Integer index) {
     return index != null && index >= 0 && index <= Member.MAX_INDEX;

@@ -20,7 +20,7 @@ record KnownGroup(List<Integer> members, Optional<Group.Leader> led) {
 
   /** The group as a map describes it. */
   static KnownGroup of(ClusterMap.MappedGroup group) {
-    return new KnownGroup(group.members(), group.led());
+    return new KnownGroup(group.members(), group.knownLeader());
   }
 
   /**

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * many threads.
  */
 public final class MapCache {
-  private record Known(
+  private record MapSnapshot(
       long version,
       Map<Integer, NodeAddress> workers,
       SlotTable slots,
@@ -38,13 +38,13 @@ public final class MapCache {
     /**
      * Returns a copy that includes this replicated group. The id of a solo group changes nothing.
      */
-    Known with(int group, KnownGroup known) {
+    MapSnapshot with(int group, KnownGroup known) {
       if (Group.soloWithId(group).isPresent()) {
         return this;
       }
       Map<Integer, KnownGroup> more = new TreeMap<>(groups);
       more.put(group, known);
-      return new Known(version, workers, slots, more);
+      return new MapSnapshot(version, workers, slots, more);
     }
 
     /** The leader of a group. This is the only place that derives it from the map. */
@@ -61,8 +61,8 @@ public final class MapCache {
     }
   }
 
-  private final AtomicReference<Known> known =
-      new AtomicReference<>(new Known(-1, Map.of(), SlotTable.EMPTY, Map.of()));
+  private final AtomicReference<MapSnapshot> snapshot =
+      new AtomicReference<>(new MapSnapshot(-1, Map.of(), SlotTable.EMPTY, Map.of()));
   private final Supplier<ClusterView> source;
   private volatile ClusterView lastLearnedView = ClusterView.EMPTY;
 
@@ -93,13 +93,13 @@ public final class MapCache {
 
   // The source returns a new object only when the view changes, so comparing references is enough.
   @SuppressWarnings("ReferenceEquality")
-  private Known known() {
+  private MapSnapshot snapshot() {
     ClusterView view = source.get();
     if (view != lastLearnedView) {
       learn(ClusterMap.of(view));
       lastLearnedView = view;
     }
-    return known.get();
+    return snapshot.get();
   }
 
   /** Merges the newer parts of a map into the cache. Returns whether the cache changed. */
@@ -113,7 +113,7 @@ public final class MapCache {
           if (isOlder) {
             merged.putAll(before.workers());
           }
-          return new Known(
+          return new MapSnapshot(
               Math.max(before.version(), map.version()),
               merged,
               before.slots().merge(table),
@@ -126,15 +126,15 @@ public final class MapCache {
    * no slot refers to a dissolved group.
    */
   private static Map<Integer, KnownGroup> merge(
-      Map<Integer, KnownGroup> before, ClusterMap map, boolean isOlder) {
-    Map<Integer, KnownGroup> merged = new TreeMap<>(before);
+      Map<Integer, KnownGroup> knownGroups, ClusterMap map, boolean isMapOlder) {
+    Map<Integer, KnownGroup> merged = new TreeMap<>(knownGroups);
     map.groups()
         .forEach(
             (id, told) ->
                 merged.merge(
                     id,
                     KnownGroup.of(told),
-                    (old, fresh) -> isOlder ? old.mergeOlder(fresh) : fresh.mergeOlder(old)));
+                    (old, fresh) -> isMapOlder ? old.mergeOlder(fresh) : fresh.mergeOlder(old)));
     return merged;
   }
 
@@ -142,23 +142,25 @@ public final class MapCache {
    * Learns the owner of a slot from the refusal of a worker that does not own it. Returns whether
    * the cache changed.
    *
-   * @param next the group that took the slot, and the worker that leads it
+   * @param newRoute the group that took the slot, and the worker that leads it
    */
-  public boolean learnOwner(int slot, SlotRoute next) {
+  public boolean learnOwner(int slot, SlotRoute newRoute) {
     return change(
         before -> {
-          if (next.epoch() <= before.slots().epoch(slot)) {
+          if (newRoute.epoch() <= before.slots().epoch(slot)) {
             return before;
           }
           Map<Integer, NodeAddress> workers = new TreeMap<>(before.workers());
           // The refusing worker knows a newer epoch of the slot, so its address for the leader is
           // trusted, too.
-          workers.put(next.leader(), next.address());
-          SlotTable slots = before.slots().change().set(slot, next.group(), next.epoch()).build();
+          workers.put(newRoute.leader(), newRoute.address());
+          SlotTable slots =
+              before.slots().toBuilder().set(slot, newRoute.group(), newRoute.epoch()).build();
           // The refusal has no term. With term 0, any elected leader replaces this one.
-          KnownGroup group = before.group(next.group()).led(new Group.Leader(next.leader(), 0));
-          return new Known(before.version(), workers, slots, before.groups())
-              .with(next.group(), group);
+          KnownGroup group =
+              before.group(newRoute.group()).led(new Group.Leader(newRoute.leader(), 0));
+          return new MapSnapshot(before.version(), workers, slots, before.groups())
+              .with(newRoute.group(), group);
         });
   }
 
@@ -178,7 +180,7 @@ public final class MapCache {
           }
           Map<Integer, NodeAddress> workers = new TreeMap<>(before.workers());
           address.ifPresent(known -> workers.put(leader.worker(), known));
-          return new Known(before.version(), workers, before.slots(), before.groups())
+          return new MapSnapshot(before.version(), workers, before.slots(), before.groups())
               .with(group, after);
         });
   }
@@ -197,15 +199,15 @@ public final class MapCache {
         && learnLeader(group, refusal.leader().get(), refusal.address());
   }
 
-  private interface Change {
-    Known apply(Known before);
+  private interface SnapshotUpdate {
+    MapSnapshot apply(MapSnapshot before);
   }
 
-  private boolean change(Change change) {
-    Known before = known.get();
-    Known after = change.apply(before);
-    while (!known.compareAndSet(before, after)) {
-      before = known.get();
+  private boolean change(SnapshotUpdate change) {
+    MapSnapshot before = snapshot.get();
+    MapSnapshot after = change.apply(before);
+    while (!snapshot.compareAndSet(before, after)) {
+      before = snapshot.get();
       after = change.apply(before);
     }
     return !after.workers().equals(before.workers())
@@ -215,7 +217,7 @@ public final class MapCache {
 
   /** The route to a slot; empty while its owner, or the leader of that group, is unknown. */
   public Optional<SlotRoute> route(int slot) {
-    Known now = known();
+    MapSnapshot now = snapshot();
     int group = now.slots().group(slot);
     return now.leaderOf(group)
         .flatMap(leader -> route(now, group, now.slots().epoch(slot), leader));
@@ -227,45 +229,47 @@ public final class MapCache {
    * leader. Empty while no address is known.
    */
   public Optional<SlotRoute> routeTo(int group, long epoch) {
-    Known now = known();
+    MapSnapshot now = snapshot();
     return now.workersOf(group)
         .flatMap(worker -> route(now, group, epoch, worker).stream())
         .findFirst();
   }
 
-  private static Optional<SlotRoute> route(Known now, int group, long epoch, int worker) {
-    return worker(now, worker).map(address -> new SlotRoute(group, epoch, worker, address));
+  private static Optional<SlotRoute> route(MapSnapshot map, int group, long epoch, int worker) {
+    return worker(map, worker).map(address -> new SlotRoute(group, epoch, worker, address));
   }
 
-  private static Optional<NodeAddress> worker(Known now, int index) {
-    return Optional.ofNullable(now.workers().get(index));
+  private static Optional<NodeAddress> worker(MapSnapshot map, int index) {
+    return Optional.ofNullable(map.workers().get(index));
   }
 
-  /** The id of the group that owns a slot, or {@link SlotTable#NOBODY}, as far as is known here. */
+  /**
+   * The id of the group that owns a slot, or {@link SlotTable#NO_OWNER}, as far as is known here.
+   */
   public int group(int slot) {
-    return known().slots().group(slot);
+    return snapshot().slots().group(slot);
   }
 
   /** The ids of the groups that own slots. */
   public Set<Integer> groups() {
-    SlotTable slots = known().slots();
+    SlotTable slots = snapshot().slots();
     return IntStream.range(0, SlotTable.SLOTS)
         .map(slots::group)
-        .filter(group -> group != SlotTable.NOBODY)
+        .filter(group -> group != SlotTable.NO_OWNER)
         .boxed()
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** The ids of all groups that may own slots, including those that own none by this map. */
   public Set<Integer> allGroups() {
-    Known now = known();
+    MapSnapshot now = snapshot();
     Set<Integer> all = new TreeSet<>();
-    now.groups().forEach((id, group) -> addIfPresent(all, id, group));
+    now.groups().forEach((id, group) -> addIfHasWorkers(all, id, group));
     now.workers().keySet().forEach(worker -> all.add(Group.solo(worker).id()));
     return all;
   }
 
-  private static void addIfPresent(Set<Integer> groups, int id, KnownGroup group) {
+  private static void addIfHasWorkers(Set<Integer> groups, int id, KnownGroup group) {
     if (!group.workers().isEmpty()) {
       groups.add(id);
     }
@@ -273,13 +277,13 @@ public final class MapCache {
 
   /** The URL and identity of the worker that leads a group; empty when unknown. */
   public Optional<NodeAddress> leader(int group) {
-    Known now = known();
+    MapSnapshot now = snapshot();
     return now.leaderOf(group).flatMap(index -> worker(now, index));
   }
 
   /** The workers that may answer for a group and whose address is known, its leader first. */
   public List<GroupMember> members(int group) {
-    Known now = known();
+    MapSnapshot now = snapshot();
     Optional<Integer> leader = now.leaderOf(group);
     return now.workersOf(group)
         .flatMap(
@@ -298,6 +302,6 @@ public final class MapCache {
 
   /** The URLs and identities of all workers by index; a copy. */
   public Map<Integer, NodeAddress> workers() {
-    return new TreeMap<>(known().workers());
+    return new TreeMap<>(snapshot().workers());
   }
 }

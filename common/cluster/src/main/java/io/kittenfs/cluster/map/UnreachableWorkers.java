@@ -34,7 +34,7 @@ public final class UnreachableWorkers {
   private final InstantSource clock;
   private final IntFunction<Optional<Instant>> declaredDownSince;
   private final Duration timeout;
-  private final Map<Integer, Failing> failing = new ConcurrentHashMap<>();
+  private final Map<Integer, FailureStreak> failuresByWorker = new ConcurrentHashMap<>();
 
   /**
    * The workers that the master has declared down but that have answered here since, each with the
@@ -54,7 +54,7 @@ public final class UnreachableWorkers {
    * @param since the first failure since its last answer
    * @param last the latest failure
    */
-  private record Failing(NodeAddress address, Instant since, Instant last) {}
+  private record FailureStreak(NodeAddress address, Instant since, Instant last) {}
 
   /**
    * @param declaredDownSince when the master last heard from a worker that it has declared down;
@@ -76,10 +76,10 @@ public final class UnreachableWorkers {
       return said.map(since -> since.truncatedTo(ChronoUnit.SECONDS));
     }
     Instant before = clock.instant().minus(timeout);
-    return Optional.ofNullable(failing.get(worker))
+    return Optional.ofNullable(failuresByWorker.get(worker))
         .filter(it -> it.address().equals(address))
         .filter(it -> !it.since().isAfter(before) && it.last().isAfter(before))
-        .map(Failing::since)
+        .map(FailureStreak::since)
         .map(since -> since.truncatedTo(ChronoUnit.SECONDS));
   }
 
@@ -94,7 +94,7 @@ public final class UnreachableWorkers {
 
   /** Whether the last request from this node to the worker failed. */
   public boolean isFailing(int worker) {
-    return failing.containsKey(worker);
+    return failuresByWorker.containsKey(worker);
   }
 
   /**
@@ -102,22 +102,22 @@ public final class UnreachableWorkers {
    * {@link #isFailing}, this ignores older failures, after which the worker has probably returned.
    */
   public boolean hasFailedRecently(int worker) {
-    Failing known = failing.get(worker);
+    FailureStreak known = failuresByWorker.get(worker);
     return known != null && known.last().plus(RECENT_FAILURE_WINDOW).isAfter(clock.instant());
   }
 
-  public void failed(int worker, NodeAddress address) {
+  public void recordFailure(int worker, NodeAddress address) {
     Instant now = clock.instant();
-    failing.compute(
+    failuresByWorker.compute(
         worker,
         (index, before) ->
             before != null && before.address().equals(address)
-                ? new Failing(address, before.since(), now)
-                : new Failing(address, now, now));
+                ? new FailureStreak(address, before.since(), now)
+                : new FailureStreak(address, now, now));
   }
 
-  public void answered(int worker) {
-    failing.remove(worker);
+  public void recordAnswer(int worker) {
+    failuresByWorker.remove(worker);
     declaredDownSince
         .apply(worker)
         .ifPresentOrElse(

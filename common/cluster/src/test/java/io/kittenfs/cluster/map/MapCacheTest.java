@@ -133,7 +133,7 @@ class MapCacheTest {
 
     assertThat(maps.routeTo(GROUP + 1, 6)).isEmpty();
     assertThat(maps.members(GROUP + 1)).isEmpty();
-    assertThat(maps.members(SlotTable.NOBODY)).isEmpty();
+    assertThat(maps.members(SlotTable.NO_OWNER)).isEmpty();
     // Nor to one that is led by a worker without a known address.
     assertThat(maps.routeTo(7, 6)).isEmpty();
   }

@@ -44,16 +44,16 @@ class UnreachableWorkersTest {
   @Test
   void aWorkerThatJustFailedMayBeBackAtOnce() {
     assertThat(down.isFailing(3)).isFalse();
-    down.failed(3, ADDRESS);
+    down.recordFailure(3, ADDRESS);
     assertThat(down.isFailing(3)).isTrue();
     assertThat(down.downSince(3, ADDRESS)).isEmpty();
-    down.answered(3);
+    down.recordAnswer(3);
     assertThat(down.isFailing(3)).isFalse();
   }
 
   @Test
   void anOldFailureIsNoReasonToAskOthersFirst() {
-    down.failed(3, ADDRESS);
+    down.recordFailure(3, ADDRESS);
     clock.advance(Duration.ofSeconds(9));
     assertThat(down.hasFailedRecently(3)).isTrue();
 
@@ -63,15 +63,15 @@ class UnreachableWorkersTest {
 
   @Test
   void aWorkerThatFailedForLongIsDownSinceItsFirstFailure() {
-    down.failed(3, ADDRESS);
+    down.recordFailure(3, ADDRESS);
     clock.advance(TIMEOUT.minusMillis(1));
-    down.failed(3, ADDRESS);
+    down.recordFailure(3, ADDRESS);
     assertThat(down.downSince(3, ADDRESS)).isEmpty();
     clock.advance(Duration.ofMillis(1));
     assertThat(down.downSince(3, ADDRESS)).contains(Instant.EPOCH);
     assertThat(down.downSince(3, ELSEWHERE)).isEmpty();
     assertThat(down.downSince(4, ADDRESS)).isEmpty();
-    down.answered(3);
+    down.recordAnswer(3);
     assertThat(down.downSince(3, ADDRESS)).isEmpty();
   }
 
@@ -80,10 +80,10 @@ class UnreachableWorkersTest {
    */
   @Test
   void whatWasSeenBeforeAPauseIsNotBelieved() {
-    down.failed(3, ADDRESS);
+    down.recordFailure(3, ADDRESS);
     clock.advance(TIMEOUT.multipliedBy(10));
     assertThat(down.downSince(3, ADDRESS)).isEmpty();
-    down.failed(3, ADDRESS);
+    down.recordFailure(3, ADDRESS);
     assertThat(down.downSince(3, ADDRESS)).contains(Instant.EPOCH);
   }
 
@@ -92,7 +92,7 @@ class UnreachableWorkersTest {
     Instant lastHeard = Instant.parse("2026-11-25T11:42:03.987Z");
     told.put(3, lastHeard);
     assertThat(down.downSince(3, ADDRESS)).contains(Instant.parse("2026-11-25T11:42:03Z"));
-    down.answered(3);
+    down.recordAnswer(3);
     assertThat(down.downSince(3, ADDRESS)).isEmpty();
     told.put(3, lastHeard.plusSeconds(60));
     assertThat(down.downSince(3, ADDRESS)).contains(Instant.parse("2026-11-25T11:43:03Z"));

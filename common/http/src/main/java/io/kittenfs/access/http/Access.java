@@ -76,7 +76,7 @@ public enum Access {
    * Whether the route refuses views of a bucket at a past time. The feed and the list of versions
    * of such a view would be empty.
    */
-  boolean refusesPast() {
+  boolean refusesPastBuckets() {
     return this == PER_PRESENT_KEY
         || this == PER_HISTORY
         || this == PER_FEED
@@ -84,7 +84,7 @@ public enum Access {
   }
 
   /** Whether the route can hold what it deletes or replaces, as the right safe_write demands. */
-  boolean canHold() {
+  boolean canHoldFormerValues() {
     return this == PER_KEY_OR_SIGNED || this == PER_FOLDER_DELETION || this == PER_UPLOAD;
   }
 }

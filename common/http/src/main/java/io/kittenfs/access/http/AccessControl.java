@@ -96,27 +96,27 @@ public final class AccessControl {
    * restrict the sender.
    *
    * @param access who may use the route
-   * @param start the key that the request names, or the prefix of all keys that it asks for; empty
-   *     for all keys, and for a route without keys
+   * @param keyOrPrefix the key that the request names, or the prefix of all keys that it asks for;
+   *     empty for all keys, and for a route without keys
    * @throws KittenException UNAUTHENTICATED without valid credentials, FORBIDDEN when these do not
    *     allow the request
    */
   @CanIgnoreReturnValue
-  public Exchange require(Exchange exchange, Access access, String start) {
-    Exchange admitted = admit(exchange, access, start);
-    if (access.refusesPast()) {
-      history.refusePast(start);
+  public Exchange require(Exchange exchange, Access access, String keyOrPrefix) {
+    Exchange admitted = admit(exchange, access, keyOrPrefix);
+    if (access.refusesPastBuckets()) {
+      history.refusePastBucket(keyOrPrefix);
     }
     return admitted;
   }
 
-  private Exchange admit(Exchange exchange, Access access, String start) {
+  private Exchange admit(Exchange exchange, Access access, String keyOrPrefix) {
     Optional<Exchange> ofAnybody =
         (access == Access.PER_KEY_OR_SIGNED
                     || access == Access.PER_LIST
                     || access == Access.PER_FOLDER)
                 && READING_METHODS.contains(exchange.method())
-            ? PublicReads.admit(exchange, rules().of(start), access, start)
+            ? PublicReads.admit(exchange, rules().of(keyOrPrefix), access, keyOrPrefix)
             : Optional.empty();
     if (callers == null || access == Access.EVERYBODY) {
       return exchange;
@@ -129,44 +129,50 @@ public final class AccessControl {
           requireSigned(
               exchange,
               access,
-              access == Access.PER_FOLDER ? UrlSignature.ZIP : exchange.method(),
-              start));
+              access == Access.PER_FOLDER ? UrlSignature.ZIP_PSEUDO_METHOD : exchange.method(),
+              keyOrPrefix));
     }
     if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
       return ofAnybody.get();
     }
     Caller caller = callerOf(exchange);
     if (ofAnybody.isPresent()
-        && fallsBackToPublicAccess(caller, KeyActions.of(exchange, access, start), start)) {
+        && fallsBackToPublicAccess(
+            caller, KeyActions.of(exchange, access, keyOrPrefix), keyOrPrefix)) {
       return ofAnybody.get();
     }
-    require(exchange, caller, access, start);
+    require(exchange, caller, access, keyOrPrefix);
     if (!rules().deletions().isEmpty()
         && (access == Access.PER_HISTORY || exchange.query().get("deleted").isPresent())) {
       if (READING_METHODS.contains(exchange.method())) {
-        requireOwnHistoryForListing(exchange, start);
+        requireOwnHistoryForListing(exchange, keyOrPrefix);
       } else {
-        requireOwnHistory(exchange, start);
+        requireOwnHistory(exchange, keyOrPrefix);
       }
     }
     return restricted(exchange, access, caller);
   }
 
   /** A token that lacks a right may still read what is public, unless its policy denies that. */
-  private static boolean fallsBackToPublicAccess(Caller caller, KeyActions actions, String start) {
-    return !caller.may(actions, start)
+  private static boolean fallsBackToPublicAccess(
+      Caller caller, KeyActions actions, String keyOrPrefix) {
+    return !caller.may(actions, keyOrPrefix)
         && actions.all().stream()
             .noneMatch(
                 action ->
-                    caller.token().orElseThrow().grants().deny(action, start, actions.isForKey()));
+                    caller
+                        .token()
+                        .orElseThrow()
+                        .grants()
+                        .deny(action, keyOrPrefix, actions.isForKey()));
   }
 
   /**
    * Prevents the new owner of a deleted bucket's name from reaching the objects that undo still
    * keeps of the old bucket.
    */
-  public void requireOwnHistory(Exchange exchange, String start) {
-    tokenOf(exchange).ifPresent(token -> history.requireOwnHistory(token, start));
+  public void requireOwnHistory(Exchange exchange, String keyOrPrefix) {
+    tokenOf(exchange).ifPresent(token -> history.requireOwnHistory(token, keyOrPrefix));
   }
 
   /**
@@ -174,8 +180,8 @@ public final class AccessControl {
    * of the old bucket. Unlike {@link #requireOwnHistory}, this admits a token that may list the
    * versions of all keys.
    */
-  public void requireOwnHistoryForListing(Exchange exchange, String start) {
-    tokenOf(exchange).ifPresent(token -> history.requireOwnHistoryForListing(token, start));
+  public void requireOwnHistoryForListing(Exchange exchange, String keyOrPrefix) {
+    tokenOf(exchange).ifPresent(token -> history.requireOwnHistoryForListing(token, keyOrPrefix));
   }
 
   /** The checks for access to the history of buckets. */
@@ -199,7 +205,7 @@ public final class AccessControl {
    */
   public void requireSecretIfLocksExist(Exchange exchange) {
     if (callers != null
-        && identified(exchange)
+        && identifyCaller(exchange)
             .token()
             .filter(it -> it.session() == null || it.session().kind() != Session.Kind.SECRET)
             .isPresent()
@@ -215,7 +221,7 @@ public final class AccessControl {
     return rules.get();
   }
 
-  private void require(Exchange exchange, Caller caller, Access access, String start) {
+  private void require(Exchange exchange, Caller caller, Access access, String keyOrPrefix) {
     switch (access) {
       case KNOWN -> {}
       case READERS -> caller.require(Right.READ);
@@ -231,17 +237,17 @@ public final class AccessControl {
       default -> {
         require(
             access == Access.PER_LIST ? caller.forList(exchange.query().get("delimiter")) : caller,
-            KeyActions.of(exchange, access, start),
-            start);
+            KeyActions.of(exchange, access, keyOrPrefix),
+            keyOrPrefix);
         if (access == Access.PER_UNCOUNTED_KEY) {
-          requireNoQuota(caller, start);
+          requireNoQuota(caller, keyOrPrefix);
         }
         if (exchange.query().get(DRY_RUN).isPresent()) {
           // A dry run reveals which keys there are.
-          require(caller, KeyActions.forAll(Action.LIST_BUCKET), start);
+          require(caller, KeyActions.forAll(Action.LIST_BUCKET), keyOrPrefix);
         }
         for (String source : exchange.headers(KeyPath.COPY_FROM)) {
-          require(caller, KeyActions.GET, KeyPath.ofCopy(source).text());
+          require(caller, KeyActions.GET, KeyPath.ofCopyFromHeader(source).text());
         }
       }
     }
@@ -275,8 +281,9 @@ public final class AccessControl {
    * Whether the sender of a request, which has been allowed, may also list and read all keys with
    * this prefix.
    */
-  public boolean mayRead(Exchange exchange, String key) {
-    return callers == null || identified(exchange).may(KeyActions.of(UrlSignature.ZIP), key);
+  public boolean mayRead(Exchange exchange, String prefix) {
+    return callers == null
+        || identifyCaller(exchange).may(KeyActions.of(UrlSignature.ZIP_PSEUDO_METHOD), prefix);
   }
 
   /**
@@ -291,7 +298,7 @@ public final class AccessControl {
       Caller caller =
           UrlSignature.isIn(exchange.query())
               ? signedUrls.signerOf(exchange, UrlSignature.of(exchange.query()), "GET", key)
-              : identified(exchange);
+              : identifyCaller(exchange);
       return caller.token().map(token -> showsTags(token, key)).orElse(true);
     } catch (KittenException e) {
       // The credentials have expired or were deleted since the request was admitted.
@@ -305,7 +312,7 @@ public final class AccessControl {
         .grants()
         .allow(
             Action.GET_OBJECT_TAGGING,
-            history.pastOf(key).map(past -> past.toRealKey(key)).orElse(key),
+            history.pastBucketOf(key).map(past -> past.toRealKey(key)).orElse(key),
             true);
   }
 
@@ -329,7 +336,7 @@ public final class AccessControl {
       return false;
     }
     try {
-      Caller unused = identified(exchange);
+      Caller unused = identifyCaller(exchange);
       return false;
     } catch (KittenException e) {
       return true;
@@ -337,7 +344,7 @@ public final class AccessControl {
   }
 
   /** Whether every request is allowed, because the cluster has no secret. */
-  public boolean isOpen() {
+  public boolean allowsAllRequests() {
     return callers == null;
   }
 
@@ -353,23 +360,23 @@ public final class AccessControl {
   /**
    * Checks that the owner of a token may send a request.
    *
-   * @param start the key of an object, the prefix of a list, or a bucket with its slash
+   * @param keyOrPrefix the key of an object, the prefix of a list, or a bucket with its slash
    * @throws KittenException FORBIDDEN when the token does not allow it
    */
-  public void require(Credential token, Action action, String start) {
-    require(token, action, start, action.isOfObject());
+  public void require(Credential token, Action action, String keyOrPrefix) {
+    require(token, action, keyOrPrefix, action.appliesToObject());
   }
 
   /**
    * Checks that the owner of a token may perform an action on one key, or on all keys with a
    * prefix.
    */
-  public void require(Credential token, Action action, String start, boolean isKey) {
-    Optional<PastBucket> past = history.pastOf(start);
+  public void require(Credential token, Action action, String keyOrPrefix, boolean isSingleKey) {
+    Optional<PastBucket> past = history.pastBucketOf(keyOrPrefix);
     if (past.isPresent()) {
-      history.require(token, action, past.get(), start, isKey);
-    } else if (!token.grants().allow(action, start, isKey)) {
-      throw Caller.of(token).refusal(action, start);
+      history.require(token, action, past.get(), keyOrPrefix, isSingleKey);
+    } else if (!token.grants().allow(action, keyOrPrefix, isSingleKey)) {
+      throw Caller.of(token).refusal(action, keyOrPrefix);
     }
   }
 
@@ -377,7 +384,7 @@ public final class AccessControl {
    * The current state of a token, for a long-running request. Throws FORBIDDEN if the token's keys
    * are no longer valid.
    */
-  public Credential current(Credential token) {
+  public Credential refreshedToken(Credential token) {
     return (token.session() == null ? signer(token.accessKey()) : session(token.session().token()))
         .filter(now -> now.secretKey().equals(token.secretKey()) && !now.isExpired(clock.instant()))
         .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has ended."));
@@ -387,8 +394,8 @@ public final class AccessControl {
    * Opens the session with this session token; the session may have expired. The caller must still
    * verify that the sender knows the session's secret key.
    */
-  public Optional<Credential> session(String token) {
-    return callers.sessions().open(token);
+  public Optional<Credential> session(String sessionToken) {
+    return callers.sessions().open(sessionToken);
   }
 
   /**
@@ -416,14 +423,14 @@ public final class AccessControl {
    * Runs a comparison of a request's signature with the keys of a token. If the token has a
    * password and the sender's address has sent too many wrong ones, throws UNAVAILABLE instead.
    */
-  public <T> Optional<T> verify(
+  public <T> Optional<T> verifyLimitingGuesses(
       Exchange exchange, Credential token, Supplier<Optional<T>> comparison) {
     return callers.guesses().check(exchange, token, comparison);
   }
 
   /** All tokens as they are stored, and the token of the root user. */
   public List<Credential> storedTokens() {
-    return callers == null ? List.of() : callers.stored();
+    return callers == null ? List.of() : callers.storedTokens();
   }
 
   /**
@@ -443,12 +450,12 @@ public final class AccessControl {
 
   /** The token of a request that has been allowed; empty if it has the secret, or needs nothing. */
   public Optional<Credential> tokenOf(Exchange exchange) {
-    return callers == null ? Optional.empty() : identified(exchange).token();
+    return callers == null ? Optional.empty() : identifyCaller(exchange).token();
   }
 
   /** Whether the sender of a request, which has been allowed, has the admin right or needs none. */
   public boolean isAdmin(Exchange exchange) {
-    return callers == null || identified(exchange).has(Right.ADMIN);
+    return callers == null || identifyCaller(exchange).has(Right.ADMIN);
   }
 
   /** Counts a request with an invalid signature. */
@@ -459,15 +466,15 @@ public final class AccessControl {
   /** Whether the sender of a request, which has been allowed, may do the same with all keys. */
   public boolean isForAllKeys(Exchange exchange) {
     return callers == null
-        || identified(exchange).may(KeyActions.of(exchange, Access.PER_KEY, ""), "");
+        || identifyCaller(exchange).may(KeyActions.of(exchange, Access.PER_KEY, ""), "");
   }
 
   /**
    * Verifies a signed URL, checks that its signer may make this request, and returns the signer.
    * The sender's own credentials play no part.
    */
-  private Caller requireSigned(Exchange exchange, Access access, String used, String key) {
-    String method = used.equals("HEAD") ? "GET" : used;
+  private Caller requireSigned(Exchange exchange, Access access, String requestMethod, String key) {
+    String method = requestMethod.equals("HEAD") ? "GET" : requestMethod;
     Caller signer;
     try {
       signer = signedUrls.signerOf(exchange, UrlSignature.of(exchange.query()), method, key);
@@ -512,7 +519,7 @@ public final class AccessControl {
    * URL is signed and when it is used, since programs can sign without asking a node.
    */
   private void refusePastBucket(String key) {
-    if (history.pastOf(key).isPresent()) {
+    if (history.pastBucketOf(key).isPresent()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "A signed URL of /kv does not open the past of a bucket. Copy the object to a bucket first.");
@@ -526,7 +533,7 @@ public final class AccessControl {
   }
 
   /** Identifies the sender as {@link Callers#of} does, and notes the sender in the request. */
-  private Caller identified(Exchange exchange) {
+  private Caller identifyCaller(Exchange exchange) {
     Caller caller = callers.of(exchange);
     if (caller.token().isPresent()) {
       noteUse(exchange, caller.token().get());
@@ -546,7 +553,7 @@ public final class AccessControl {
 
   private Caller callerOf(Exchange exchange) {
     try {
-      return identified(exchange);
+      return identifyCaller(exchange);
     } catch (KittenException e) {
       // A request without credentials is not counted as a failed attempt, because browsers always
       // send their first request without any.
@@ -557,10 +564,10 @@ public final class AccessControl {
     }
   }
 
-  private void require(Caller caller, KeyActions actions, String start) {
+  private void require(Caller caller, KeyActions actions, String keyOrPrefix) {
     if (caller.token().isPresent()) {
       for (Action action : actions.all()) {
-        require(caller.token().get(), action, start, actions.isForKey());
+        require(caller.token().get(), action, keyOrPrefix, actions.isForKey());
       }
     }
   }

@@ -15,15 +15,16 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public final class AdmittedTokens implements Supplier<List<Credential>> {
-  private final Supplier<List<Credential>> stored;
+  private final Supplier<List<Credential>> storedTokens;
   private final Optional<OpenIdSettings> provider;
-  private volatile Result last = new Result(List.of(), List.of());
+  private volatile CachedTokenLists cachedLists = new CachedTokenLists(List.of(), List.of());
 
-  private record Result(List<Credential> stored, List<Credential> admitted) {}
+  private record CachedTokenLists(List<Credential> stored, List<Credential> admitted) {}
 
-  /** Filters the tokens from {@code stored}, which must supply an immutable list. */
-  public AdmittedTokens(Supplier<List<Credential>> stored, Optional<OpenIdSettings> provider) {
-    this.stored = stored;
+  /** Filters the tokens from {@code storedTokens}, which must supply an immutable list. */
+  public AdmittedTokens(
+      Supplier<List<Credential>> storedTokens, Optional<OpenIdSettings> provider) {
+    this.storedTokens = storedTokens;
     this.provider = provider;
   }
 
@@ -31,11 +32,13 @@ public final class AdmittedTokens implements Supplier<List<Credential>> {
   @Override
   @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
   public List<Credential> get() {
-    List<Credential> now = stored.get();
-    Result known = last;
+    List<Credential> now = storedTokens.get();
+    CachedTokenLists known = cachedLists;
     if (known.stored() != now) {
-      known = new Result(now, now.stream().flatMap(token -> admitted(token).stream()).toList());
-      last = known;
+      known =
+          new CachedTokenLists(
+              now, now.stream().flatMap(token -> admitted(token).stream()).toList());
+      cachedLists = known;
     }
     return known.admitted();
   }

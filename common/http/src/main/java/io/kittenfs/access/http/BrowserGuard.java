@@ -48,7 +48,7 @@ public final class BrowserGuard {
             .orElse(false);
     String host = exchange.header("Host").orElse("").toLowerCase(Locale.ROOT);
     Optional<String> origin = exchange.header("Origin").map(text -> text.toLowerCase(Locale.ROOT));
-    boolean foreignOrigin = origin.isPresent() && !isOwn(origin.get(), host);
+    boolean foreignOrigin = origin.isPresent() && !isSameOrigin(origin.get(), host);
     if (foreignSite || foreignOrigin) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
@@ -56,17 +56,18 @@ public final class BrowserGuard {
     }
   }
 
-  private static boolean isOwn(String origin, String host) {
-    return isOwn(origin, host, "http://", ":80") || isOwn(origin, host, "https://", ":443");
+  private static boolean isSameOrigin(String origin, String host) {
+    return isSameOrigin(origin, host, "http://", ":80")
+        || isSameOrigin(origin, host, "https://", ":443");
   }
 
-  private static boolean isOwn(String origin, String host, String scheme, String port) {
+  private static boolean isSameOrigin(String origin, String host, String scheme, String port) {
     return origin.startsWith(scheme)
-        && withoutDefault(origin.substring(scheme.length()), port)
-            .equals(withoutDefault(host, port));
+        && withoutDefaultPort(origin.substring(scheme.length()), port)
+            .equals(withoutDefaultPort(host, port));
   }
 
-  private static String withoutDefault(String authority, String port) {
+  private static String withoutDefaultPort(String authority, String port) {
     return authority.endsWith(port)
         ? authority.substring(0, authority.length() - port.length())
         : authority;

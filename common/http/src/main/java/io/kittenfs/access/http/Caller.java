@@ -40,27 +40,28 @@ record Caller(String name, Optional<Credential> token) {
     return token.map(known -> known.has(right)).orElse(true);
   }
 
-  boolean may(KeyActions actions, String start) {
+  boolean may(KeyActions actions, String keyOrPrefix) {
     return token.isEmpty()
         || actions.all().stream()
-            .allMatch(action -> token.get().grants().allow(action, start, actions.isForKey()));
+            .allMatch(
+                action -> token.get().grants().allow(action, keyOrPrefix, actions.isForKey()));
   }
 
   void require(Right right) {
     if (!has(right)) {
-      throw lacking(right);
+      throw missingRightError(right);
     }
   }
 
-  private KittenException lacking(Right right) {
+  private KittenException missingRightError(Right right) {
     return forbidden(
         "This needs the " + right.wireName() + " right, which " + name + " does not have.");
   }
 
   /** Explains why the token does not allow an action. */
-  KittenException refusal(Action action, String start) {
+  KittenException refusal(Action action, String keyOrPrefix) {
     Credential own = token.orElseThrow();
-    if (own.grants().all().isEmpty() && own.name().startsWith(Person.PREFIX)) {
+    if (own.grants().all().isEmpty() && own.name().startsWith(Person.TOKEN_NAME_PREFIX)) {
       return forbidden(
           "The "
               + name
@@ -69,14 +70,14 @@ record Caller(String name, Optional<Credential> token) {
     if (!own.account().equals(Account.NONE) || own.session() != null) {
       return forbidden(
           "The %s has no grant to %s (%s) for \"%s\"."
-              .formatted(name, action.verb().wireName(), action.text(), start));
+              .formatted(name, action.verb().wireName(), action.text(), keyOrPrefix));
     }
     Right needed = action.verb().reads() ? Right.READ : Right.WRITE;
     return has(needed)
         ? forbidden(
             "The %s may use only keys that start with one of %s. Name one: kv:PREFIX for a command, or ?prefix= in a request."
                 .formatted(name, own.prefixes()))
-        : lacking(needed);
+        : missingRightError(needed);
   }
 
   private static KittenException forbidden(String reason) {

@@ -31,7 +31,7 @@ final class Callers {
   private final Optional<Credential> root;
   private final Supplier<ClusterSettings> rules;
   private final PasswordGuesses guesses;
-  private volatile Known known;
+  private volatile TokenIndex tokenIndex;
 
   /**
    * @param tokens the current tokens, in an immutable list
@@ -48,29 +48,29 @@ final class Callers {
     this.tokens = tokens;
     this.clock = clock;
     this.root = root;
-    this.known = Known.of(List.of(), ClusterSettings.NONE, root, secret);
+    this.tokenIndex = TokenIndex.of(List.of(), ClusterSettings.NONE, root, secret);
   }
 
   /**
    * The tokens of a list and the root user's token, indexed by every credential that identifies
    * them.
    */
-  private record Known(
+  private record TokenIndex(
       List<Credential> list,
       Map<HashCode, Credential> byHash,
       long rulesVersion,
       TokenResolver resolver,
       Sessions sessions,
       Map<String, Credential> byAccessKey) {
-    static Known of(
+    static TokenIndex of(
         List<Credential> list,
         ClusterSettings rules,
         Optional<Credential> root,
         ClusterSecret secret) {
       TokenResolver resolver =
           new TokenResolver(Stream.concat(root.stream(), list.stream()), rules);
-      Known known =
-          new Known(
+      TokenIndex known =
+          new TokenIndex(
               list,
               new HashMap<>(),
               rules.version(),
@@ -104,7 +104,7 @@ final class Callers {
               + " password of -u. POST /tokens on the master creates one.");
     }
     if (credentials.size() > 1) {
-      throw unknown();
+      throw unknownTokenError();
     }
     if (secret.matchesNodeCredentials(credentials.get(0))) {
       return Caller.NODE;
@@ -113,17 +113,17 @@ final class Callers {
       Optional<Credential> session =
           password.startsWith(Sessions.PREFIX) ? ofSession(password) : Optional.empty();
       if (session.isPresent()) {
-        Credential held = unexpired(session.get());
+        Credential held = requireUnexpired(session.get());
         return Caller.of(
             held.session().kind() == Session.Kind.PASSWORD
-                ? tokenOf(held.id()).orElseThrow(Callers::unknown)
+                ? tokenOf(held.id()).orElseThrow(Callers::unknownTokenError)
                 : held);
       }
       HashCode sha256 = Credential.hashOf(password);
       if (secret.hasHash(sha256)) {
         return Caller.OPERATOR;
       }
-      Known now = known();
+      TokenIndex now = tokenIndex();
       Supplier<Optional<Credential>> lookup =
           () ->
               Optional.ofNullable(now.byHash().get(sha256))
@@ -133,28 +133,28 @@ final class Callers {
       Optional<Credential> token =
           user == null ? lookup.get() : guesses.check(exchange, user, lookup);
       if (token.isPresent()) {
-        return Caller.of(unexpired(token.get()));
+        return Caller.of(requireUnexpired(token.get()));
       }
     }
-    throw unknown();
+    throw unknownTokenError();
   }
 
   /**
    * Opens a session from its token and its secret key, joined by a colon; empty if either is wrong.
    */
-  private Optional<Credential> ofSession(String pair) {
-    int colon = Math.max(0, pair.indexOf(':'));
+  private Optional<Credential> ofSession(String tokenAndSecretKey) {
+    int colon = Math.max(0, tokenAndSecretKey.indexOf(':'));
     return sessions()
-        .open(pair.substring(0, colon))
+        .open(tokenAndSecretKey.substring(0, colon))
         .filter(
             it ->
                 MessageDigest.isEqual(
                     it.secretKey().getBytes(StandardCharsets.UTF_8),
-                    pair.substring(colon + 1).getBytes(StandardCharsets.UTF_8)));
+                    tokenAndSecretKey.substring(colon + 1).getBytes(StandardCharsets.UTF_8)));
   }
 
   Sessions sessions() {
-    return known().sessions();
+    return tokenIndex().sessions();
   }
 
   boolean areNodeCredentials(String credentials) {
@@ -163,12 +163,12 @@ final class Callers {
 
   /** The token with this access key, if it is valid now. */
   Optional<Credential> withAccessKey(String accessKey) {
-    return Optional.ofNullable(known().byAccessKey().get(accessKey))
+    return Optional.ofNullable(tokenIndex().byAccessKey().get(accessKey))
         .flatMap(token -> tokenOf(token.id()))
         .filter(token -> !token.isExpired(clock.instant()));
   }
 
-  private Credential unexpired(Credential token) {
+  private Credential requireUnexpired(Credential token) {
     if (token.expiresAt() != null && token.isExpired(clock.instant())) {
       throw unauthenticated(
           "This token expired at "
@@ -180,12 +180,12 @@ final class Callers {
 
   /** The token with this id; empty when it was deleted, or there never was one. */
   Optional<Credential> tokenOf(String id) {
-    return known().resolver().withId(id);
+    return tokenIndex().resolver().withId(id);
   }
 
   /** All tokens as they are stored, and the token of the root user. */
-  List<Credential> stored() {
-    return List.copyOf(known().byAccessKey().values());
+  List<Credential> storedTokens() {
+    return List.copyOf(tokenIndex().byAccessKey().values());
   }
 
   PasswordGuesses guesses() {
@@ -198,15 +198,15 @@ final class Callers {
    * waits.
    */
   @SuppressWarnings("ReferenceEquality") // Comparing the content of the lists would take long.
-  private Known known() {
+  private TokenIndex tokenIndex() {
     List<Credential> now = tokens.get();
-    Known before = known;
+    TokenIndex before = tokenIndex;
     ClusterSettings policies = rules.get();
     if (before.list() == now && before.rulesVersion() == policies.version()) {
       return before;
     }
-    Known changed = Known.of(now, policies, root, secret);
-    known = changed;
+    TokenIndex changed = TokenIndex.of(now, policies, root, secret);
+    tokenIndex = changed;
     return changed;
   }
 
@@ -231,7 +231,7 @@ final class Callers {
     }
   }
 
-  private static KittenException unknown() {
+  private static KittenException unknownTokenError() {
     return unauthenticated(
         "Unknown token: it was deleted or disabled, belongs to another cluster, or the password is wrong. A password that was set in the console opens only that; programs need a key from My keys.");
   }

@@ -16,14 +16,14 @@ final class FailedAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(FailedAttempts.class);
   private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_ADDRESSES = 1_000;
-  private static final String OTHERS = "other addresses";
+  private static final String OTHER_ADDRESSES_LABEL = "other addresses";
 
   private final InstantSource clock;
   private final Map<String, Attempts> byAddress = new HashMap<>();
 
   /** The attempts from one address. */
   private static final class Attempts {
-    private Instant lastLine = Instant.MIN;
+    private Instant lastLoggedAt = Instant.MIN;
     private long unloggedCount;
   }
 
@@ -46,10 +46,10 @@ final class FailedAttempts {
   private synchronized String nameOf(String address) {
     if (byAddress.size() >= MAX_ADDRESSES) {
       Instant quiet = clock.instant().minus(LOG_INTERVAL);
-      byAddress.values().removeIf(attempts -> attempts.lastLine.isBefore(quiet));
+      byAddress.values().removeIf(attempts -> attempts.lastLoggedAt.isBefore(quiet));
     }
     boolean hasRoom = byAddress.size() < MAX_ADDRESSES || byAddress.containsKey(address);
-    return hasRoom ? address : OTHERS;
+    return hasRoom ? address : OTHER_ADDRESSES_LABEL;
   }
 
   /**
@@ -59,12 +59,12 @@ final class FailedAttempts {
     Attempts attempts = byAddress.computeIfAbsent(address, unused -> new Attempts());
     attempts.unloggedCount++;
     Instant now = clock.instant();
-    if (now.isBefore(attempts.lastLine.plus(LOG_INTERVAL))) {
+    if (now.isBefore(attempts.lastLoggedAt.plus(LOG_INTERVAL))) {
       return 0;
     }
     long toTell = attempts.unloggedCount;
     attempts.unloggedCount = 0;
-    attempts.lastLine = now;
+    attempts.lastLoggedAt = now;
     return toTell;
   }
 }

@@ -28,7 +28,7 @@ public final class HistoryAccess {
     this.clock = clock;
   }
 
-  /** Sets the function behind {@link #pastOf}. Call this before the node serves requests. */
+  /** Sets the function behind {@link #pastBucketOf}. Call this before the node serves requests. */
   public void setPastBucketFinder(Function<String, Optional<PastBucket>> finder) {
     pastBucketFinder = finder;
   }
@@ -38,16 +38,16 @@ public final class HistoryAccess {
    * belongs to an ordinary bucket. May wait for other nodes if {@link PastBucket#namedIn}
    * recognises the name of such a view.
    */
-  public Optional<PastBucket> pastOf(String start) {
-    return pastBucketFinder.apply(start);
+  public Optional<PastBucket> pastBucketOf(String keyOrPrefix) {
+    return pastBucketFinder.apply(keyOrPrefix);
   }
 
   /**
    * Throws if a key or a prefix is in a view of a bucket at a past time. Used by routes that serve
    * only ordinary buckets.
    */
-  public void refusePast(String start) {
-    Optional<PastBucket> past = pastOf(start);
+  public void refusePastBucket(String keyOrPrefix) {
+    Optional<PastBucket> past = pastBucketOf(keyOrPrefix);
     if (past.isPresent()) {
       throw past.get().readOnlyError();
     }
@@ -57,17 +57,18 @@ public final class HistoryAccess {
    * Checks that a token may perform an action in a view of a bucket at a past time. Only the grants
    * for the underlying bucket apply, and they must include old versions.
    */
-  void require(Credential token, Action action, PastBucket past, String start, boolean isKey) {
+  void require(
+      Credential token, Action action, PastBucket past, String keyOrPrefix, boolean isSingleKey) {
     if (!action.verb().reads()) {
       throw past.readOnlyError();
     }
-    String source = past.toRealKey(start);
+    String source = past.toRealKey(keyOrPrefix);
     Action ofVersions =
-        action.isOfObject()
+        action.appliesToObject()
             ? Action.GET_OBJECT_VERSION
             : action.isList() ? Action.LIST_BUCKET_VERSIONS : action;
-    if (!token.grants().allow(action, source, isKey)
-        || !token.grants().allow(ofVersions, source, isKey)) {
+    if (!token.grants().allow(action, source, isSingleKey)
+        || !token.grants().allow(ofVersions, source, isSingleKey)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "The past of \"%s\" needs the right to read it and its old versions (%s)."
@@ -89,9 +90,9 @@ public final class HistoryAccess {
    * of the old bucket. Unlike {@link #requireOwnHistory}, this admits a token that may list the
    * versions of all keys.
    */
-  void requireOwnHistoryForListing(Credential token, String start) {
-    if (!seesAllNames(token)) {
-      requireOwnHistory(token, start);
+  void requireOwnHistoryForListing(Credential token, String keyOrPrefix) {
+    if (!mayListAllVersions(token)) {
+      requireOwnHistory(token, keyOrPrefix);
     }
   }
 
@@ -99,19 +100,20 @@ public final class HistoryAccess {
    * Returns the deleted buckets whose former keys must stay hidden from this token, each with the
    * time of its deletion.
    */
-  public Map<String, Instant> hiddenBucketDeletionTimes(Credential token, String start) {
-    return seesAllNames(token)
+  public Map<String, Instant> hiddenBucketDeletionTimes(Credential token, String keyOrPrefix) {
+    return mayListAllVersions(token)
         ? Map.of()
         : Map.copyOf(
             Maps.transformValues(
-                deletedBucketsHiddenFrom(token, start), ClusterSettings.Deletion::time));
+                deletedBucketsHiddenFrom(token, keyOrPrefix),
+                ClusterSettings.BucketDeletion::time));
   }
 
   /**
    * Whether a token may list the versions of all keys. Such a token also sees the names in deleted
    * buckets; otherwise a deleted bucket would stop the backups of a whole store.
    */
-  private static boolean seesAllNames(Credential token) {
+  private static boolean mayListAllVersions(Credential token) {
     return token.isAllowedForAllKeys(Action.LIST_BUCKET_VERSIONS, "");
   }
 
@@ -119,8 +121,8 @@ public final class HistoryAccess {
    * Prevents the new owner of a deleted bucket's name from reaching the objects that undo still
    * keeps of the old bucket.
    */
-  void requireOwnHistory(Credential token, String start) {
-    deletedBucketsHiddenFrom(token, start)
+  void requireOwnHistory(Credential token, String keyOrPrefix) {
+    deletedBucketsHiddenFrom(token, keyOrPrefix)
         .forEach(
             (bucket, deletion) -> {
               throw new KittenException(
@@ -130,13 +132,14 @@ public final class HistoryAccess {
             });
   }
 
-  private Map<String, ClusterSettings.Deletion> deletedBucketsHiddenFrom(
-      Credential token, String start) {
+  private Map<String, ClusterSettings.BucketDeletion> deletedBucketsHiddenFrom(
+      Credential token, String keyOrPrefix) {
     return Maps.filterEntries(
         rules.get().deletions(),
         bucket ->
             !token.has(Credential.Right.ADMIN)
-                && (start.startsWith(bucket.getKey() + "/") || bucket.getKey().startsWith(start))
+                && (keyOrPrefix.startsWith(bucket.getKey() + "/")
+                    || bucket.getKey().startsWith(keyOrPrefix))
                 && clock.instant().isBefore(bucket.getValue().keptUntil())
                 && !bucket.getValue().owners().include(token, bucket.getKey()));
   }

@@ -38,7 +38,11 @@ public record KeyActions(List<Action> all, boolean isForKey) {
 
   /** Parameters that make a change destructive, so that it needs all of {@link #WRITE}. */
   private static final List<String> DESTRUCTIVE_PARAMETERS =
-      List.of(KvProtocol.TTL, KvProtocol.EXPIRES_AT, KvProtocol.FOREVER, KvProtocol.HELD_PARAMETER);
+      List.of(
+          KvProtocol.TTL_PARAMETER,
+          KvProtocol.EXPIRES_AT_PARAMETER,
+          KvProtocol.DELETE_FOREVER_PARAMETER,
+          KvProtocol.HELD_PARAMETER);
 
   /** One action on all keys with a prefix, or on its bucket. */
   public static KeyActions forAll(Action action) {
@@ -54,12 +58,12 @@ public record KeyActions(List<Action> all, boolean isForKey) {
       case "GET", "HEAD" -> GET;
       case "PUT" -> PUT;
       case "DELETE" -> DELETE;
-      case UrlSignature.ZIP -> FOLDER;
+      case UrlSignature.ZIP_PSEUDO_METHOD -> FOLDER;
       default -> WRITE;
     };
   }
 
-  static KeyActions of(Exchange exchange, Access access, String start) {
+  static KeyActions of(Exchange exchange, Access access, String keyOrPrefix) {
 
     KeyActions plain = of(exchange.method());
     boolean isOfValue = access == Access.PER_KEY_OR_SIGNED;
@@ -71,13 +75,13 @@ public record KeyActions(List<Action> all, boolean isForKey) {
       }
       // A GET of a key that ends with a slash may return a page that lists the folder, so it also
       // needs the right to list.
-      return isOfValue && !start.endsWith("/")
+      return isOfValue && !keyOrPrefix.endsWith("/")
           ? GET
           : isOfValue || access == Access.PER_FOLDER || access == Access.PER_FEED ? FOLDER : READ;
     }
     if (exchange.header(RepresentationFields.LOCK).isPresent()) {
       return new KeyActions(
-          Action.all(action -> action.isOfObject() && !action.verb().reads()).asList(), false);
+          Action.all(action -> action.appliesToObject() && !action.verb().reads()).asList(), false);
     }
     if (!exchange.query().raw().isEmpty()
         && DESTRUCTIVE_PARAMETERS.stream()

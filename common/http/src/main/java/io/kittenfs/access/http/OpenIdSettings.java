@@ -27,7 +27,7 @@ public record OpenIdSettings(
     ImmutableSetMultimap<String, String> groups,
     List<String> scopes) {
   /** The path of the discovery document below the issuer. */
-  public static final String DISCOVERY = "/.well-known/openid-configuration";
+  public static final String DISCOVERY_PATH = "/.well-known/openid-configuration";
 
   /**
    * The name of the claim from which a person's policies are derived. At some providers, users can
@@ -39,8 +39,8 @@ public record OpenIdSettings(
   }
 
   /** The names of the policies that these values of the claim stand for. */
-  public Set<String> policiesOf(List<String> values) {
-    return values.stream()
+  public Set<String> policiesOf(List<String> claimValues) {
+    return claimValues.stream()
         .flatMap(value -> groups.isEmpty() ? Stream.of(value) : groups.get(value).stream())
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -51,7 +51,9 @@ public record OpenIdSettings(
    */
   public String id() {
     return Credential.hashOf(
-            CharMatcher.is('/').trimTrailingFrom(issuer.replace(DISCOVERY, "")) + " " + clientId)
+            CharMatcher.is('/').trimTrailingFrom(issuer.replace(DISCOVERY_PATH, ""))
+                + " "
+                + clientId)
         .toString()
         .substring(0, 32);
   }

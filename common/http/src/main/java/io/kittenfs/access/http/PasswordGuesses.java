@@ -36,13 +36,13 @@ final class PasswordGuesses {
    * By source, the time in milliseconds at which its wrong passwords are forgotten. Each wrong
    * password adds one interval.
    */
-  private final Cache<Source, Long> forgottenAt =
+  private final Cache<GuessOrigin, Long> penaltyEndMillis =
       CacheBuilder.newBuilder().maximumSize(10_000).build();
 
   /**
    * @param client a hash of the last entry in X-Forwarded-For; null for all clients at the address
    */
-  private record Source(String user, String address, Integer client) {
+  private record GuessOrigin(String user, String address, Integer client) {
     long interval() {
       return client == null ? INTERVAL_MILLIS / CLIENTS_OF_PROXY : INTERVAL_MILLIS;
     }
@@ -52,11 +52,11 @@ final class PasswordGuesses {
     this.clock = clock;
   }
 
-  private static List<Source> sources(Exchange exchange, Credential user) {
+  private static List<GuessOrigin> sources(Exchange exchange, Credential user) {
     String forwarded = String.join(",", exchange.headers("X-Forwarded-For"));
     return List.of(
-        new Source(user.id(), exchange.remoteAddress(), null),
-        new Source(
+        new GuessOrigin(user.id(), exchange.remoteAddress(), null),
+        new GuessOrigin(
             user.id(),
             exchange.remoteAddress(),
             forwarded.substring(forwarded.lastIndexOf(',') + 1).strip().hashCode()));
@@ -71,7 +71,7 @@ final class PasswordGuesses {
    *     right
    */
   <T> Optional<T> check(Exchange exchange, Credential user, Supplier<Optional<T>> comparison) {
-    if (user.hasPassword() && forgottenAt.size() > 0) {
+    if (user.hasPassword() && penaltyEndMillis.size() > 0) {
       sources(exchange, user).forEach(this::requireBelowLimit);
     }
     Optional<T> result = comparison.get();
@@ -80,7 +80,7 @@ final class PasswordGuesses {
       sources(exchange, user)
           .forEach(
               source ->
-                  forgottenAt
+                  penaltyEndMillis
                       .asMap()
                       .merge(
                           source,
@@ -90,15 +90,15 @@ final class PasswordGuesses {
     return result;
   }
 
-  private void requireBelowLimit(Source source) {
-    Long end = forgottenAt.getIfPresent(source);
+  private void requireBelowLimit(GuessOrigin source) {
+    Long end = penaltyEndMillis.getIfPresent(source);
     long left = end == null ? 0 : end - clock.millis();
     if (left < 0
         || left
             > 10
                 * MAX_BURST_OF_FAILURES
                 * INTERVAL_MILLIS) { // The penalty has ended, or the clock was set back.
-      forgottenAt.invalidate(source);
+      penaltyEndMillis.invalidate(source);
     } else if (left >= MAX_BURST_OF_FAILURES * INTERVAL_MILLIS) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class PublicReads {
   /** Parameters that could show a value that is deleted, or the name of one. */
   static final List<String> PRIVATE_PARAMETERS =
-      List.of("deleted", "salvage", KvProtocol.CONSISTENCY);
+      List.of("deleted", "salvage", KvProtocol.CONSISTENCY_PARAMETER);
 
   private PublicReads() {}
 
@@ -21,16 +21,16 @@ final class PublicReads {
    * Admits a public request: returns the exchange that its route must use, and sets the CORS fields
    * of the response. Empty if the request is not public.
    *
-   * @param start the key, or the prefix of a list
+   * @param keyOrPrefix the key, or the prefix of a list
    */
   static Optional<Exchange> admit(
-      Exchange exchange, BucketSettings bucket, Access access, String start) {
+      Exchange exchange, BucketSettings bucket, Access access, String keyOrPrefix) {
     PublicPrefixes open = bucket.publicPrefixes();
     boolean isPublic =
         switch (access) {
-          case PER_KEY_OR_SIGNED -> open.mayRead(start);
-          case PER_LIST -> open.mayList(start);
-          case PER_FOLDER -> open.mayList(start) && open.mayReadAll(start);
+          case PER_KEY_OR_SIGNED -> open.mayRead(keyOrPrefix);
+          case PER_LIST -> open.mayList(keyOrPrefix);
+          case PER_FOLDER -> open.mayList(keyOrPrefix) && open.mayReadAll(keyOrPrefix);
           default -> false;
         };
     if (!isPublic
@@ -38,7 +38,7 @@ final class PublicReads {
       return Optional.empty();
     }
     CrossOrigin.allowCrossOriginReads(exchange, bucket.get(Setting.CORS));
-    if (!start.endsWith("/") || open.mayList(start)) {
+    if (!keyOrPrefix.endsWith("/") || open.mayList(keyOrPrefix)) {
       return Optional.of(exchange);
     }
     return Optional.of(

@@ -15,7 +15,10 @@ final class SafeWriteExchange extends ForwardingExchange {
    * before the token was stolen.
    */
   private static final List<String> REFUSED_PARAMETERS =
-      List.of(KvProtocol.FOREVER, KvProtocol.HELD_PARAMETER, KvProtocol.MODIFIED_AT);
+      List.of(
+          KvProtocol.DELETE_FOREVER_PARAMETER,
+          KvProtocol.HELD_PARAMETER,
+          KvProtocol.MODIFIED_AT_PARAMETER);
 
   SafeWriteExchange(Exchange exchange) {
     super(exchange);
@@ -25,7 +28,7 @@ final class SafeWriteExchange extends ForwardingExchange {
    * Refuses a change of keys with FORBIDDEN, unless its route holds what it deletes or replaces.
    */
   static Exchange ofChange(Exchange exchange, Access access) {
-    if (!access.canHold()
+    if (!access.canHoldFormerValues()
         || REFUSED_PARAMETERS.stream().anyMatch(name -> exchange.query().get(name).isPresent())) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,

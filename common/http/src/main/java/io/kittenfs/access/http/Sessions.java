@@ -32,7 +32,7 @@ final class Sessions {
   private final ClusterSecret key;
   private final TokenResolver tokens;
 
-  private final Cache<String, Credential> opened =
+  private final Cache<String, Credential> credentialsBySessionToken =
       CacheBuilder.newBuilder().maximumSize(MAX_CACHED_SESSIONS).build();
 
   Sessions(ClusterSecret secret, TokenResolver tokens) {
@@ -54,7 +54,7 @@ final class Sessions {
    * have expired.
    */
   Optional<Credential> open(String token) {
-    Credential known = opened.getIfPresent(token);
+    Credential known = credentialsBySessionToken.getIfPresent(token);
     if (known != null || !token.startsWith(PREFIX)) {
       return Optional.ofNullable(known);
     }
@@ -64,7 +64,7 @@ final class Sessions {
           plain.isEmpty()
               ? Optional.empty()
               : resolve(WireJson.read(plain.get(), Session.class), token);
-      found.ifPresent(it -> opened.put(token, it));
+      found.ifPresent(it -> credentialsBySessionToken.put(token, it));
       return found;
     } catch (IOException | IllegalArgumentException | KittenException e) {
       return Optional.empty();
@@ -86,7 +86,7 @@ final class Sessions {
                       session.policy() == null
                           ? parent.grants()
                           : UserPolicy.compile(session.policy(), tokens.variablesOf(parent))
-                              .within(parent.grants()),
+                              .intersection(parent.grants()),
                       parent.isExpired(end) ? parent.expiresAt() : end)
                   .forSession(
                       new Session.Keys(

@@ -17,7 +17,7 @@ final class SignedRequests {
    * condition: the lock that the key must have.
    */
   private static final Set<String> PARAMETERS_OF_CHANGES =
-      Set.of("key", "pretty", "ID", KvProtocol.TTL, KvProtocol.EXPIRES_AT);
+      Set.of("key", "pretty", "ID", KvProtocol.TTL_PARAMETER, KvProtocol.EXPIRES_AT_PARAMETER);
 
   private static final String KITTEN_HEADER_PREFIX = "kitten-";
 

@@ -44,12 +44,12 @@ final class SignedUrls {
               + MAX_TTL.toDays()
               + "d.");
     }
-    return UrlSignature.make(token, method, key, end(token, clock.instant().plus(ttl)));
+    return UrlSignature.make(token, method, key, cappedExpiry(token, clock.instant().plus(ttl)));
   }
 
   /** When a URL expires: not later than its token. */
-  private static Instant end(Credential token, Instant until) {
-    return token.isExpired(until) ? token.expiresAt() : until;
+  private static Instant cappedExpiry(Credential token, Instant requestedExpiry) {
+    return token.isExpired(requestedExpiry) ? token.expiresAt() : requestedExpiry;
   }
 
   /**
@@ -82,15 +82,15 @@ final class SignedUrls {
               + " that it was signed for.");
     }
     Instant now = clock.instant();
-    Instant end = end(signer, signature.end());
+    Instant end = cappedExpiry(signer, signature.expiresAt());
     if (!now.isBefore(end)) {
       throw refused(
           "This URL expired at " + end + ". Ask the person who gave it to you for another.");
     }
-    if (signature.end().isAfter(now.plus(MAX_TTL).plus(MAX_CLOCK_SKEW))) {
+    if (signature.expiresAt().isAfter(now.plus(MAX_TTL).plus(MAX_CLOCK_SKEW))) {
       throw refused(
           "This URL was signed until "
-              + signature.end()
+              + signature.expiresAt()
               + ", but at most "
               + MAX_TTL.toDays()
               + " days are allowed.");

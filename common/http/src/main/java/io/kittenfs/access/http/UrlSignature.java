@@ -24,7 +24,7 @@ public record UrlSignature(String token, String until, String signature) {
    * The pseudo-method with which a URL for a folder's ZIP download is signed. No request for a key
    * has this method, so such a signature cannot be used for a key.
    */
-  public static final String ZIP = "ZIP";
+  public static final String ZIP_PSEUDO_METHOD = "ZIP";
 
   /** The query parameters that it consists of. */
   public static final List<String> PARAMETERS = List.of("token", "until", "signature");
@@ -83,14 +83,15 @@ public record UrlSignature(String token, String until, String signature) {
    * Computes the signature. The key comes last, because it may contain any character, while the
    * other parts contain no line end.
    */
-  private static String hmac(Credential token, String method, String until, String key) {
+  private static String hmac(
+      Credential token, String method, String expiryEpochSeconds, String key) {
     return Hashing.hmacSha256(token.sha256().getBytes(StandardCharsets.US_ASCII))
-        .hashString(method + "\n" + until + "\n" + key, StandardCharsets.UTF_8)
+        .hashString(method + "\n" + expiryEpochSeconds + "\n" + key, StandardCharsets.UTF_8)
         .toString();
   }
 
   /** When it expires. */
-  public Instant end() {
+  public Instant expiresAt() {
     return Instant.ofEpochSecond(Long.parseLong(until));
   }
 

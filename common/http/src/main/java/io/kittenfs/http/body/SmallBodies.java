@@ -9,15 +9,15 @@ import java.util.concurrent.Semaphore;
  * from others. Safe for use by many threads.
  */
 public final class SmallBodies {
-  private final Semaphore forPrompt;
-  private final Semaphore forLate;
+  private final Semaphore promptBodyBudget;
+  private final Semaphore lateBodyBudget;
 
   /**
    * @param bytes the limit for all bodies that are there at once, and again for all late ones
    */
   public SmallBodies(int bytes) {
-    this.forPrompt = new Semaphore(bytes);
-    this.forLate = new Semaphore(bytes);
+    this.promptBodyBudget = new Semaphore(bytes);
+    this.lateBodyBudget = new Semaphore(bytes);
   }
 
   /**
@@ -26,16 +26,16 @@ public final class SmallBodies {
    *
    * @param bytes 0 for one that is not kept
    */
-  public Share share(int bytes) {
-    return new Share(bytes);
+  public MemoryReservation newReservation(int bytes) {
+    return new MemoryReservation(bytes);
   }
 
   /** The memory of one request. Used by one thread at a time. */
-  public final class Share {
+  public final class MemoryReservation {
     private final int bytes;
     private volatile Semaphore from;
 
-    private Share(int bytes) {
+    private MemoryReservation(int bytes) {
       this.bytes = bytes;
     }
 
@@ -44,31 +44,31 @@ public final class SmallBodies {
      * no memory is free.
      */
     public boolean take() {
-      return bytes == 0 || takeFrom(forPrompt);
+      return bytes == 0 || takeFrom(promptBodyBudget);
     }
 
     /**
      * Moves the reservation to the limit for late bodies, which are those that the server must wait
      * for. Returns false if that limit is reached.
      */
-    public boolean turnLate() {
-      return from == forLate || takeFrom(forLate);
+    public boolean moveToLateBudget() {
+      return from == lateBodyBudget || takeFrom(lateBodyBudget);
     }
 
     /**
      * Moves the reservation of a body that has now arrived back to the ordinary limit, if there is
      * room. This frees memory for another body that the server must wait for.
      */
-    public void turnPrompt() {
-      boolean unused = takeFrom(forPrompt);
+    public void moveToPromptBudget() {
+      boolean unused = takeFrom(promptBodyBudget);
     }
 
-    private boolean takeFrom(Semaphore next) {
-      if (!next.tryAcquire(bytes)) {
+    private boolean takeFrom(Semaphore budget) {
+      if (!budget.tryAcquire(bytes)) {
         return false;
       }
       giveBack();
-      from = next;
+      from = budget;
       return true;
     }
 

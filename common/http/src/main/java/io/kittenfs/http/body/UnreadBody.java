@@ -38,12 +38,13 @@ public final class UnreadBody {
    * Whether some of the body may still arrive.
    *
    * @param fields of the request
-   * @param asked whether the body was requested: a client that waits for that has not sent it
+   * @param wasBodyRequested whether the body was requested: a client that waits for that has not
+   *     sent it
    */
-  public static boolean mayStillArrive(HttpFields fields, boolean asked) {
+  public static boolean mayStillArrive(HttpFields fields, boolean wasBodyRequested) {
     boolean hasBody =
         fields.contains(HttpHeader.CONTENT_LENGTH) || fields.contains(HttpHeader.TRANSFER_ENCODING);
-    return hasBody && (asked || !fields.contains(HttpHeader.EXPECT));
+    return hasBody && (wasBodyRequested || !fields.contains(HttpHeader.EXPECT));
   }
 
   /**
@@ -51,11 +52,12 @@ public final class UnreadBody {
    * since others need this thread.
    *
    * @param request whose body it is
-   * @param asked whether a route began to read it; then only the time is limited
+   * @param wasBodyRequested whether a route began to read it; then only the time is limited
    * @throws IOException when the client is gone, or silent, or when too many threads are here
    *     already
    */
-  public void discardRest(Request request, InputStream rest, boolean asked) throws IOException {
+  public void discardRest(Request request, InputStream rest, boolean wasBodyRequested)
+      throws IOException {
     ConnectionMetaData connection = request.getConnectionMetaData();
     if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
       // In HTTP/2 a request ends by itself, even if the client still sends.
@@ -66,7 +68,9 @@ public final class UnreadBody {
     }
     try {
       discardFrom(
-          connection.getConnection().getEndPoint(), rest, asked ? Long.MAX_VALUE : MAX_BYTES);
+          connection.getConnection().getEndPoint(),
+          rest,
+          wasBodyRequested ? Long.MAX_VALUE : MAX_BYTES);
     } finally {
       threads.release();
     }

@@ -15,12 +15,12 @@ import org.eclipse.jetty.util.Callback;
  */
 public final class ValueStreams {
   /** The buffer size for the first clients. Large buffers need fewer system calls. */
-  private static final int LARGE_BYTES = 256 << 10;
+  private static final int LARGE_BUFFER_BYTES = 256 << 10;
 
   private static final int LARGE_BUFFERS = 32;
 
   /** The buffer size for all further clients, since there may be thousands of slow clients. */
-  private static final int SMALL_BYTES = 32 << 10;
+  private static final int SMALL_BUFFER_BYTES = 32 << 10;
 
   /**
    * The number of large buffers that are still free. None are used on Windows: there, Java sends a
@@ -31,17 +31,19 @@ public final class ValueStreams {
   private final Semaphore freeLargeBuffers =
       new Semaphore(System.getProperty("os.name").startsWith("Windows") ? 0 : LARGE_BUFFERS);
 
-  private final ByteBufferPool large =
-      new ArrayByteBufferPool(0, LARGE_BYTES, LARGE_BYTES, LARGE_BUFFERS, -1, -1);
+  private final ByteBufferPool largeBufferPool =
+      new ArrayByteBufferPool(0, LARGE_BUFFER_BYTES, LARGE_BUFFER_BYTES, LARGE_BUFFERS, -1, -1);
 
   /** Sends the rest of a response, and closes the channel. */
   public void send(ReadableByteChannel value, Response response, Callback done) {
     boolean isLarge = freeLargeBuffers.tryAcquire();
     ByteBufferPool.Sized buffers =
         isLarge
-            ? new ByteBufferPool.Sized(large, true, LARGE_BYTES)
+            ? new ByteBufferPool.Sized(largeBufferPool, true, LARGE_BUFFER_BYTES)
             : new ByteBufferPool.Sized(
-                response.getRequest().getComponents().getByteBufferPool(), true, SMALL_BYTES);
+                response.getRequest().getComponents().getByteBufferPool(),
+                true,
+                SMALL_BUFFER_BYTES);
     ChannelSender sender =
         new ChannelSender(
             value instanceof NonBlockingChannel arriving ? arriving : NonBlockingChannel.of(value),

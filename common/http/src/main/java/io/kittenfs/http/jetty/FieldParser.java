@@ -22,14 +22,14 @@ public final class FieldParser implements HttpParser.RequestHandler {
   /**
    * The fields; empty unless they are valid, and the request ends exactly with these bytes.
    *
-   * @param sent all lines after the request line, including the empty one
+   * @param headerBytes all lines after the request line, including the empty one
    */
-  public static Optional<HttpFields> parse(byte[] sent) {
+  public static Optional<HttpFields> parse(byte[] headerBytes) {
     FieldParser handler = new FieldParser();
     HttpParser parser = new HttpParser(handler);
     parser.setHeaderCacheCaseSensitive(true);
     parser.setHeaderCacheSize(0);
-    ByteBuffer request = ByteBuffer.wrap(Bytes.concat(REQUEST_LINE, sent));
+    ByteBuffer request = ByteBuffer.wrap(Bytes.concat(REQUEST_LINE, headerBytes));
     parser.parseNext(request);
     return handler.isComplete && !request.hasRemaining()
         ? Optional.of(handler.fields.asImmutable())

@@ -27,7 +27,7 @@ public final class FieldsKeptOnReset {
     String answered = response.getHeaders().get(RequestId.HEADER);
     String given = request.getHeaders().get(RequestId.HEADER);
     if (answered == null && given != null) {
-      answered = RequestId.fromClient(given).orElseGet(RequestId::make);
+      answered = RequestId.fromClient(given).orElseGet(RequestId::generate);
       response.getHeaders().put(RequestId.HEADER, answered);
     }
     return Optional.ofNullable(answered);
@@ -37,7 +37,7 @@ public final class FieldsKeptOnReset {
   public static String requestId(Request request, Response response) {
     String id = knownRequestId(request, response);
     if (id == null) {
-      id = RequestId.make();
+      id = RequestId.generate();
       request.setAttribute(RequestId.HEADER, id);
     }
     return id;
@@ -56,7 +56,7 @@ public final class FieldsKeptOnReset {
   public static List<HttpField> of(HttpFields fields) {
     return Stream.of(
             RequestId.HEADER,
-            NodeIdentity.CLUSTER,
+            NodeIdentity.CLUSTER_HEADER,
             KvProtocol.WAITED_HEADER,
             HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN,
             HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS,

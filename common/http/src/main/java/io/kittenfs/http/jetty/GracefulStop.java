@@ -22,14 +22,14 @@ public final class GracefulStop extends GracefulHandler {
   /** How many requests are in flight on a connection; the next may begin before one has ended. */
   private final Map<EndPoint, Integer> requestsInFlight = new ConcurrentHashMap<>();
 
-  private final long silenceMillis;
+  private final long idleTimeoutMillis;
 
   /**
    * @param silence how long a connection without a request must be silent before it is closed
    */
   public GracefulStop(Handler handler, Duration silence) {
     super(handler);
-    this.silenceMillis = silence.toMillis();
+    this.idleTimeoutMillis = silence.toMillis();
   }
 
   /** Lets only this class decide when the connections of a stopping server are closed. */
@@ -41,7 +41,7 @@ public final class GracefulStop extends GracefulHandler {
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     EndPoint connection = socket(request.getConnectionMetaData().getConnection().getEndPoint());
     requestsInFlight.merge(connection, 1, Integer::sum);
-    Request.addCompletionListener(request, failure -> finished(connection));
+    Request.addCompletionListener(request, failure -> onRequestFinished(connection));
     return super.handle(request, response, callback);
   }
 
@@ -53,7 +53,7 @@ public final class GracefulStop extends GracefulHandler {
     return Sockets.unwrapTls(connection);
   }
 
-  private void finished(EndPoint connection) {
+  private void onRequestFinished(EndPoint connection) {
     requestsInFlight.computeIfPresent(connection, (it, count) -> count == 1 ? null : count - 1);
     if (isShutdown()) {
       closeUnlessBusy(connection);
@@ -65,7 +65,7 @@ public final class GracefulStop extends GracefulHandler {
     CompletableFuture<Void> done = super.shutdown();
     for (Connector connector : getServer().getConnectors()) {
       // Connections that are being accepted right now also get the short idle timeout.
-      ((AbstractConnector) connector).setIdleTimeout(silenceMillis);
+      ((AbstractConnector) connector).setIdleTimeout(idleTimeoutMillis);
       connector.getConnectedEndPoints().forEach(this::closeUnlessBusy);
     }
     return done;
@@ -73,7 +73,7 @@ public final class GracefulStop extends GracefulHandler {
 
   private void closeUnlessBusy(EndPoint connection) {
     if (!requestsInFlight.containsKey(connection)) {
-      connection.setIdleTimeout(silenceMillis);
+      connection.setIdleTimeout(idleTimeoutMillis);
     }
   }
 }

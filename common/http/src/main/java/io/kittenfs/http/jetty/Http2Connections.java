@@ -33,7 +33,7 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
   private static final int MAX_CONCURRENT_STREAMS = 128;
 
   /** How much of a body may arrive before it is read. */
-  private static final int UNREAD_BYTES = 128 << 10;
+  private static final int STREAM_RECEIVE_WINDOW_BYTES = 128 << 10;
 
   /**
    * @param http is changed, so it must be for these connections alone
@@ -41,10 +41,10 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
   public Http2Connections(HttpConfiguration http) {
     super(http);
     setMaxConcurrentStreams(MAX_CONCURRENT_STREAMS);
-    setInitialStreamRecvWindow(UNREAD_BYTES);
+    setInitialStreamRecvWindow(STREAM_RECEIVE_WINDOW_BYTES);
     // The connection's window has room for all streams: bodies that wait for a thread must not stop
     // those that have one.
-    setInitialSessionRecvWindow(MAX_CONCURRENT_STREAMS * UNREAD_BYTES);
+    setInitialSessionRecvWindow(MAX_CONCURRENT_STREAMS * STREAM_RECEIVE_WINDOW_BYTES);
     setConnectProtocolEnabled(false);
     setRateControlFactory(new SuspiciousFrameLimit.Factory());
     http.addCustomizer(
@@ -59,10 +59,10 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
    * that follow the end of a stream, though Go's client sends those for each body it reads.
    */
   private static final class SuspiciousFrameLimit extends WindowRateControl {
-    private static final int MAX_PER_SECOND = 1024;
+    private static final int MAX_FRAMES_PER_SECOND = 1024;
 
     private SuspiciousFrameLimit() {
-      super(MAX_PER_SECOND, Duration.ofSeconds(1));
+      super(MAX_FRAMES_PER_SECOND, Duration.ofSeconds(1));
     }
 
     @Override
@@ -82,12 +82,12 @@ public final class Http2Connections extends HTTP2ServerConnectionFactory {
 
   @Override
   protected ServerSessionListener newSessionListener(Connector connector, EndPoint endPoint) {
-    return new Requests(endPoint);
+    return new MalformedRequestListener(endPoint);
   }
 
   /** Handles the incomplete and malformed requests that Jetty's own listener overlooks. */
-  private final class Requests extends HTTPServerSessionListener {
-    Requests(EndPoint endPoint) {
+  private final class MalformedRequestListener extends HTTPServerSessionListener {
+    MalformedRequestListener(EndPoint endPoint) {
       super(endPoint);
     }
 

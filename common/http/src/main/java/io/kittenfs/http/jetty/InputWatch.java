@@ -15,7 +15,7 @@ import org.eclipse.jetty.util.Callback;
 public final class InputWatch implements Callback {
   private final AbstractEndPoint client;
   private final Object readLock;
-  private final Consumer<ByteBuffer> putBack;
+  private final Consumer<ByteBuffer> pushBackInput;
   private final Runnable listener;
 
   /** Guarded by {@link #readLock}. */
@@ -23,14 +23,17 @@ public final class InputWatch implements Callback {
 
   /**
    * @param readLock the lock that every reader of the connection holds
-   * @param putBack gets the first byte of the next request
+   * @param pushBackInput gets the first byte of the next request
    * @param listener runs at most once, and must not block
    */
   public InputWatch(
-      AbstractEndPoint client, Object readLock, Consumer<ByteBuffer> putBack, Runnable listener) {
+      AbstractEndPoint client,
+      Object readLock,
+      Consumer<ByteBuffer> pushBackInput,
+      Runnable listener) {
     this.client = client;
     this.readLock = readLock;
-    this.putBack = putBack;
+    this.pushBackInput = pushBackInput;
     this.listener = listener;
   }
 
@@ -77,7 +80,7 @@ public final class InputWatch implements Callback {
     try {
       int count = client.fill(next);
       if (count > 0) {
-        putBack.accept(next);
+        pushBackInput.accept(next);
       }
       return count != 0;
     } catch (IOException e) {

@@ -80,14 +80,14 @@ public record EntityTags(boolean any, List<String> tags) {
   /**
    * Whether one of these matches an existing value by the strong comparison.
    *
-   * @param isPresent whether a tag, with its quotes, is one of that value
+   * @param isTagOfValue whether a tag, with its quotes, is one of that value
    */
-  public boolean matchStrongly(Predicate<String> isPresent) {
-    return any || strong().stream().anyMatch(isPresent);
+  public boolean matchStrongly(Predicate<String> isTagOfValue) {
+    return any || strong().stream().anyMatch(isTagOfValue);
   }
 
   /** Whether one of these tags matches an existing value by the weak comparison. */
-  public boolean matchWeakly(Predicate<String> isPresent) {
-    return any || tags.stream().map(tag -> tag.replaceFirst("^W/", "")).anyMatch(isPresent);
+  public boolean matchWeakly(Predicate<String> isTagOfValue) {
+    return any || tags.stream().map(tag -> tag.replaceFirst("^W/", "")).anyMatch(isTagOfValue);
   }
 }

@@ -67,10 +67,10 @@ public final class FormField {
     return refusal("a second field (an & separates fields)");
   }
 
-  private static KittenException refusal(String what) {
+  private static KittenException refusal(String defect) {
     return invalid(
         "The form has "
-            + what
+            + defect
             + ". Send a file with -T FILE, or text with --data-urlencode value=TEXT. Nothing was stored.");
   }
 }

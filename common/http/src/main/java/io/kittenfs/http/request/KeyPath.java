@@ -32,7 +32,7 @@ public final class KeyPath {
   private KeyPath() {}
 
   /** Whether servers and clients leave a key unchanged in a path. */
-  public static boolean isSafeFor(String key) {
+  public static boolean isSafeInUrlPath(String key) {
     return key.indexOf('\0') < 0
         && Splitter.on('/')
             .splitToStream(key)
@@ -44,14 +44,14 @@ public final class KeyPath {
    *
    * @throws KittenException INVALID_REQUEST when it is malformed
    */
-  public static Key ofCopy(String field) {
-    if (!CharMatcher.ascii().matchesAllOf(field)) {
+  public static Key ofCopyFromHeader(String headerValue) {
+    if (!CharMatcher.ascii().matchesAllOf(headerValue)) {
       throw invalid(
           "The key in "
               + COPY_FROM
               + " is not ASCII. Percent-encode its UTF-8 bytes, as in a path.");
     }
-    return Key.of(PercentDecoding.decode(field, "key in " + COPY_FROM));
+    return Key.of(PercentDecoding.decode(headerValue, "key in " + COPY_FROM));
   }
 
   /**
@@ -92,7 +92,7 @@ public final class KeyPath {
 
   /** The path, or path and query, with which any client reaches a cluster key. */
   public static String target(String key) {
-    return isSafeFor(key)
+    return isSafeInUrlPath(key)
         ? "/kv/" + PercentEncoding.encodePath(key)
         : "/kv?key=" + PercentEncoding.encode(key);
   }

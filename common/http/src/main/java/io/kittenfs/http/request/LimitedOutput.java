@@ -8,13 +8,13 @@ import java.io.OutputStream;
 /** Passes on a limited number of bytes, and refuses more. */
 public final class LimitedOutput extends OutputStream {
   private final OutputStream out;
-  private final long limit;
-  private long written;
+  private final long maxBytes;
+  private long bytesWritten;
 
   /** Refuses with VALUE_TOO_LARGE what goes beyond this many bytes. */
-  public LimitedOutput(OutputStream out, long limit) {
+  public LimitedOutput(OutputStream out, long maxBytes) {
     this.out = out;
-    this.limit = limit;
+    this.maxBytes = maxBytes;
   }
 
   /** The refusal of a value above this limit, in bytes. */
@@ -33,10 +33,10 @@ public final class LimitedOutput extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    if (length > limit - written) {
-      throw tooLarge(limit);
+    if (length > maxBytes - bytesWritten) {
+      throw tooLarge(maxBytes);
     }
     out.write(bytes, offset, length);
-    written += length;
+    bytesWritten += length;
   }
 }

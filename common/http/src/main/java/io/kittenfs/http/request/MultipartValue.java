@@ -34,9 +34,9 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
   private boolean inValue;
   private boolean seenValue;
   private Exception failure;
-  private Throwable malformed;
+  private Throwable parseFailure;
   private String partType;
-  private boolean partIsCoded;
+  private boolean isPartTransferEncoded;
   private String valueType;
 
   private MultipartValue(OutputStream out) {
@@ -58,7 +58,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     byte[] buffer = new byte[BUFFER_BYTES];
     for (int read = body.read(buffer); read >= 0; read = body.read(buffer)) {
       parser.parse(Content.Chunk.from(ByteBuffer.wrap(buffer, 0, read), false));
-      value.check();
+      value.throwIfFailed();
     }
     parser.parse(Content.Chunk.EOF);
     return value.result();
@@ -111,21 +111,21 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     return boundary;
   }
 
-  private void check() throws IOException {
+  private void throwIfFailed() throws IOException {
     if (failure != null) {
       Throwables.throwIfInstanceOf(failure, IOException.class);
       Throwables.throwIfUnchecked(failure);
     }
-    if (malformed != null) {
+    if (parseFailure != null) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST,
           "The multipart form is malformed or incomplete. Nothing was stored; send it again.",
-          malformed);
+          parseFailure);
     }
   }
 
   private Optional<String> result() throws IOException {
-    check();
+    throwIfFailed();
     if (!seenValue) {
       throw invalid(
           "The multipart form has no part named file or value. Use -F file=@FILE or -F value=TEXT.");
@@ -136,7 +136,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
   @Override
   public void onPartBegin() {
     partType = null;
-    partIsCoded = false;
+    isPartTransferEncoded = false;
   }
 
   @Override
@@ -145,7 +145,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     if (name.equalsIgnoreCase("Content-Type")) {
       partType = value;
     }
-    partIsCoded |=
+    isPartTransferEncoded |=
         name.equalsIgnoreCase("Content-Transfer-Encoding")
             && !IDENTITY_ENCODINGS.contains(value.strip().toLowerCase(Locale.ROOT));
   }
@@ -155,7 +155,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
     inValue = !seenValue && ("file".equals(getName()) || "value".equals(getName()));
     if (inValue) {
       seenValue = true;
-      if (partIsCoded) {
+      if (isPartTransferEncoded) {
         failure =
             invalid(
                 "The part's Content-Transfer-Encoding is not supported (RFC 7578, section 4.7)."
@@ -200,6 +200,6 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
 
   @Override
   public void onFailure(Throwable cause) {
-    malformed = cause;
+    parseFailure = cause;
   }
 }

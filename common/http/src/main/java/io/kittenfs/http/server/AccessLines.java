@@ -36,13 +36,13 @@ final class AccessLines {
    */
   private static final List<String> PARAMETERS =
       List.of(
-          KvProtocol.VERSION,
+          KvProtocol.VERSION_PARAMETER,
           "prefix",
           "since",
           "at",
           "dry_run",
           "replaced",
-          KvProtocol.FOREVER,
+          KvProtocol.DELETE_FOREVER_PARAMETER,
           KvProtocol.HELD_PARAMETER);
 
   private static final List<String> PARAMETERS_OF_S3 = List.of("prefix", "versionId");
@@ -55,7 +55,7 @@ final class AccessLines {
 
   /**
    * @param keyRoutes maps a path to the key route that it begins with, such as {@code /kv}, or to
-   *     empty; see {@link KeyRouter#prefix}
+   *     empty; see {@link KeyRouter#routePrefixOf}
    */
   AccessLines(Function<String, Optional<String>> keyRoutes) {
     this.keyRoutes = keyRoutes;
@@ -63,10 +63,10 @@ final class AccessLines {
 
   /** Appends the log line for a request, including the final newline. */
   void append(AnsweredRequest request, StringBuilder out) {
-    AnsweredRequest.End end = request.end();
+    AnsweredRequest.Completion end = request.end();
     out.append("{\"time\":\"").append(time(end.millis())).append('"');
-    appendString(out, "request_id", request.id() == null ? RequestId.make() : request.id());
-    request.notes().sender().ifPresent(sender -> sender(out, sender));
+    appendString(out, "request_id", request.id() == null ? RequestId.generate() : request.id());
+    request.notes().sender().ifPresent(sender -> appendSender(out, sender));
     if (request.client() instanceof InetSocketAddress client) {
       appendString(out, "address", client.getAddress().getHostAddress());
     }
@@ -74,11 +74,11 @@ final class AccessLines {
     appendOperationAndKey(out, request);
     request
         .notes()
-        .source()
+        .copySource()
         .ifPresent(
             source -> {
               appendString(out, "source", source.key());
-              version(out, "source_version", source);
+              appendVersion(out, "source_version", source);
             });
     if (end.status() == 0) {
       appendListedKeys(out, request.listed());
@@ -106,7 +106,7 @@ final class AccessLines {
     return lastTime;
   }
 
-  private static void sender(StringBuilder out, RequestNotes.Sender sender) {
+  private static void appendSender(StringBuilder out, RequestNotes.Sender sender) {
     appendString(out, "token", sender.id());
     if (sender.name() != null) {
       appendString(out, "token_name", sender.name());
@@ -122,9 +122,10 @@ final class AccessLines {
     if (route.isEmpty()) {
       appendString(out, "operation", LogText.withoutCredentials(path));
       key = Optional.empty();
-    } else if (request.isForS3() || route.get().equals(Routes.AWS)) {
+    } else if (request.isForS3() || route.get().equals(Routes.S3_PATH_PREFIX)) {
       RequestNotes notes = request.notes();
-      appendString(out, "operation", notes.operation().map(AccessLines::ofS3).orElse(S3));
+      appendString(
+          out, "operation", notes.operation().map(AccessLines::s3OperationName).orElse(S3));
       key = notes.key().or(() -> keyIn(path, route.get()));
       shown = PARAMETERS_OF_S3;
 
@@ -140,11 +141,13 @@ final class AccessLines {
                   .ifPresent(
                       it ->
                           appendString(
-                              out, name.equals("versionId") ? KvProtocol.VERSION : name, it)));
+                              out,
+                              name.equals("versionId") ? KvProtocol.VERSION_PARAMETER : name,
+                              it)));
     }
   }
 
-  private static String ofS3(String operation) {
+  private static String s3OperationName(String operation) {
     return S3 + ":" + CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, operation);
   }
 
@@ -178,9 +181,9 @@ final class AccessLines {
     for (RequestNotes.NamedKey key : keys) {
       out.append(before).append("{\"method\":\"").append(key.method()).append('"');
       appendString(out, "key", key.key());
-      version(out, KvProtocol.VERSION, key);
+      appendVersion(out, KvProtocol.VERSION_PARAMETER, key);
       if (key.removal() == Removal.Kind.FOREVER) {
-        appendString(out, KvProtocol.FOREVER, "true");
+        appendString(out, KvProtocol.DELETE_FOREVER_PARAMETER, "true");
       } else if (key.removal() == Removal.Kind.HELD) {
         appendString(out, KvProtocol.HELD_PARAMETER, "true");
       }
@@ -195,7 +198,7 @@ final class AccessLines {
     }
   }
 
-  private static void version(StringBuilder out, String name, RequestNotes.NamedKey key) {
+  private static void appendVersion(StringBuilder out, String name, RequestNotes.NamedKey key) {
     if (!key.version().isEmpty()) {
       appendString(out, name, key.version());
     }

@@ -35,9 +35,9 @@ final class AccessLog implements MultiCollector, AutoCloseable {
   private final Output output;
   private final AccessLines format;
   private final TaskQueue writer;
-  private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<QueuedEntry> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicLong waitingBytes = new AtomicLong();
-  private final LongAdder dropped = new LongAdder();
+  private final LongAdder droppedLines = new LongAdder();
 
   /** Whether the last write failed. Used by the writer only. */
   private boolean isFailing;
@@ -49,24 +49,24 @@ final class AccessLog implements MultiCollector, AutoCloseable {
     void append(byte[] lines) throws IOException;
   }
 
-  private record Waiting(AnsweredRequest request, int bytes) {}
+  private record QueuedEntry(AnsweredRequest request, int bytes) {}
 
   AccessLog(Output output, AccessLines format, Scheduler scheduler) {
     this.output = output;
     this.format = format;
     this.writer = new TaskQueue(scheduler, "access-log");
-    writer.every(PAUSE, this::writeWaiting);
+    writer.runEvery(PAUSE, this::writeWaiting);
   }
 
   /** Adds the line of a request. Never waits. */
   void add(AnsweredRequest request) {
     if (waitingBytes.get() >= MAX_WAITING_BYTES) {
-      dropped.increment();
+      droppedLines.increment();
       return;
     }
     int bytes = request.estimatedMemoryBytes();
     waitingBytes.addAndGet(bytes);
-    waiting.add(new Waiting(request, bytes));
+    waiting.add(new QueuedEntry(request, bytes));
   }
 
   private void writeWaiting() {
@@ -76,7 +76,7 @@ final class AccessLog implements MultiCollector, AutoCloseable {
       int lines = 0;
       long freed = 0;
       for (; text.length() < CHARS_PER_WRITE && !waiting.isEmpty(); lines++) {
-        Waiting next = waiting.remove();
+        QueuedEntry next = waiting.remove();
         freed += next.bytes();
         format.append(next.request(), text);
       }
@@ -85,12 +85,12 @@ final class AccessLog implements MultiCollector, AutoCloseable {
     }
   }
 
-  private void write(String text, int lines) {
+  private void write(String text, int lineCount) {
     try {
       output.append(text.getBytes(StandardCharsets.UTF_8));
       isFailing = false;
     } catch (IOException e) {
-      dropped.add(lines);
+      droppedLines.add(lineCount);
       if (!isFailing) {
         LOG.warn("The access log drops its lines until it can be written: {}", e.toString());
       }
@@ -99,8 +99,8 @@ final class AccessLog implements MultiCollector, AutoCloseable {
   }
 
   /** How many lines were lost. */
-  long dropped() {
-    return dropped.sum();
+  long droppedLines() {
+    return droppedLines.sum();
   }
 
   @Override
@@ -109,7 +109,7 @@ final class AccessLog implements MultiCollector, AutoCloseable {
         CounterSnapshot.builder()
             .name("kittenfs_access_log_dropped_lines")
             .help("Requests that are missing in the access log, because it was slow or failed")
-            .dataPoint(CounterDataPointSnapshot.builder().value((double) dropped()).build())
+            .dataPoint(CounterDataPointSnapshot.builder().value((double) droppedLines()).build())
             .build());
   }
 

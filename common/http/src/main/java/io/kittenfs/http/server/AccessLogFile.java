@@ -34,7 +34,7 @@ public final class AccessLogFile implements AccessLog.Output {
   public static final Path STANDARD_OUTPUT = Path.of("-");
 
   private static final long MAX_BYTES = 64 << 20;
-  private static final int MAX_FULL_FILES = 4;
+  private static final int MAX_ROTATED_FILES = 4;
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern(".yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -42,13 +42,13 @@ public final class AccessLogFile implements AccessLog.Output {
   private final Path file;
   private final long maxBytes;
   private final InstantSource clock;
-  private final Pattern fullFiles;
+  private final Pattern rotatedFileNamePattern;
 
   AccessLogFile(Path file, long maxBytes, InstantSource clock) {
     this.file = file;
     this.maxBytes = maxBytes;
     this.clock = clock;
-    this.fullFiles =
+    this.rotatedFileNamePattern =
         Pattern.compile(
             Pattern.quote(file.getFileName().toString()) + "\\.\\d{8}T\\d{6}\\.\\d{3}Z");
   }
@@ -67,7 +67,7 @@ public final class AccessLogFile implements AccessLog.Output {
           ErrorCode.FORBIDDEN, "The access log must be a regular file, or - for standard output.");
     }
     try {
-      appending(name).close();
+      openForAppend(name).close();
       if (!Files.isWritable(name.toRealPath().getParent())) {
         throw new AccessDeniedException(name.toString());
       }
@@ -111,7 +111,7 @@ public final class AccessLogFile implements AccessLog.Output {
    * Opens a file for appending. A new file is not readable for other users, who must not learn the
    * names of keys.
    */
-  private static FileChannel appending(Path file) throws IOException {
+  private static FileChannel openForAppend(Path file) throws IOException {
     return file.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? FileChannel.open(
             file,
@@ -124,7 +124,7 @@ public final class AccessLogFile implements AccessLog.Output {
   public void append(byte[] lines) throws IOException {
     makeRoom(lines.length);
     ByteBuffer rest = ByteBuffer.wrap(lines);
-    try (FileChannel out = appending(file)) {
+    try (FileChannel out = openForAppend(file)) {
       try {
         while (rest.hasRemaining()) {
           out.write(rest);
@@ -151,11 +151,12 @@ public final class AccessLogFile implements AccessLog.Output {
     List<Path> full;
     try (Stream<Path> all = Files.list(file.getParent())) {
       full =
-          all.filter(other -> fullFiles.matcher(other.getFileName().toString()).matches())
+          all.filter(
+                  other -> rotatedFileNamePattern.matcher(other.getFileName().toString()).matches())
               .sorted()
               .toList();
     }
-    for (int i = 0; i < full.size() - MAX_FULL_FILES; i++) {
+    for (int i = 0; i < full.size() - MAX_ROTATED_FILES; i++) {
       Files.deleteIfExists(full.get(i));
     }
   }

@@ -20,7 +20,7 @@ record AnsweredRequest(
     boolean isForS3,
     RequestNotes notes,
     List<RequestNotes.NamedKey> listed,
-    End end) {
+    Completion end) {
 
   /** The approximate memory for the objects of a request, without its strings. */
   private static final int OBJECT_BYTES = 400;
@@ -36,7 +36,8 @@ record AnsweredRequest(
    * @param status 0 for a request that goes on
    * @param isWhole false if its response broke off
    */
-  record End(long millis, long nanos, int status, long received, long sent, boolean isWhole) {}
+  record Completion(
+      long millis, long nanos, int status, long received, long sent, boolean isWhole) {}
 
   /** About how many bytes of memory this record takes. */
   int estimatedMemoryBytes() {

@@ -20,8 +20,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Routes the requests of S3 clients to {@link Routes#AWS}: their paths begin with a bucket, which
- * may have the name of another route.
+ * Routes the requests of S3 clients to {@link Routes#S3_PATH_PREFIX}: their paths begin with a
+ * bucket, which may have the name of another route.
  */
 final class AwsRequests extends Handler.Wrapper {
   /** The prefix of the Authorization field in all versions of AWS's signatures. */
@@ -88,7 +88,7 @@ final class AwsRequests extends Handler.Wrapper {
         .isPresent()) {
       return true;
     }
-    if (isLeftByRoutes(request, path)) {
+    if (isAnonymousS3Request(request, path)) {
       return true;
     }
     if (request.getMethod().equals("OPTIONS")
@@ -106,10 +106,10 @@ final class AwsRequests extends Handler.Wrapper {
    * would refuse it. All others keep the route's status 401, for which some clients wait before
    * they send their token.
    */
-  private boolean isLeftByRoutes(Request request, String path) {
+  private boolean isAnonymousS3Request(Request request, String path) {
     String bucket = KeyRouter.firstSegments(path, 1).substring(1);
     boolean isRead = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
-    if (control.isOpen()
+    if (control.allowsAllRequests()
         || request.getHeaders().contains(HttpHeader.AUTHORIZATION)
         || !BucketName.isValid(bucket)
         || (isRead && keys.isOpenPath(path))) {
@@ -141,7 +141,7 @@ final class AwsRequests extends Handler.Wrapper {
 
   /** Whether a path begins with a bucket, and is not that of a route. */
   private boolean isForBucket(String path) {
-    if (keys.prefix(path).isPresent()) {
+    if (keys.routePrefixOf(path).isPresent()) {
       return false;
     }
     List<String> asked = segments(path);
@@ -149,10 +149,13 @@ final class AwsRequests extends Handler.Wrapper {
         && routes.stream().noneMatch(route -> matches(route, asked));
   }
 
-  private static boolean matches(List<String> route, List<String> asked) {
-    return route.size() == asked.size()
-        && IntStream.range(0, route.size())
-            .allMatch(i -> route.get(i).startsWith("{") || route.get(i).equals(asked.get(i)));
+  private static boolean matches(List<String> routeSegments, List<String> pathSegments) {
+    return routeSegments.size() == pathSegments.size()
+        && IntStream.range(0, routeSegments.size())
+            .allMatch(
+                i ->
+                    routeSegments.get(i).startsWith("{")
+                        || routeSegments.get(i).equals(pathSegments.get(i)));
   }
 
   private boolean hasPublicPrefix(String path) {
@@ -176,7 +179,7 @@ final class AwsRequests extends Handler.Wrapper {
   private boolean isForSts(Request request) {
     return request.getMethod().equals("POST")
         && "/".equals(request.getHttpURI().getPath())
-        && !control.isOpen()
+        && !control.allowsAllRequests()
         && !request.getHeaders().contains(HttpHeader.AUTHORIZATION)
         && (hasParameter(Strings.nullToEmpty(request.getHttpURI().getQuery()), "&Action=")
             || (request.getLength() != 0
@@ -211,7 +214,8 @@ final class AwsRequests extends Handler.Wrapper {
 
   private static Request redirected(Request request) {
     HttpURI uri = request.getHttpURI();
-    HttpURI below = HttpURI.build(uri, Routes.AWS + uri.getPath(), uri.getParam(), uri.getQuery());
+    HttpURI below =
+        HttpURI.build(uri, Routes.S3_PATH_PREFIX + uri.getPath(), uri.getParam(), uri.getQuery());
     return new Request.Wrapper(request) {
       @Override
       public HttpURI getHttpURI() {

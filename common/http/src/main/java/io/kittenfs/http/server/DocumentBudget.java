@@ -26,22 +26,22 @@ final class DocumentBudget {
    */
   private static final long UNCOUNTED_BYTES_PER_REQUEST = 64 << 10;
 
-  private final long limit;
+  private final long maxBytes;
 
   // Guarded by this.
-  private final Map<String, Long> bySender = new HashMap<>();
-  private long total;
+  private final Map<String, Long> bytesBySender = new HashMap<>();
+  private long totalBytes;
 
   /**
    * @param heap how much memory the process may use, in bytes
    */
   DocumentBudget(long heap) {
-    this.limit = Math.max(MIN_BYTES, heap / 4);
+    this.maxBytes = Math.max(MIN_BYTES, heap / 4);
   }
 
   /** Runs a route that may call {@link Exchange#reserveMemory}. */
   void run(Exchange exchange, Route route) throws IOException {
-    try (Share share = new Share(exchange)) {
+    try (BudgetedExchange share = new BudgetedExchange(exchange)) {
       route.handle(share);
     }
   }
@@ -50,55 +50,56 @@ final class DocumentBudget {
    * Takes memory from the budget; false if there is not enough. A sender with several documents
    * leaves half of the budget to the others.
    */
-  private synchronized boolean take(String sender, long own, long more) {
-    long ofSender = bySender.getOrDefault(sender, 0L);
-    if (total + more > limit || (ofSender > own && ofSender + more > limit / 2)) {
+  private synchronized boolean take(String sender, long bytesAlreadyTaken, long additionalBytes) {
+    long ofSender = bytesBySender.getOrDefault(sender, 0L);
+    if (totalBytes + additionalBytes > maxBytes
+        || (ofSender > bytesAlreadyTaken && ofSender + additionalBytes > maxBytes / 2)) {
       return false;
     }
-    total += more;
-    bySender.put(sender, ofSender + more);
+    totalBytes += additionalBytes;
+    bytesBySender.put(sender, ofSender + additionalBytes);
     return true;
   }
 
   private synchronized void release(String sender, long bytes) {
-    total -= bytes;
-    bySender.computeIfPresent(sender, (name, sum) -> sum == bytes ? null : sum - bytes);
+    totalBytes -= bytes;
+    bytesBySender.computeIfPresent(sender, (name, sum) -> sum == bytes ? null : sum - bytes);
   }
 
-  private final class Share extends ForwardingExchange implements AutoCloseable {
+  private final class BudgetedExchange extends ForwardingExchange implements AutoCloseable {
     private String sender;
-    private long wanted;
-    private long taken;
+    private long requestedBytes;
+    private long takenBytes;
 
-    Share(Exchange exchange) {
+    BudgetedExchange(Exchange exchange) {
       super(exchange);
     }
 
     @Override
     public void reserveMemory(long bytes) {
-      wanted += bytes;
-      if (wanted > limit) {
+      requestedBytes += bytes;
+      if (requestedBytes > maxBytes) {
         throw new KittenException(
             ErrorCode.VALUE_TOO_LARGE,
             "This document needs more memory than this node has for one. Nothing was changed; send a smaller one.");
       }
-      if (wanted > UNCOUNTED_BYTES_PER_REQUEST) {
+      if (requestedBytes > UNCOUNTED_BYTES_PER_REQUEST) {
         if (sender == null) {
           sender = notes().sender().map(RequestNotes.Sender::id).orElseGet(this::remoteAddress);
         }
-        if (!take(sender, taken, wanted - taken)) {
+        if (!take(sender, takenBytes, requestedBytes - takenBytes)) {
           throw new KittenException(
               ErrorCode.UNAVAILABLE,
               "Too many large documents at once. Nothing was changed; try again.");
         }
-        taken = wanted;
+        takenBytes = requestedBytes;
       }
     }
 
     @Override
     public void close() {
-      if (taken > 0) {
-        release(sender, taken);
+      if (takenBytes > 0) {
+        release(sender, takenBytes);
       }
     }
   }

@@ -27,8 +27,8 @@ import org.eclipse.jetty.util.Callback;
  * to Jetty. Used by the thread that reads from the connection.
  */
 final class GetFastPath {
-  private static final byte[] VERSION = bytes(" HTTP/1.1\r\n");
-  private static final byte[] END = bytes("\r\n\r\n");
+  private static final byte[] REQUEST_LINE_SUFFIX = bytes(" HTTP/1.1\r\n");
+  private static final byte[] END_OF_HEADERS = bytes("\r\n\r\n");
   private static final Route CLIENT_ROUTE = new Route("/kv", bytes("GET /kv/"));
   private static final Route NODE_ROUTE = new Route("/local/kv", bytes("GET /local/kv?key="));
   private static final int MAX_REQUEST_BYTES = 4 << 10;
@@ -48,9 +48,9 @@ final class GetFastPath {
             "Accept-Encoding",
             "Accept-Language",
             "Authorization",
-            KvProtocol.OMIT_LARGE,
-            NodeIdentity.CLUSTER,
-            NodeIdentity.WORKER));
+            KvProtocol.OMIT_LARGE_VALUE_HEADER,
+            NodeIdentity.CLUSTER_HEADER,
+            NodeIdentity.WORKER_HEADER));
   }
 
   /** A route whose values are read, and how the first line of such a request begins. */
@@ -68,10 +68,10 @@ final class GetFastPath {
    * The header fields of an earlier, accepted request. The fast path answers requests that repeat
    * them exactly. Null if there are none.
    */
-  private volatile Known known;
+  private volatile AcceptedHeaders acceptedHeaders;
 
   /** Fields as they were sent, and as parsed from these very bytes. */
-  private record Known(byte[] sent, HttpFields fields) {}
+  private record AcceptedHeaders(byte[] sent, HttpFields fields) {}
 
   GetFastPath(
       KeyRouter keys,
@@ -95,7 +95,7 @@ final class GetFastPath {
     if (sent != null && accepted.stream().allMatch(GetFastPath::isHarmless)) {
       FieldParser.parse(sent)
           .filter(accepted::isEqualTo)
-          .ifPresent(fields -> known = new Known(sent, fields));
+          .ifPresent(fields -> acceptedHeaders = new AcceptedHeaders(sent, fields));
     }
   }
 
@@ -108,9 +108,9 @@ final class GetFastPath {
    * Reads a request, if one begins, and answers it or hands it to Jetty. Returns whether it was
    * taken.
    *
-   * @param mayHaveArrived if not, the connection only begins to wait for a request
+   * @param mayHaveInput if not, the connection only begins to wait for a request
    */
-  boolean answer(boolean mayHaveArrived) {
+  boolean answer(boolean mayHaveInput) {
     lastHeaderBytes = null;
     boolean begins = connection.isRequestBufferEmpty() && connection.getParser().isStart();
     if (!begins || connection.getConnector().isShutdown()) {
@@ -121,7 +121,7 @@ final class GetFastPath {
     RetainableByteBuffer request = buffers.acquire(MAX_REQUEST_BYTES, true);
     try {
       ByteBuffer in = request.getByteBuffer();
-      int count = mayHaveArrived ? connection.getEndPoint().fill(in) : 0;
+      int count = mayHaveInput ? connection.getEndPoint().fill(in) : 0;
       if (count <= 0) {
         connection.skipRead(count == 0);
         return false;
@@ -140,22 +140,27 @@ final class GetFastPath {
     }
   }
 
-  private boolean answer(byte[] sent, long begun) {
+  private boolean answer(byte[] requestBytes, long startNanos) {
 
-    Route route = sent.length > 5 && sent[5] == 'l' ? NODE_ROUTE : CLIENT_ROUTE;
-    int fields = headerStartOffset(sent, route.start());
+    Route route = requestBytes.length > 5 && requestBytes[5] == 'l' ? NODE_ROUTE : CLIENT_ROUTE;
+    int fields = headerStartOffset(requestBytes, route.start());
     if (fields == 0) {
       return false;
     }
-    Known same = known;
+    AcceptedHeaders same = acceptedHeaders;
     if (same == null
-        || !Arrays.equals(sent, fields, sent.length, same.sent(), 0, same.sent().length)) {
-      lastHeaderBytes = Arrays.copyOfRange(sent, fields, sent.length);
+        || !Arrays.equals(
+            requestBytes, fields, requestBytes.length, same.sent(), 0, same.sent().length)) {
+      lastHeaderBytes = Arrays.copyOfRange(requestBytes, fields, requestBytes.length);
       return false;
     }
     int method = "GET ".length();
     String target =
-        new String(sent, method, fields - VERSION.length - method, StandardCharsets.US_ASCII);
+        new String(
+            requestBytes,
+            method,
+            fields - REQUEST_LINE_SUFFIX.length - method,
+            StandardCharsets.US_ASCII);
     EndPoint client = connection.getEndPoint();
     ReadExchange exchange =
         new ReadExchange(
@@ -166,33 +171,40 @@ final class GetFastPath {
     if (!keys.answerFromMemory(exchange, route.path())) {
       // Forget the fields: the ordinary path through Jetty may find that they are no longer
       // accepted.
-      known = null;
+      acceptedHeaders = null;
       lastHeaderBytes = same.sent();
       return false;
     }
-    send(exchange, route, begun);
+    send(exchange, route, startNanos);
     return true;
   }
 
   /**
    * Where the fields begin, after the first line; 0 if this is not one whole GET of a plain key.
    *
-   * @param start how the first line begins
+   * @param requestLinePrefix how the first line begins
    */
-  private static int headerStartOffset(byte[] sent, byte[] start) {
-    if (!Arrays.equals(sent, 0, Math.min(start.length, sent.length), start, 0, start.length)) {
+  private static int headerStartOffset(byte[] requestBytes, byte[] requestLinePrefix) {
+    if (!Arrays.equals(
+        requestBytes,
+        0,
+        Math.min(requestLinePrefix.length, requestBytes.length),
+        requestLinePrefix,
+        0,
+        requestLinePrefix.length)) {
       return 0;
     }
-    int end = start.length;
-    while (end < sent.length && isPlain(sent, end)) {
+    int end = requestLinePrefix.length;
+    while (end < requestBytes.length && isPlainKeyCharacter(requestBytes, end)) {
       end++;
     }
-    int fields = end + VERSION.length;
+    int fields = end + REQUEST_LINE_SUFFIX.length;
     boolean isPlain =
-        end > start.length
-            && fields < sent.length
-            && Arrays.equals(sent, end, fields, VERSION, 0, VERSION.length);
-    return isPlain && isExactlyOneRequest(sent, fields) ? fields : 0;
+        end > requestLinePrefix.length
+            && fields < requestBytes.length
+            && Arrays.equals(
+                requestBytes, end, fields, REQUEST_LINE_SUFFIX, 0, REQUEST_LINE_SUFFIX.length);
+    return isPlain && isExactlyOneRequest(requestBytes, fields) ? fields : 0;
   }
 
   private static byte[] bytes(String text) {
@@ -203,8 +215,8 @@ final class GetFastPath {
    * Whether a character of a key needs no percent-decoding, and is not a dot at the start of a path
    * segment, as in {@code ..}.
    */
-  private static boolean isPlain(byte[] sent, int index) {
-    byte c = sent[index];
+  private static boolean isPlainKeyCharacter(byte[] requestBytes, int index) {
+    byte c = requestBytes[index];
     return (c >= 'a' && c <= 'z')
         || (c >= '0' && c <= '9')
         || (c >= 'A' && c <= 'Z')
@@ -212,21 +224,28 @@ final class GetFastPath {
         || c == '-'
         || c == '_'
         || c == '~'
-        || (c == '.' && sent[index - 1] != '/');
+        || (c == '.' && requestBytes[index - 1] != '/');
   }
 
   /** Whether the empty line that ends a request is there, and is the end of what was sent. */
-  private static boolean isExactlyOneRequest(byte[] sent, int fields) {
-    for (int i = fields; i + END.length <= sent.length; i++) {
-      if (sent[i] == '\r' && Arrays.equals(sent, i, i + END.length, END, 0, END.length)) {
-        return i + END.length == sent.length;
+  private static boolean isExactlyOneRequest(byte[] requestBytes, int headerOffset) {
+    for (int i = headerOffset; i + END_OF_HEADERS.length <= requestBytes.length; i++) {
+      if (requestBytes[i] == '\r'
+          && Arrays.equals(
+              requestBytes,
+              i,
+              i + END_OF_HEADERS.length,
+              END_OF_HEADERS,
+              0,
+              END_OF_HEADERS.length)) {
+        return i + END_OF_HEADERS.length == requestBytes.length;
       }
     }
     return false;
   }
 
-  private void send(ReadExchange exchange, Route route, long begun) {
-    metrics.countFastPathRead(route.path(), begun, exchange.length());
+  private void send(ReadExchange exchange, Route route, long startNanos) {
+    metrics.countFastPathRead(route.path(), startNanos, exchange.length());
     RetainableByteBuffer response =
         connection.getConnector().getByteBufferPool().acquire(exchange.maxBytes(), true);
     ByteBuffer out = response.getByteBuffer();
@@ -238,12 +257,12 @@ final class GetFastPath {
         Callback.from(
             () -> {
               response.release();
-              log.ifPresent(requests -> requests.log(exchange, begun, true));
+              log.ifPresent(requests -> requests.log(exchange, startNanos, true));
               connection.awaitNext();
             },
             failure -> {
               response.release();
-              log.ifPresent(requests -> requests.log(exchange, begun, false));
+              log.ifPresent(requests -> requests.log(exchange, startNanos, false));
               client.close(failure);
             }),
         out);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /** Checks every request before its route runs. Thread-safe. */
 final class Guards {
   /** Replaces bytes in a request target that are not UTF-8. */
-  private static final char REPLACEMENT = '\ufffd';
+  private static final char UNICODE_REPLACEMENT_CHARACTER = '\ufffd';
 
   private final HostNames names;
   private final boolean hasSecret;
@@ -54,8 +54,8 @@ final class Guards {
     }
     TransferCodings.check(exchange);
     requireUtf8(exchange);
-    checkHost(exchange, route.equals(Routes.AWS));
-    if (!route.equals(Routes.AWS)) {
+    checkHost(exchange, route.equals(Routes.S3_PATH_PREFIX));
+    if (!route.equals(Routes.S3_PATH_PREFIX)) {
       BrowserGuard.refuseForeignOrigin(exchange);
     }
     checkRecipient(exchange);
@@ -66,8 +66,8 @@ final class Guards {
    * character, so different keys would otherwise collide.
    */
   private static void requireUtf8(Exchange exchange) {
-    if (exchange.rawPath().indexOf(REPLACEMENT) >= 0
-        || exchange.query().raw().indexOf(REPLACEMENT) >= 0) {
+    if (exchange.rawPath().indexOf(UNICODE_REPLACEMENT_CHARACTER) >= 0
+        || exchange.query().raw().indexOf(UNICODE_REPLACEMENT_CHARACTER) >= 0) {
       throw invalid(
           "The request target is not valid UTF-8. Percent-encode its UTF-8 bytes, those of"
               + " U+FFFD too.");
@@ -102,8 +102,8 @@ final class Guards {
    * to this node by now. Requests of users name no recipient, and pass.
    */
   private void checkRecipient(Exchange exchange) {
-    Optional<String> cluster = exchange.header(NodeIdentity.CLUSTER);
-    Optional<String> worker = exchange.header(NodeIdentity.WORKER);
+    Optional<String> cluster = exchange.header(NodeIdentity.CLUSTER_HEADER);
+    Optional<String> worker = exchange.header(NodeIdentity.WORKER_HEADER);
     if (cluster.isEmpty() && worker.isEmpty()) {
       return;
     }

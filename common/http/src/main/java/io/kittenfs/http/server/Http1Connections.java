@@ -55,11 +55,11 @@ final class Http1Connections extends HttpConnectionFactory {
    */
   final class SingleReaderConnection extends HttpConnection {
     private final Object readLock = new Object();
-    private boolean isHandedOver;
+    private boolean isPassedToJetty;
     private boolean skipsRead;
     private volatile boolean hasInvalidRequest;
 
-    private final Callback next =
+    private final Callback onNextRequest =
         new Callback() {
           @Override
           public void succeeded() {
@@ -76,7 +76,7 @@ final class Http1Connections extends HttpConnectionFactory {
             return InvocationType.NON_BLOCKING;
           }
         };
-    private final GetFastPath reads = new GetFastPath(keys, metrics, log, this);
+    private final GetFastPath fastPath = new GetFastPath(keys, metrics, log, this);
 
     private SingleReaderConnection(HttpConfiguration http, Connector connector, EndPoint endPoint) {
       super(http, connector, endPoint);
@@ -84,7 +84,7 @@ final class Http1Connections extends HttpConnectionFactory {
 
     /** Lets Jetty continue with bytes that were read. */
     void passToJetty(ByteBuffer read) {
-      isHandedOver = true;
+      isPassedToJetty = true;
       onUpgradeTo(read);
     }
 
@@ -126,14 +126,14 @@ final class Http1Connections extends HttpConnectionFactory {
      */
     @Override
     public void fillInterested(Callback callback) {
-      if (!isHandedOver || !hasInvalidRequest) {
+      if (!isPassedToJetty || !hasInvalidRequest) {
         super.fillInterested(callback);
       }
     }
 
     /** Reads the next request once it arrives, on a thread that reads for many connections. */
     void awaitNext() {
-      fillInterested(next);
+      fillInterested(onNextRequest);
     }
 
     /** Starts an {@link InputWatch}, for a request that was read to its end. */
@@ -146,7 +146,7 @@ final class Http1Connections extends HttpConnectionFactory {
 
     /** The fast path, which answers repeated reads on this connection. */
     GetFastPath fastPath() {
-      return reads;
+      return fastPath;
     }
 
     /**
@@ -164,12 +164,12 @@ final class Http1Connections extends HttpConnectionFactory {
       read(true);
     }
 
-    private void read(boolean mayHaveArrived) {
+    private void read(boolean mayHaveInput) {
       // Nothing blocks under this lock: work that may wait has separate threads.
       synchronized (readLock) {
-        if (isFastPathDisabled || !reads.answer(mayHaveArrived)) {
+        if (isFastPathDisabled || !fastPath.answer(mayHaveInput)) {
           super.onFillable();
-          isHandedOver = false;
+          isPassedToJetty = false;
         }
       }
     }

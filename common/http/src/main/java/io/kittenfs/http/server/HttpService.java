@@ -82,7 +82,7 @@ public final class HttpService implements Port.Service {
     Guards guards =
         new Guards(
             new HostNames(settings.allowedHosts(), settings.s3().domains()),
-            !control.isOpen(),
+            !control.allowsAllRequests(),
             self);
     RequestThreads threads = new RequestThreads();
     KeyRouter keys =
@@ -95,7 +95,7 @@ public final class HttpService implements Port.Service {
               .accessLog()
               .map(
                   file -> new LoggedRequests(file, keys, control, metrics, InstantSource.system()));
-      Parts parts = new Parts(threads, keys, metrics, log);
+      ServerComponents parts = new ServerComponents(threads, keys, metrics, log);
       Javalin javalin =
           Javalin.create(config -> configure(config, settings, port, tls, parts, control, routes));
       HttpService service = new HttpService(port, tls, javalin, log);
@@ -115,7 +115,7 @@ public final class HttpService implements Port.Service {
   }
 
   /** The parts of the service that are created before Javalin. */
-  private record Parts(
+  private record ServerComponents(
       RequestThreads threads, KeyRouter keys, Metrics metrics, Optional<LoggedRequests> log) {}
 
   private static void configure(
@@ -123,7 +123,7 @@ public final class HttpService implements Port.Service {
       HttpSettings settings,
       ListeningPort port,
       NodeTls tls,
-      Parts parts,
+      ServerComponents parts,
       AccessControl control,
       Consumer<Routes> routes) {
     config.startup.showJavalinBanner = false;
@@ -191,7 +191,7 @@ public final class HttpService implements Port.Service {
             .filter(endpoint -> endpoint.method.isHttpMethod())
             .map(endpoint -> endpoint.method.name() + " " + endpoint.path);
     KeyHandler keys = javalin.jettyServer().server().getDescendant(KeyHandler.class);
-    return Stream.concat(keys.router().all(), others).sorted().toList();
+    return Stream.concat(keys.router().describeRoutes(), others).sorted().toList();
   }
 
   /**

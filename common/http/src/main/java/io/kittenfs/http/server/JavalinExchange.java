@@ -85,7 +85,7 @@ final class JavalinExchange implements Exchange {
       return given;
     }
     if (request.getAttribute(RequestId.HEADER) == null) {
-      request.setAttribute(RequestId.HEADER, RequestId.make());
+      request.setAttribute(RequestId.HEADER, RequestId.generate());
     }
     return (String) request.getAttribute(RequestId.HEADER);
   }

@@ -46,7 +46,7 @@ final class JettyExchange implements ServedExchange {
   private final Callback callback;
   private final UnreadBody unread;
   private final ValueStreams streams;
-  private final SmallBodies.Share memory;
+  private final SmallBodies.MemoryReservation memory;
   private final Query query;
   private ResponseStream output;
 
@@ -60,19 +60,19 @@ final class JettyExchange implements ServedExchange {
   private Content.Source source;
 
   /** Whether a small body is still arriving, and no thread should wait for it. */
-  private boolean isArriving;
+  private boolean isBodyArriving;
 
   private boolean isBodyRequested;
   private boolean aborted;
 
   /** Whether the request was read to its end. */
-  private boolean isRead;
+  private boolean isRequestFullyRead;
 
   /** The id of the request: the client's, or else one that is generated on first use. */
   private String requestId;
 
   /** Whether all of the response was sent. */
-  private boolean isSent;
+  private boolean isResponseSent;
 
   private Optional<WaitingClient> waiting = Optional.empty();
 
@@ -85,7 +85,8 @@ final class JettyExchange implements ServedExchange {
       ValueStreams streams) {
     this.streams = streams;
     this.unread = unread;
-    this.memory = bodies.share(isSmall(request.getLength()) ? (int) request.getLength() : 0);
+    this.memory =
+        bodies.newReservation(isSmall(request.getLength()) ? (int) request.getLength() : 0);
     this.request = request;
     this.notes = LoggedRequests.notesOf(request);
     this.response = response;
@@ -163,9 +164,9 @@ final class JettyExchange implements ServedExchange {
    */
   void readArrivedBody() {
     if (UnreadBody.mayStillArrive(request.getHeaders(), false)) {
-      isArriving = isSmall(contentLength()) && memory.take() && takeChunks();
+      isBodyArriving = isSmall(contentLength()) && memory.take() && takeChunks();
     } else {
-      isRead = !request.getHeaders().contains(HttpHeader.EXPECT);
+      isRequestFullyRead = !request.getHeaders().contains(HttpHeader.EXPECT);
     }
   }
 
@@ -179,30 +180,30 @@ final class JettyExchange implements ServedExchange {
   }
 
   @Override
-  public boolean isArriving() {
-    return isArriving;
+  public boolean isBodyArriving() {
+    return isBodyArriving;
   }
 
   @Override
-  public boolean awaitBody(Runnable then) {
-    boolean hasMemory = memory.turnLate();
+  public boolean awaitBody(Runnable onBodyEnd) {
+    boolean hasMemory = memory.moveToLateBudget();
     if (hasMemory) {
-      awaitMore(then);
+      awaitRestOfBody(onBodyEnd);
     }
     return hasMemory;
   }
 
-  private void awaitMore(Runnable then) {
+  private void awaitRestOfBody(Runnable onBodyEnd) {
     request.demand(
         Invocable.from(
             Invocable.InvocationType.NON_BLOCKING,
             () -> {
-              isArriving = takeChunks();
-              if (isArriving) {
-                awaitMore(then);
+              isBodyArriving = takeChunks();
+              if (isBodyArriving) {
+                awaitRestOfBody(onBodyEnd);
               } else {
-                memory.turnPrompt();
-                then.run();
+                memory.moveToPromptBudget();
+                onBodyEnd.run();
               }
             }));
   }
@@ -221,7 +222,7 @@ final class JettyExchange implements ServedExchange {
       chunk.getByteBuffer().get(arrivedBytes, before, arrivedBytes.length - before);
       chunk.release();
       if (chunk.isLast()) {
-        isRead = true;
+        isRequestFullyRead = true;
         return false;
       }
       chunk = request.read();
@@ -231,12 +232,12 @@ final class JettyExchange implements ServedExchange {
 
   @Override
   public Optional<byte[]> arrivedBody() {
-    return isRead ? Optional.of(arrivedBytes) : Optional.empty();
+    return isRequestFullyRead ? Optional.of(arrivedBytes) : Optional.empty();
   }
 
   @Override
   public InputStream body() {
-    if (isArriving) {
+    if (isBodyArriving) {
       throw new BodyAwaitedException();
     }
     isBodyRequested = true;
@@ -283,7 +284,7 @@ final class JettyExchange implements ServedExchange {
   @Override
   public CompletableFuture<Boolean> send(Content.Source body) {
     waiting.ifPresent(WaitingClient::beginAnswer);
-    isSent = true;
+    isResponseSent = true;
     Callback.Completable sent = new Callback.Completable();
     // A small body is buffered until it is complete, so that an error response can still replace
     // it if its source fails.
@@ -315,7 +316,7 @@ final class JettyExchange implements ServedExchange {
     response.reset();
     lasting.forEach(response.getHeaders()::put);
     output = null;
-    isSent = false;
+    isResponseSent = false;
     IO.close(pendingResponseBody);
     pendingResponseBody = null;
   }
@@ -331,7 +332,7 @@ final class JettyExchange implements ServedExchange {
   }
 
   @Override
-  public void finish(Consumer<Throwable> brokenOff) throws IOException {
+  public void finish(Consumer<Throwable> onStreamFailure) throws IOException {
     if (aborted) {
       IO.close(pendingResponseBody);
       return;
@@ -342,11 +343,13 @@ final class JettyExchange implements ServedExchange {
       // would otherwise be parsed as the next request.
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     }
-    if (isSent) {
+    if (isResponseSent) {
       callback.succeeded();
     } else if (pendingResponseBody != null) {
-      streams.send(pendingResponseBody, response, Callback.from(callback::succeeded, brokenOff));
-    } else if (!isRead && UnreadBody.mayStillArrive(request.getHeaders(), isBodyRequested)) {
+      streams.send(
+          pendingResponseBody, response, Callback.from(callback::succeeded, onStreamFailure));
+    } else if (!isRequestFullyRead
+        && UnreadBody.mayStillArrive(request.getHeaders(), isBodyRequested)) {
       output().close();
       unread.discardRest(request, Content.Source.asInputStream(source), isBodyRequested);
       callback.succeeded();

@@ -43,7 +43,7 @@ final class JettySetup {
     config.jetty.modifyHttpConfiguration(
         http -> {
           configure(http);
-          if (tls.isServed() && settings.s3().likeMinio()) {
+          if (tls.servesTls() && settings.s3().likeMinio()) {
             // Like MinIO, answer a request for a host that the certificate does not name.
             http.addCustomizer(new SecureRequestCustomizer(false));
           }
@@ -60,7 +60,7 @@ final class JettySetup {
         (server, http) -> {
           Http1Connections http1 = new Http1Connections(http, handler.router(), requests, log);
           ConnectionFactory[] connections =
-              tls.isServed()
+              tls.servesTls()
                   ? TlsConnections.of(tls, http, http1)
                   : new ConnectionFactory[] {http1};
           ServerConnector connector = new ServerConnector(server, 1, selectors(), connections);
@@ -98,7 +98,9 @@ final class JettySetup {
             settings.stopSilence()));
     server.setErrorHandler(new ServerErrors());
     server.setStopTimeout(settings.stopTimeout().toMillis());
-    OpenFiles.read().connections().ifPresent(most -> server.addBean(new SocketLimit(most, server)));
+    OpenFiles.read()
+        .maxConnections()
+        .ifPresent(most -> server.addBean(new SocketLimit(most, server)));
     return server;
   }
 

@@ -24,24 +24,24 @@ import java.util.stream.Stream;
  * kittenfs_problems{type="…"}}. Safe for use by many threads.
  */
 final class JsonStatisticsMetrics implements MultiCollector {
-  private static final String PROBLEMS = "kittenfs_problems";
+  private static final String PROBLEMS_METRIC_NAME = "kittenfs_problems";
 
-  private final Supplier<Object> figures;
-  private final Predicate<String> mayRead;
+  private final Supplier<Object> statistics;
+  private final Predicate<String> mayReadPrefix;
 
   /**
-   * @param figures the statistics, as Jackson writes them; null when there are none now
-   * @param mayRead whether the reader may read all keys with a prefix
+   * @param statistics the statistics, as Jackson writes them; null when there are none now
+   * @param mayReadPrefix whether the reader may read all keys with a prefix
    */
-  JsonStatisticsMetrics(Supplier<Object> figures, Predicate<String> mayRead) {
-    this.figures = figures;
-    this.mayRead = mayRead;
+  JsonStatisticsMetrics(Supplier<Object> statistics, Predicate<String> mayReadPrefix) {
+    this.statistics = statistics;
+    this.mayReadPrefix = mayReadPrefix;
   }
 
   @Override
   public MetricSnapshots collect() {
     Map<String, List<GaugeDataPointSnapshot>> gauges = new TreeMap<>();
-    Object now = figures.get();
+    Object now = statistics.get();
     if (now != null) {
       collect("kittenfs", Json.tree(now), Labels.EMPTY, gauges);
     }
@@ -52,7 +52,7 @@ final class JsonStatisticsMetrics implements MultiCollector {
               GaugeSnapshot.builder()
                   .name(name)
                   .help(
-                      name.equals(PROBLEMS)
+                      name.equals(PROBLEMS_METRIC_NAME)
                           ? "The number of problems of each type"
                           : "Same as in the JSON statistics of the node");
           points.forEach(gauge::dataPoint);
@@ -68,7 +68,7 @@ final class JsonStatisticsMetrics implements MultiCollector {
       gauges
           .computeIfAbsent(name, unused -> new ArrayList<>())
           .add(GaugeDataPointSnapshot.builder().value(value).labels(labels).build());
-    } else if (node.isObject() && name.equals(PROBLEMS)) {
+    } else if (node.isObject() && name.equals(PROBLEMS_METRIC_NAME)) {
       node.forEachEntry(
           (type, problems) ->
               collect(name, countVisible(problems), Labels.of("type", type), gauges));
@@ -78,7 +78,8 @@ final class JsonStatisticsMetrics implements MultiCollector {
       for (JsonNode element : node) {
         if (element.isObject()
             && !element.isEmpty()
-            && (!element.has("bucket") || mayRead.test(element.get("bucket").asText() + "/"))) {
+            && (!element.has("bucket")
+                || mayReadPrefix.test(element.get("bucket").asText() + "/"))) {
           Map.Entry<String, JsonNode> first = element.properties().iterator().next();
           Labels which = Labels.of(first.getKey(), first.getValue().asText());
           collect(name, element.properties().stream().skip(1), which, gauges);
@@ -106,7 +107,8 @@ final class JsonStatisticsMetrics implements MultiCollector {
     return LongNode.valueOf(
         problems
             .valueStream()
-            .filter(prefixes -> prefixes.valueStream().map(JsonNode::asText).allMatch(mayRead))
+            .filter(
+                prefixes -> prefixes.valueStream().map(JsonNode::asText).allMatch(mayReadPrefix))
             .count());
   }
 }

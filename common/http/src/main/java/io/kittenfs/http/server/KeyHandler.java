@@ -50,7 +50,7 @@ final class KeyHandler extends Handler.Wrapper {
     // waits for the client, its read or write fails by itself.
     request.addIdleTimeoutListener(silence -> false);
     Optional<String> unused = FieldsKeptOnReset.addRequestId(request, response);
-    Optional<String> prefix = keys.prefix(request.getHttpURI().getPath());
+    Optional<String> prefix = keys.routePrefixOf(request.getHttpURI().getPath());
     if (prefix.isEmpty()) {
       threads.execute(() -> passOn(request, response, callback));
       return true;

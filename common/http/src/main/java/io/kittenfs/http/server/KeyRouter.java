@@ -50,12 +50,12 @@ final class KeyRouter {
   private final Map<String, MemoryRead> memoryReads = new HashMap<>();
 
   /** The routes for requests that name no key, by the start of their path and by method. */
-  private final Map<String, Map<String, Route>> lists = new HashMap<>();
+  private final Map<String, Map<String, Route>> keylessRoutes = new HashMap<>();
 
   /** The asynchronous GET routes, such as long polls, by their whole path. */
-  private final Map<String, Later> asyncRoutes = new HashMap<>();
+  private final Map<String, ConditionalAsyncRoute> asyncRoutes = new HashMap<>();
 
-  private record Later(Predicate<Exchange> takes, AsyncRoute route) {}
+  private record ConditionalAsyncRoute(Predicate<Exchange> takes, AsyncRoute route) {}
 
   /** The paths at which a route answers GET without a token. */
   private final Set<String> openPaths = new HashSet<>();
@@ -99,8 +99,8 @@ final class KeyRouter {
     nonBlockingRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
-  void addAsync(String path, Predicate<Exchange> which, AsyncRoute route) {
-    asyncRoutes.put(path, new Later(which, route));
+  void addAsync(String path, Predicate<Exchange> requestFilter, AsyncRoute route) {
+    asyncRoutes.put(path, new ConditionalAsyncRoute(requestFilter, route));
   }
 
   void addOpenPath(String path) {
@@ -127,38 +127,40 @@ final class KeyRouter {
   }
 
   void addList(String method, String path, Route route) {
-    lists.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
+    keylessRoutes.computeIfAbsent(path, wanted -> new HashMap<>()).put(method, route);
   }
 
   /**
    * The routes here, each as a method and a path such as {@code GET /kv/{key}}; not that of S3, for
    * which any path is a bucket.
    */
-  Stream<String> all() {
+  Stream<String> describeRoutes() {
     return Stream.concat(
-        Stream.concat(all(routes, "/{key}"), all(lists, "")),
+        Stream.concat(describeRoutes(routes, "/{key}"), describeRoutes(keylessRoutes, "")),
         asyncRoutes.keySet().stream()
-            .filter(path -> !path.equals(Routes.AWS))
+            .filter(path -> !path.equals(Routes.S3_PATH_PREFIX))
             .map(path -> "GET " + path));
   }
 
-  private static <T> Stream<String> all(Map<String, Map<String, T>> byPath, String rest) {
+  private static <T> Stream<String> describeRoutes(
+      Map<String, Map<String, T>> byPath, String pathSuffix) {
     return byPath.entrySet().stream()
-        .filter(path -> !path.getKey().equals(Routes.AWS))
+        .filter(path -> !path.getKey().equals(Routes.S3_PATH_PREFIX))
         .flatMap(
-            path -> path.getValue().keySet().stream().map(it -> it + " " + path.getKey() + rest));
+            path ->
+                path.getValue().keySet().stream().map(it -> it + " " + path.getKey() + pathSuffix));
   }
 
   /**
    * Answers a request, now or later.
    *
-   * @param prefix as {@link #prefix} found it
+   * @param prefix as {@link #routePrefixOf} found it
    */
   void answer(ServedExchange exchange, String prefix) {
     NonBlockingRoute nonBlocking =
         nonBlockingRoutes.getOrDefault(prefix, Map.of()).get(exchange.method());
     Optional<byte[]> body = exchange.arrivedBody();
-    Later waiting = asyncRoutes.get(prefix);
+    ConditionalAsyncRoute waiting = asyncRoutes.get(prefix);
     if (waiting != null && waiting.takes().test(exchange)) {
       execute(
           threadsFor(exchange, prefix),
@@ -189,14 +191,14 @@ final class KeyRouter {
     }
     try {
       guards.check(exchange, prefix);
-      return route.answer(exchange, keyOf(exchange, prefix)) && exchange.isValue();
+      return route.answer(exchange, keyOf(exchange, prefix)) && exchange.hasWholeValueInMemory();
     } catch (IOException | RuntimeException | Error e) {
       return false;
     }
   }
 
   /** The start of a path by which its routes are found; empty if it has none here. */
-  Optional<String> prefix(String path) {
+  Optional<String> routePrefixOf(String path) {
     String one = firstSegments(path, 1);
     if (routes.containsKey(one)) {
       return Optional.of(one);
@@ -275,7 +277,7 @@ final class KeyRouter {
 
   private Executor threadsFor(ServedExchange exchange, String prefix) {
     // A route that needs a small body that is still arriving returns the thread at once.
-    if (exchange.arrivedBody().isPresent() || exchange.isArriving()) {
+    if (exchange.arrivedBody().isPresent() || exchange.isBodyArriving()) {
       return threads;
     }
     return prefix.startsWith("/local/") ? nodeBodyThreads : clientBodyThreads;
@@ -289,7 +291,7 @@ final class KeyRouter {
       if (route == null) {
         refuseMethod(exchange, methods);
       } else if (isList(exchange, prefix)) {
-        lists.get(prefix).get(exchange.method()).handle(exchange);
+        keylessRoutes.get(prefix).get(exchange.method()).handle(exchange);
       } else {
         route.handle(exchange, keyOf(exchange, prefix));
       }
@@ -362,13 +364,13 @@ final class KeyRouter {
 
   private boolean isList(Exchange exchange, String prefix) {
     return KeyPath.rawKey(exchange.rawPath(), prefix).isEmpty()
-        && lists.getOrDefault(prefix, Map.of()).containsKey(exchange.method())
-        && (prefix.equals(Routes.AWS) || exchange.query().get("key").isEmpty());
+        && keylessRoutes.getOrDefault(prefix, Map.of()).containsKey(exchange.method())
+        && (prefix.equals(Routes.S3_PATH_PREFIX) || exchange.query().get("key").isEmpty());
   }
 
   /** The key of a request. In one for S3, {@code ?key=} is a parameter like any other. */
   private static Key keyOf(Exchange exchange, String prefix) {
-    return prefix.equals(Routes.AWS)
+    return prefix.equals(Routes.S3_PATH_PREFIX)
         ? KeyPath.inPath(exchange, prefix)
         : KeyPath.of(exchange, prefix);
   }

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * HttpService} starts to accept them. Immutable.
  */
 public final class ListeningPort implements Port {
-  private static final int FIRST_UNPRIVILEGED = 1024;
+  private static final int FIRST_UNPRIVILEGED_PORT = 1024;
   private static final int CONNECT_MILLIS = 1000;
 
   /**
@@ -80,7 +80,7 @@ public final class ListeningPort implements Port {
           what + "this is not an address of this machine. Choose one of its own with --host.",
           cause);
     }
-    if (port < FIRST_UNPRIVILEGED && !answers(host, port)) {
+    if (port < FIRST_UNPRIVILEGED_PORT && !acceptsConnections(host, port)) {
       return new KittenException(
           ErrorCode.FORBIDDEN,
           what
@@ -105,7 +105,7 @@ public final class ListeningPort implements Port {
     }
   }
 
-  private static boolean answers(String host, int port) {
+  private static boolean acceptsConnections(String host, int port) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), CONNECT_MILLIS);
       return true;

@@ -41,7 +41,8 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     this.control = control;
     this.clock = clock;
     this.log =
-        new AccessLog(AccessLogFile.open(file, clock), new AccessLines(keys::prefix), scheduler);
+        new AccessLog(
+            AccessLogFile.open(file, clock), new AccessLines(keys::routePrefixOf), scheduler);
     metrics.add(log);
   }
 
@@ -52,7 +53,11 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     request.setAttribute(
         NOTES_ATTRIBUTE,
         new RequestNotes(
-            id -> log(request, id, new AnsweredRequest.End(clock.millis(), 0, 0, 0, 0, true))));
+            id ->
+                log(
+                    request,
+                    id,
+                    new AnsweredRequest.Completion(clock.millis(), 0, 0, 0, 0, true))));
     return request;
   }
 
@@ -69,21 +74,21 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
     log(
         request,
         FieldsKeptOnReset.knownRequestId(request, response),
-        new AnsweredRequest.End(
+        new AnsweredRequest.Completion(
             clock.millis(),
             NanoTime.since(request.getBeginNanoTime()),
             response.getStatus(),
             Request.getContentBytesRead(request),
             isHead ? 0 : Response.getContentBytesWritten(response),
-            isHead || isWhole(request, response)));
+            isHead || isResponseComplete(request, response)));
   }
 
-  private void log(Request request, String id, AnsweredRequest.End end) {
+  private void log(Request request, String id, AnsweredRequest.Completion end) {
     HttpURI target = request.getHttpURI();
     String path = Strings.nullToEmpty(target.getPath());
     boolean isForS3 = AwsRequests.wasForS3(request);
     RequestNotes notes = notesOf(request);
-    List<RequestNotes.NamedKey> listed = notes.takeListed();
+    List<RequestNotes.NamedKey> listed = notes.takeListedKeys();
     if (isForS3 || !isFromNode(path, request.getHeaders())) {
       log.add(
           new AnsweredRequest(
@@ -104,7 +109,7 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
    * request as failed if it has refused the request itself, or if the client hangs up as soon as it
    * has the last byte.
    */
-  private static boolean isWhole(Request request, Response response) {
+  private static boolean isResponseComplete(Request request, Response response) {
     return response.isCompletedSuccessfully()
         || ServerErrors.hasAnswered(request)
         || HttpStatus.hasNoBody(response.getStatus())
@@ -115,9 +120,9 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
   /**
    * Logs a GET that the fast path answered, bypassing Jetty's request handling.
    *
-   * @param begun when it arrived, by {@link System#nanoTime}
+   * @param startNanos when it arrived, by {@link System#nanoTime}
    */
-  void log(ReadExchange read, long begun, boolean isWhole) {
+  void log(ReadExchange read, long startNanos, boolean isResponseComplete) {
     if (!isFromNode(read.rawPath(), read.fields())) {
       log.add(
           new AnsweredRequest(
@@ -129,8 +134,13 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
               false,
               read.notes(),
               List.of(),
-              new AnsweredRequest.End(
-                  clock.millis(), NanoTime.since(begun), 200, 0, read.length(), isWhole)));
+              new AnsweredRequest.Completion(
+                  clock.millis(),
+                  NanoTime.since(startNanos),
+                  200,
+                  0,
+                  read.length(),
+                  isResponseComplete)));
     }
   }
 
@@ -139,13 +149,13 @@ final class LoggedRequests implements RequestLog, AutoCloseable {
    * a secret, any client could claim to be a node, so the route decides.
    */
   private boolean isFromNode(String path, HttpFields fields) {
-    if (control.isOpen()) {
+    if (control.allowsAllRequests()) {
       return path.startsWith("/local/")
           || path.equals("/heartbeat")
-          || (POLLED_PATHS.contains(path) && fields.contains(NodeIdentity.CLUSTER));
+          || (POLLED_PATHS.contains(path) && fields.contains(NodeIdentity.CLUSTER_HEADER));
     }
     return control.areNodeCredentials(fields.get(HttpHeader.AUTHORIZATION))
-        || control.areNodeCredentials(fields.get(NodeIdentity.FORWARDER));
+        || control.areNodeCredentials(fields.get(NodeIdentity.FORWARDER_HEADER));
   }
 
   /**

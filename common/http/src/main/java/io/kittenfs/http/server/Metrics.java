@@ -30,8 +30,8 @@ final class Metrics {
   }
 
   /** Adds other metrics. */
-  void add(MultiCollector others) {
-    registry.register(others);
+  void add(MultiCollector collector) {
+    registry.register(collector);
   }
 
   private ExpositionFormats initializeFormats() {

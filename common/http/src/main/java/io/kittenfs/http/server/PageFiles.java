@@ -17,26 +17,26 @@ import java.util.Map;
 public final class PageFiles {
   private static final String INDEX = "index.html";
 
-  private static final Map<String, String> TYPES =
+  private static final Map<String, String> CONTENT_TYPES_BY_EXTENSION =
       Map.of(
           "html", "text/html; charset=utf-8",
           "css", "text/css; charset=utf-8",
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
-  private static final String POLICY =
+  private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
           + " media-src 'self'; frame-src 'self';"
           + " connect-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
   private final String path;
   private final String folder;
-  private final Map<String, String> libraries;
+  private final Map<String, String> libraryPathsByName;
 
-  private PageFiles(String path, String folder, Map<String, String> libraries) {
+  private PageFiles(String path, String folder, Map<String, String> libraryPathsByName) {
     this.path = path;
     this.folder = folder;
-    this.libraries = libraries;
+    this.libraryPathsByName = libraryPathsByName;
   }
 
   /**
@@ -56,7 +56,7 @@ public final class PageFiles {
   }
 
   private void answer(Exchange exchange, String name) throws IOException {
-    String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+    String type = CONTENT_TYPES_BY_EXTENSION.get(name.substring(name.lastIndexOf('.') + 1));
     if (type == null || !name.matches("[a-z]+\\.[a-z]+")) {
       throw missing();
     }
@@ -65,7 +65,7 @@ public final class PageFiles {
     exchange.header("ETag", etag);
     exchange.header("Cache-Control", "no-cache");
     exchange.header("X-Content-Type-Options", "nosniff");
-    exchange.header("Content-Security-Policy", POLICY);
+    exchange.header("Content-Security-Policy", CONTENT_SECURITY_POLICY);
     if (exchange.header("If-None-Match").filter(etag::equals).isPresent()) {
       exchange.status(304);
       return;
@@ -86,7 +86,7 @@ public final class PageFiles {
   private byte[] read(String name) throws IOException {
     try {
       return Resources.toByteArray(
-          Resources.getResource(libraries.getOrDefault(name, folder + "/" + name)));
+          Resources.getResource(libraryPathsByName.getOrDefault(name, folder + "/" + name)));
     } catch (IllegalArgumentException e) {
       throw missing();
     }

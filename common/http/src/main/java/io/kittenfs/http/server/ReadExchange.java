@@ -19,7 +19,8 @@ import org.eclipse.jetty.http.HttpGenerator;
 
 /** A GET without a body, and the response to it, in memory. Used by one thread at a time. */
 final class ReadExchange extends InternalExchange {
-  private static final byte[] OK = "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] OK_STATUS_LINE =
+      "HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII);
 
   /** An upper bound for the size of the status line and header fields of any response. */
   private static final int MAX_HEAD_BYTES = 16 << 10;
@@ -39,9 +40,9 @@ final class ReadExchange extends InternalExchange {
     this.notes = notes;
   }
 
-  private static Head head(String target, HttpFields fields, SocketAddress client) {
+  private static RequestHead head(String target, HttpFields fields, SocketAddress client) {
     int end = target.indexOf('?');
-    return new Head(
+    return new RequestHead(
         "GET",
         end < 0 ? target : target.substring(0, end),
         new Query(end < 0 ? null : target.substring(end + 1)),
@@ -51,7 +52,7 @@ final class ReadExchange extends InternalExchange {
             client instanceof InetSocketAddress address
                 ? address.getAddress().getHostAddress()
                 : client.toString(),
-        Suppliers.memoize(RequestId::make));
+        Suppliers.memoize(RequestId::generate));
   }
 
   /** The header fields of the request. */
@@ -64,7 +65,7 @@ final class ReadExchange extends InternalExchange {
   }
 
   /** Whether the response is a whole value in memory. */
-  boolean isValue() {
+  boolean hasWholeValueInMemory() {
     return status() == 200 && !isTooLarge;
   }
 
@@ -84,7 +85,7 @@ final class ReadExchange extends InternalExchange {
    * @param out in fill mode
    */
   void writeTo(ByteBuffer out, HttpField date) {
-    out.put(OK);
+    out.put(OK_STATUS_LINE);
     HttpGenerator.putTo(date, out);
     // This also writes the empty line that ends the header fields.
     HttpGenerator.putTo(responseHeaders(), out);

@@ -29,7 +29,7 @@ final class RequestMetrics implements RequestLog, MultiCollector {
 
   /** The routes by which clients read and write keys. */
   private static final List<String> KEY_ROUTES =
-      List.of("/kv", "/get", "/put", "/delete", KeyRouter.firstSegments(Routes.AWS, 1));
+      List.of("/kv", "/get", "/put", "/delete", KeyRouter.firstSegments(Routes.S3_PATH_PREFIX, 1));
 
   private static final List<String> METHODS =
       List.of("GET", "PUT", "HEAD", "POST", "DELETE", "PATCH", "OPTIONS", "LOCK", "UNLOCK");
@@ -38,43 +38,45 @@ final class RequestMetrics implements RequestLog, MultiCollector {
    * The metrics of each route, by the first segment of its path. Requests for unknown paths are
    * counted as "other", so that they create no new time series.
    */
-  private final Map<String, Route> routes = new ConcurrentHashMap<>(Map.of(OTHER, new Route()));
+  private final Map<String, RouteMetrics> routes =
+      new ConcurrentHashMap<>(Map.of(OTHER, new RouteMetrics()));
 
   /** The requests below one first part of a path. */
-  private static final class Route {
-    private final LongAdder received = new LongAdder();
-    private final LongAdder sent = new LongAdder();
+  private static final class RouteMetrics {
+    private final LongAdder receivedBytes = new LongAdder();
+    private final LongAdder sentBytes = new LongAdder();
 
     /**
      * The durations of the requests, keyed by the method's index in {@code METHODS} times 1,000
      * plus the status.
      */
-    private final Map<Integer, Histogram> times = new ConcurrentHashMap<>();
+    private final Map<Integer, Histogram> durationsByMethodAndStatus = new ConcurrentHashMap<>();
 
     void add(String method, int status, long begun, long bytes) {
-      times
+      durationsByMethodAndStatus
           .computeIfAbsent(
               METHODS.indexOf(method) * 1000 + status,
               unused -> new Histogram(Histogram.Scale.DURATIONS))
           .add(NanoTime.since(begun));
-      sent.add(bytes);
+      sentBytes.add(bytes);
     }
   }
 
   /** Adds a path that has a route. */
-  void add(String path) {
-    routes.putIfAbsent(KeyRouter.firstSegments(path, 1), new Route());
+  void registerRoute(String path) {
+    routes.putIfAbsent(KeyRouter.firstSegments(path, 1), new RouteMetrics());
   }
 
   @Override
   public void log(Request request, Response response) {
-    String path = AwsRequests.wasForS3(request) ? Routes.AWS : request.getHttpURI().getPath();
+    String path =
+        AwsRequests.wasForS3(request) ? Routes.S3_PATH_PREFIX : request.getHttpURI().getPath();
     if (response.getHeaders().contains(KvProtocol.WAITED_HEADER)) {
       // This request was a long poll, so its duration says nothing about the speed of its route.
       // It is counted with the feed of changes instead.
-      path = KvProtocol.CHANGES;
+      path = KvProtocol.CHANGES_ROUTE;
     }
-    Route route = path == null ? null : routes.get(KeyRouter.firstSegments(path, 1));
+    RouteMetrics route = path == null ? null : routes.get(KeyRouter.firstSegments(path, 1));
     if (route == null) {
       route = routes.get(OTHER);
     }
@@ -83,27 +85,27 @@ final class RequestMetrics implements RequestLog, MultiCollector {
         response.getStatus(),
         request.getBeginNanoTime(),
         Response.getContentBytesWritten(response));
-    route.received.add(Request.getContentBytesRead(request));
+    route.receivedBytes.add(Request.getContentBytesRead(request));
   }
 
   /**
    * Counts a GET that the fast path answered, bypassing Jetty's request handling.
    *
    * @param path the path of its route
-   * @param begun when it arrived, by {@link System#nanoTime}
+   * @param startNanos when it arrived, by {@link System#nanoTime}
    * @param bytes the length of the value
    */
-  void countFastPathRead(String path, long begun, long bytes) {
-    routes.get(KeyRouter.firstSegments(path, 1)).add("GET", 200, begun, bytes);
+  void countFastPathRead(String path, long startNanos, long bytes) {
+    routes.get(KeyRouter.firstSegments(path, 1)).add("GET", 200, startNanos, bytes);
   }
 
   /** The requests of clients for keys since the start. */
   Traffic traffic() {
     Traffic sum = Traffic.NONE;
     for (String path : KEY_ROUTES) {
-      Route route = routes.get(path);
+      RouteMetrics route = routes.get(path);
       if (route != null) {
-        for (Map.Entry<Integer, Histogram> kind : route.times.entrySet()) {
+        for (Map.Entry<Integer, Histogram> kind : route.durationsByMethodAndStatus.entrySet()) {
           sum = sum.plus(traffic(kind.getKey(), kind.getValue().counts()));
         }
       }
@@ -111,12 +113,12 @@ final class RequestMetrics implements RequestLog, MultiCollector {
     return sum;
   }
 
-  private static Traffic traffic(int kind, List<Long> times) {
-    long count = times.stream().mapToLong(Long::longValue).sum();
-    int method = Math.floorDiv(kind, 1000);
+  private static Traffic traffic(int methodAndStatus, List<Long> durationCounts) {
+    long count = durationCounts.stream().mapToLong(Long::longValue).sum();
+    int method = Math.floorDiv(methodAndStatus, 1000);
     boolean reads = method >= 0 && Set.of("GET", "HEAD").contains(METHODS.get(method));
-    boolean fails = Math.floorMod(kind, 1000) >= 500;
-    return new Traffic(reads ? count : 0, reads ? 0 : count, fails ? count : 0, times);
+    boolean fails = Math.floorMod(methodAndStatus, 1000) >= 500;
+    return new Traffic(reads ? count : 0, reads ? 0 : count, fails ? count : 0, durationCounts);
   }
 
   @Override
@@ -135,24 +137,26 @@ final class RequestMetrics implements RequestLog, MultiCollector {
             .help("Bytes in the bodies of responses");
     routes.forEach(
         (name, route) -> {
-          if (!route.times.isEmpty()) {
-            received.dataPoint(bytes(name, route.received));
-            sent.dataPoint(bytes(name, route.sent));
+          if (!route.durationsByMethodAndStatus.isEmpty()) {
+            received.dataPoint(byteCountDataPoint(name, route.receivedBytes));
+            sent.dataPoint(byteCountDataPoint(name, route.sentBytes));
           }
-          route.times.forEach((kind, times) -> durations.dataPoint(times(name, kind, times)));
+          route.durationsByMethodAndStatus.forEach(
+              (kind, times) -> durations.dataPoint(durationDataPoint(name, kind, times)));
         });
     return MetricSnapshots.of(durations.build(), received.build(), sent.build());
   }
 
-  private static CounterDataPointSnapshot bytes(String route, LongAdder bytes) {
+  private static CounterDataPointSnapshot byteCountDataPoint(String route, LongAdder bytes) {
     return CounterDataPointSnapshot.builder()
         .labels(Labels.of("route", route))
         .value((double) bytes.sum())
         .build();
   }
 
-  private static HistogramDataPointSnapshot times(String route, int kind, Histogram times) {
-    int method = Math.floorDiv(kind, 1000);
+  private static HistogramDataPointSnapshot durationDataPoint(
+      String route, int methodAndStatus, Histogram times) {
+    int method = Math.floorDiv(methodAndStatus, 1000);
     return times.snapshot(
         Labels.of(
             "method",
@@ -160,6 +164,6 @@ final class RequestMetrics implements RequestLog, MultiCollector {
             "route",
             route,
             "status",
-            Integer.toString(Math.floorMod(kind, 1000))));
+            Integer.toString(Math.floorMod(methodAndStatus, 1000))));
   }
 }

@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  */
 public final class Routes {
   /** The internal path prefix under which the requests of S3 clients are routed. */
-  public static final String AWS = "/s3";
+  public static final String S3_PATH_PREFIX = "/s3";
 
   /** The path below which health checks for MinIO arrive. */
   public static final String MINIO_HEALTH = "/minio/health/";
@@ -109,12 +109,12 @@ public final class Routes {
    * node.
    */
   public Routes reportingProgress(
-      Scheduler scheduler, BooleanSupplier isPassingOn, Duration maxWait) {
+      Scheduler scheduler, BooleanSupplier isForwarding, Duration maxWait) {
     return wrappedBy(
         route ->
             exchange -> {
               try (ProgressReports reporting =
-                  new ProgressReports(exchange, scheduler, isPassingOn, maxWait)) {
+                  new ProgressReports(exchange, scheduler, isForwarding, maxWait)) {
                 route.handle(reporting);
               }
             });
@@ -144,7 +144,7 @@ public final class Routes {
   }
 
   /** Adds the route for load balancers, which is a 200 unless this check throws. */
-  public Routes getReadyHere(Runnable check) {
+  public Routes getLocalReadiness(Runnable check) {
     return get(
         "/ready/here",
         exchange -> {
@@ -168,8 +168,8 @@ public final class Routes {
     if (access == Access.EVERYBODY) {
       keys.addOpenPath(path);
     }
-    add(HandlerType.HEAD, path, withoutBody(readable(route)));
-    return add(HandlerType.GET, path, withoutBody(readable(route)));
+    add(HandlerType.HEAD, path, withoutBody(requiringWellFormedQuery(route)));
+    return add(HandlerType.GET, path, withoutBody(requiringWellFormedQuery(route)));
   }
 
   /**
@@ -196,28 +196,28 @@ public final class Routes {
    * Adds a GET that changes something, for compatibility, and the same as a POST. The GET refuses
    * browsers, which follow links and load images without being asked.
    */
-  public Routes changingGet(String path, Route route, String... parameters) {
-    addChangingGet(path, route, parameters);
+  public Routes mutatingGetAndPost(String path, Route route, String... parameters) {
+    addMutatingGet(path, route, parameters);
     return postWithoutBody(path, route, parameters);
   }
 
   /**
-   * Adds a route that changes something, as both GET and POST, like {@link #changingGet}. Here the
-   * POST may also have a body.
+   * Adds a route that changes something, as both GET and POST, like {@link #mutatingGetAndPost}.
+   * Here the POST may also have a body.
    */
-  public Routes changingGetOrBody(String path, Route route, String... parameters) {
-    addChangingGet(path, route, parameters);
+  public Routes mutatingGetAndPostWithBody(String path, Route route, String... parameters) {
+    addMutatingGet(path, route, parameters);
     return post(path, route, parameters);
   }
 
-  private void addChangingGet(String path, Route route, String... parameters) {
+  private void addMutatingGet(String path, Route route, String... parameters) {
     addChange(
         HandlerType.GET,
         path,
         withoutBody(
             exchange -> {
               BrowserGuard.refuseBrowser(exchange);
-              checked(route, parameters).handle(exchange);
+              allowingOnlyParameters(route, parameters).handle(exchange);
             }));
     // Without this Javalin would answer HEAD with an empty 200 wherever there is a GET.
     add(
@@ -232,18 +232,20 @@ public final class Routes {
   /**
    * Adds the route for Prometheus.
    *
-   * @param figures the statistics of the node, as Jackson writes them; null when there are none now
-   * @param others further metrics
+   * @param statistics the statistics of the node, as Jackson writes them; null when there are none
+   *     now
+   * @param collectors further metrics
    */
-  public Routes getMetrics(String path, Supplier<Object> figures, MultiCollector... others) {
+  public Routes getMetrics(String path, Supplier<Object> statistics, MultiCollector... collectors) {
 
-    Stream.of(others).forEach(metrics::add);
+    Stream.of(collectors).forEach(metrics::add);
     return get(
         path,
         exchange ->
             metrics.write(
                 exchange,
-                new JsonStatisticsMetrics(figures, prefix -> control.mayRead(exchange, prefix))));
+                new JsonStatisticsMetrics(
+                    statistics, prefix -> control.mayRead(exchange, prefix))));
   }
 
   /** Counts the requests of clients for keys that the node has answered. */
@@ -265,7 +267,7 @@ public final class Routes {
       String path,
       AsyncRoute route,
       BiFunction<AsyncExchange, KittenException, CompletableFuture<?>> refuse) {
-    metrics.requests().add(path);
+    metrics.requests().registerRoute(path);
     keys.addAsync(
         path,
         any -> true,
@@ -306,27 +308,31 @@ public final class Routes {
 
   /** Adds a POST without a body. */
   public Routes postWithoutBody(String path, Route route, String... parameters) {
-    return addChange(HandlerType.POST, path, withoutBody(checked(route, parameters)));
+    return addChange(
+        HandlerType.POST, path, withoutBody(allowingOnlyParameters(route, parameters)));
   }
 
   /** Adds a POST that reads the body. */
   public Routes post(String path, Route route, String... parameters) {
-    return addChange(HandlerType.POST, path, withDocumentBudget(checked(route, parameters)));
+    return addChange(
+        HandlerType.POST, path, withDocumentBudget(allowingOnlyParameters(route, parameters)));
   }
 
   /** Adds a PUT that reads the body. */
   public Routes put(String path, Route route, String... parameters) {
-    return addChange(HandlerType.PUT, path, withDocumentBudget(checked(route, parameters)));
+    return addChange(
+        HandlerType.PUT, path, withDocumentBudget(allowingOnlyParameters(route, parameters)));
   }
 
   /** Adds a PUT without a body. */
   public Routes putWithoutBody(String path, Route route, String... parameters) {
-    return addChange(HandlerType.PUT, path, withoutBody(checked(route, parameters)));
+    return addChange(HandlerType.PUT, path, withoutBody(allowingOnlyParameters(route, parameters)));
   }
 
   /** Adds a DELETE. */
   public Routes delete(String path, Route route, String... parameters) {
-    return addChange(HandlerType.DELETE, path, withoutBody(checked(route, parameters)));
+    return addChange(
+        HandlerType.DELETE, path, withoutBody(allowingOnlyParameters(route, parameters)));
   }
 
   /**
@@ -378,13 +384,13 @@ public final class Routes {
 
   /** Adds GET and HEAD of a path of keys, for requests without a key. */
   public Routes getList(String path, Route route) {
-    addList("GET", path, withoutBody(readable(route)));
-    return addList("HEAD", path, withoutBody(readable(route)));
+    addList("GET", path, withoutBody(requiringWellFormedQuery(route)));
+    return addList("HEAD", path, withoutBody(requiringWellFormedQuery(route)));
   }
 
   /** Adds DELETE of a path of keys, for requests without a key. */
   public Routes deleteList(String path, Route route, String... parameters) {
-    return addList("DELETE", path, withoutBody(checked(route, parameters)));
+    return addList("DELETE", path, withoutBody(allowingOnlyParameters(route, parameters)));
   }
 
   /** Adds PUT of the keys below a path, or in {@code ?key=}. */
@@ -420,19 +426,20 @@ public final class Routes {
 
   /** Adds POST of an action for many keys: the same path, for requests without a key. */
   public Routes postList(String path, Route route, String... parameters) {
-    return addList("POST", path, withoutBody(checked(route, parameters)));
+    return addList("POST", path, withoutBody(allowingOnlyParameters(route, parameters)));
   }
 
   /** Adds LOCK and UNLOCK of the keys below a path, or of {@code ?key=}. */
   public Routes lockKey(String path, KeyRoute lock, KeyRoute unlock) {
-    return addKey("LOCK", path, withDocument(lock)).addKey("UNLOCK", path, withDocument(unlock));
+    return addKey("LOCK", path, withDocumentBudgetForKey(lock))
+        .addKey("UNLOCK", path, withDocumentBudgetForKey(unlock));
   }
 
   /**
    * Wraps a route for a key that parses its body as a whole, so that the body counts against this
    * node's memory budget for such bodies.
    */
-  public KeyRoute withDocument(KeyRoute route) {
+  public KeyRoute withDocumentBudgetForKey(KeyRoute route) {
     return (exchange, key) -> keys.documents().run(exchange, share -> route.handle(share, key));
   }
 
@@ -455,18 +462,22 @@ public final class Routes {
    *
    * @param nonBlocking answers common requests that need no waiting thread
    */
-  public Routes aws(NonBlockingRoute nonBlocking, Route route) {
-    List.of("GET", "HEAD", "PUT").forEach(method -> keys.addNonBlocking(method, AWS, nonBlocking));
+  public Routes serveS3(NonBlockingRoute nonBlocking, Route route) {
+    List.of("GET", "HEAD", "PUT")
+        .forEach(method -> keys.addNonBlocking(method, S3_PATH_PREFIX, nonBlocking));
     for (String method : List.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS")) {
-      add(method, AWS, withDocument((exchange, key) -> route.handle(exchange)));
-      addList(method, AWS, withDocumentBudget(route));
+      add(
+          method,
+          S3_PATH_PREFIX,
+          withDocumentBudgetForKey((exchange, key) -> route.handle(exchange)));
+      addList(method, S3_PATH_PREFIX, withDocumentBudget(route));
     }
     return this;
   }
 
   /** Gives the matching S3 GETs to a route that may wait without a thread. */
-  public void awsAsync(Predicate<Exchange> which, AsyncRoute route) {
-    keys.addAsync(AWS, which, route);
+  public void serveS3Async(Predicate<Exchange> requestFilter, AsyncRoute route) {
+    keys.addAsync(S3_PATH_PREFIX, requestFilter, route);
   }
 
   /** The parameters that a request for a key may have. */
@@ -501,21 +512,21 @@ public final class Routes {
   }
 
   private Routes add(String method, String path, KeyRoute route) {
-    metrics.requests().add(path);
-    keys.add(method, path, guarded(route));
+    metrics.requests().registerRoute(path);
+    keys.add(method, path, withAccessCheck(route));
     return this;
   }
 
   /** Wraps a route with the access check that applies to the routes added through this object. */
-  private KeyRoute guarded(KeyRoute route) {
+  private KeyRoute withAccessCheck(KeyRoute route) {
     return (exchange, key) -> route.handle(control.require(exchange, access, key.text()), key);
   }
 
   private void addNonBlocking(String method, String path, NonBlockingRoute route) {
-    keys.addNonBlocking(method, path, checked(route));
+    keys.addNonBlocking(method, path, withAccessCheckOrThread(route));
   }
 
-  private NonBlockingRoute checked(NonBlockingRoute route) {
+  private NonBlockingRoute withAccessCheckOrThread(NonBlockingRoute route) {
     return (exchange, key, body) -> {
       boolean isUnrestricted =
           PastBucket.namedIn(key.text()).isEmpty()
@@ -534,7 +545,7 @@ public final class Routes {
     return this;
   }
 
-  private Route checked(Route route, String... parameters) {
+  private Route allowingOnlyParameters(Route route, String... parameters) {
     List<String> known = List.of(parameters);
     return exchange -> {
       exchange.query().requireOnly(known);
@@ -546,7 +557,7 @@ public final class Routes {
    * Wraps a read-only route so that it refuses a malformed query but ignores unknown parameters.
    * Those do no harm to a route that changes nothing, and health checks and caches add some.
    */
-  private Route readable(Route route) {
+  private Route requiringWellFormedQuery(Route route) {
     return exchange -> {
       exchange.query().requireReadable();
       wrapper.apply(route).handle(exchange);
@@ -569,7 +580,7 @@ public final class Routes {
   }
 
   private Routes add(HandlerType method, String path, Route route) {
-    metrics.requests().add(path);
+    metrics.requests().registerRoute(path);
     others.add(method, path, (exchange, status) -> answer(exchange, route));
     return this;
   }
@@ -579,7 +590,7 @@ public final class Routes {
    * admin right.
    */
   private Routes addChange(HandlerType method, String path, Route route) {
-    metrics.requests().add(path);
+    metrics.requests().registerRoute(path);
     others.add(
         method,
         path,

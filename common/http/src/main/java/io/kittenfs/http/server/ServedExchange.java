@@ -11,15 +11,15 @@ interface ServedExchange extends AsyncExchange {
   Optional<byte[]> arrivedBody();
 
   /** Whether a small body is still arriving, and no thread waits for it. */
-  boolean isArriving();
+  boolean isBodyArriving();
 
   /**
    * Calls back as soon as a small body is complete, or nothing more of it will arrive.
    *
-   * @param then must not wait
+   * @param onBodyEnd must not wait
    * @return false if too many bodies are being awaited already
    */
-  boolean awaitBody(Runnable then);
+  boolean awaitBody(Runnable onBodyEnd);
 
   /**
    * Enables the connection's fast path, which bypasses Jetty's parser, for later GETs that have the
@@ -31,9 +31,9 @@ interface ServedExchange extends AsyncExchange {
    * Sends the rest of the response and ends the exchange, unless it was aborted. Does not wait when
    * the response is small or a stream, and the request was read.
    *
-   * @param brokenOff called when a stream, or the client that takes it, fails
+   * @param onStreamFailure called when a stream, or the client that takes it, fails
    */
-  void finish(Consumer<Throwable> brokenOff) throws IOException;
+  void finish(Consumer<Throwable> onStreamFailure) throws IOException;
 
   /** The status of the response so far. */
   int status();

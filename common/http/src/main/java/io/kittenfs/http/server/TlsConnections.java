@@ -21,11 +21,11 @@ final class TlsConnections {
     ALPNServerConnectionFactory choice = new ALPNServerConnectionFactory();
     choice.setDefaultProtocol(HttpVersion.HTTP_1_1.asString());
     return new ConnectionFactory[] {
-      new SslConnectionFactory(handshakes(tls), choice.getProtocol()), choice, http2, http1
+      new SslConnectionFactory(sslContextFactory(tls), choice.getProtocol()), choice, http2, http1
     };
   }
 
-  private static SslContextFactory.Server handshakes(NodeTls tls) {
+  private static SslContextFactory.Server sslContextFactory(NodeTls tls) {
     SslContextFactory.Server handshakes =
         new SslContextFactory.Server() {
           /** Called for each connection, so that a new certificate is used from the next one on. */

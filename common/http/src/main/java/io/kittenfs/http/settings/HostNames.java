@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class HostNames {
   private final List<Pattern> allowed;
-  private final Set<String> own;
+  private final Set<String> configuredNames;
 
   /** The S3 domains, each with a dot in front, the longest first. */
   private final List<String> domains;
@@ -31,11 +31,11 @@ public final class HostNames {
    * @param domains the domains whose subdomains are bucket names; see {@link S3Settings}
    */
   public HostNames(Collection<String> allowed, Collection<String> domains) {
-    this.own =
+    this.configuredNames =
         Stream.concat(allowed.stream(), domains.stream())
             .map(HostNames::normalize)
             .collect(Collectors.toUnmodifiableSet());
-    this.allowed = own.stream().map(HostNames::pattern).toList();
+    this.allowed = configuredNames.stream().map(HostNames::pattern).toList();
     this.domains =
         domains.stream()
             .map(domain -> "." + normalize(domain))
@@ -43,10 +43,10 @@ public final class HostNames {
             .toList();
   }
 
-  private static Pattern pattern(String allowed) {
+  private static Pattern pattern(String wildcardName) {
     return Pattern.compile(
         Splitter.on('*')
-            .splitToStream(allowed)
+            .splitToStream(wildcardName)
             .map(Pattern::quote)
             .collect(Collectors.joining("[^.]*")));
   }
@@ -85,7 +85,7 @@ public final class HostNames {
       return Optional.empty();
     }
     return name(host)
-        .filter(name -> !own.contains(name) && !InetAddresses.isInetAddress(name))
+        .filter(name -> !configuredNames.contains(name) && !InetAddresses.isInetAddress(name))
         .flatMap(
             name ->
                 domains.stream()

@@ -8,54 +8,54 @@ import org.junit.jupiter.api.Test;
 class SmallBodiesTest {
   private final SmallBodies bodies = new SmallBodies(100);
 
-  private SmallBodies.Share taken(int bytes) {
-    SmallBodies.Share share = bodies.share(bytes);
+  private SmallBodies.MemoryReservation taken(int bytes) {
+    SmallBodies.MemoryReservation share = bodies.newReservation(bytes);
     assertThat(share.take()).isTrue();
     return share;
   }
 
   @Test
   void whatDoesNotFitIsNotRead() {
-    SmallBodies.Share first = taken(60);
-    SmallBodies.Share second = bodies.share(60);
+    SmallBodies.MemoryReservation first = taken(60);
+    SmallBodies.MemoryReservation second = bodies.newReservation(60);
     assertThat(second.take()).isFalse();
     first.giveBack();
     assertThat(second.take()).isTrue();
     // It has released everything.
     first.giveBack();
-    assertThat(bodies.share(60).take()).isFalse();
+    assertThat(bodies.newReservation(60).take()).isFalse();
   }
 
   @Test
   void lateOnesTakeNothingFromOthers() {
-    SmallBodies.Share late = taken(100);
-    assertThat(late.turnLate()).isTrue();
-    assertThat(late.turnLate()).as("late already").isTrue();
-    SmallBodies.Share prompt = taken(100);
-    assertThat(prompt.turnLate()).isFalse();
+    SmallBodies.MemoryReservation late = taken(100);
+    assertThat(late.moveToLateBudget()).isTrue();
+    assertThat(late.moveToLateBudget()).as("late already").isTrue();
+    SmallBodies.MemoryReservation prompt = taken(100);
+    assertThat(prompt.moveToLateBudget()).isFalse();
     late.giveBack();
-    assertThat(prompt.turnLate()).isTrue();
+    assertThat(prompt.moveToLateBudget()).isTrue();
   }
 
   @Test
   void oneThatIsWholeAtLastIsLateNoMore() {
-    SmallBodies.Share first = taken(100);
-    assertThat(first.turnLate()).isTrue();
-    SmallBodies.Share second = taken(100);
-    first.turnPrompt();
-    assertThat(second.turnLate()).as("no room for the first elsewhere").isFalse();
+    SmallBodies.MemoryReservation first = taken(100);
+    assertThat(first.moveToLateBudget()).isTrue();
+    SmallBodies.MemoryReservation second = taken(100);
+    first.moveToPromptBudget();
+    assertThat(second.moveToLateBudget()).as("no room for the first elsewhere").isFalse();
     second.giveBack();
-    first.turnPrompt();
-    assertThat(bodies.share(100).take()).isFalse();
+    first.moveToPromptBudget();
+    assertThat(bodies.newReservation(100).take()).isFalse();
     first.giveBack();
-    assertThat(taken(100).turnLate()).isTrue();
+    assertThat(taken(100).moveToLateBudget()).isTrue();
   }
 
   @Test
   void anEmptyOneTakesNothing() {
-    SmallBodies.Share all = taken(100);
+    SmallBodies.MemoryReservation all = taken(100);
     taken(0).giveBack();
     all.giveBack();
-    assertThat(bodies.share(100).take()).isTrue();
+    assertThat(bodies.newReservation(100).take()).isTrue();
   }
 }

@@ -39,7 +39,7 @@ class AccessLogIsBoundedTest {
             false,
             RequestNotes.NONE,
             List.of(),
-            new AnsweredRequest.End(0, 0, 404, 0, 0, true));
+            new AnsweredRequest.Completion(0, 0, 404, 0, 0, true));
     CompletableFuture<Void> moves = new CompletableFuture<>();
     AtomicLong written = new AtomicLong();
     AccessLog.Output output =
@@ -50,7 +50,7 @@ class AccessLogIsBoundedTest {
     try (AccessLog log =
         new AccessLog(output, new AccessLines(path -> Optional.empty()), new SystemScheduler())) {
       IntStream.range(0, 10_000).forEach(number -> log.add(request));
-      long dropped = log.dropped();
+      long dropped = log.droppedLines();
       moves.complete(null);
 
       assertThat(dropped).isBetween(1L, 9_000L);

@@ -251,9 +251,9 @@ class AccessLogLinesTest {
   void onlyTheCredentialsOfANodeKeepARequestOut() {
     String node = GuardedRoutes.CLUSTER.nodeCredentials();
     client.send("GET", "/kv/of-node", "Authorization: " + node);
-    client.send("GET", "/kv/forwarded", BEARER, NodeIdentity.FORWARDER + ": " + node);
+    client.send("GET", "/kv/forwarded", BEARER, NodeIdentity.FORWARDER_HEADER + ": " + node);
     client.send("GET", "/kv/a", "Authorization: " + node + "0");
-    client.send("GET", "/kv/b", BEARER, NodeIdentity.FORWARDER + ": " + node + "0");
+    client.send("GET", "/kv/b", BEARER, NodeIdentity.FORWARDER_HEADER + ": " + node + "0");
 
     assertThat(lines(2)).map(line -> values(line, "key")).containsExactlyInAnyOrder("a", "b");
   }

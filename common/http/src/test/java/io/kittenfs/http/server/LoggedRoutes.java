@@ -28,8 +28,10 @@ public final class LoggedRoutes {
     List<List<String>> claims =
         List.of(
             List.of(),
-            List.of("Kitten-Hops: 1", NodeIdentity.FORWARDER + ": Kitten-Node 00"),
-            List.of("Authorization: Kitten-Node 00", NodeIdentity.CLUSTER + ": " + new UUID(1, 1)));
+            List.of("Kitten-Hops: 1", NodeIdentity.FORWARDER_HEADER + ": Kitten-Node 00"),
+            List.of(
+                "Authorization: Kitten-Node 00",
+                NodeIdentity.CLUSTER_HEADER + ": " + new UUID(1, 1)));
     try (node) {
       for (List<String> fields : claims) {
         List<String> unused = new GuardedRoutes(routes, port).openTo(fields.toArray(String[]::new));

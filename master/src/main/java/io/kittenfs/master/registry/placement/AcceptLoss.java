@@ -15,14 +15,15 @@ public record AcceptLoss(List<Integer> slots, SortedSet<Integer> groups)
     implements RegistryCommand<Integer> {
 
   @Override
-  public Applied<Integer> applyTo(RegistrySnapshot now) {
-    List<Integer> lost = slots.stream().filter(slot -> !now.slots().isClaimed(slot)).toList();
-    if (groups.isEmpty() || !groups.stream().allMatch(group -> now.leader(group).isPresent())) {
+  public Applied<Integer> applyTo(RegistrySnapshot snapshot) {
+    List<Integer> lost = slots.stream().filter(slot -> !snapshot.slots().isClaimed(slot)).toList();
+    if (groups.isEmpty()
+        || !groups.stream().allMatch(group -> snapshot.leader(group).isPresent())) {
       throw new Refusal(
           ErrorCode.CONFLICT, "No worker that can take slots is up. Start one, then repeat this.");
     }
     return lost.isEmpty()
-        ? now.answer(0)
-        : now.reassigned(lost, groups).withNextVersion().answer(lost.size());
+        ? snapshot.answer(0)
+        : snapshot.reassigned(lost, groups).withNextVersion().answer(lost.size());
   }
 }

@@ -13,12 +13,16 @@ import java.util.SortedSet;
 public record BootstrapMap(SortedSet<Integer> groups) implements RegistryCommand<Boolean> {
 
   @Override
-  public Applied<Boolean> applyTo(RegistrySnapshot now) {
-    boolean present = groups.stream().allMatch(group -> now.leader(group).isPresent());
-    if (groups.isEmpty() || !present || !now.mayBootstrapMap() || !now.everyWorkerReported()) {
-      return now.answer(false);
+  public Applied<Boolean> applyTo(RegistrySnapshot snapshot) {
+    boolean present = groups.stream().allMatch(group -> snapshot.leader(group).isPresent());
+    if (groups.isEmpty()
+        || !present
+        || !snapshot.mayBootstrapMap()
+        || !snapshot.everyWorkerReported()) {
+      return snapshot.answer(false);
     }
-    return now.with(SlotAssignments.EMPTY.bootstrapped(Planner.spreadAll(groups)))
+    return snapshot
+        .with(SlotAssignments.EMPTY.bootstrapped(Planner.assignAllSlotsEvenly(groups)))
         .withNextVersion()
         .answer(true);
   }

@@ -20,35 +20,37 @@ public record ChangeMembers(int group, Group.Change before, Group.Change after)
     implements RegistryCommand<Boolean> {
 
   @Override
-  public Applied<Boolean> applyTo(RegistrySnapshot now) {
-    GroupRow row = now.groupRow(group).orElse(null);
+  public Applied<Boolean> applyTo(RegistrySnapshot snapshot) {
+    GroupRow row = snapshot.groupRow(group).orElse(null);
     if (row == null
         || !Objects.equals(row.group().change(), before)
-        || (after != null && !isPossible(now, row.group()))) {
-      return now.answer(false);
+        || (after != null && !isPossible(snapshot, row.group()))) {
+      return snapshot.answer(false);
     }
-    return now.with(row.with(row.group().withChange(after))).withNextVersion().answer(true);
+    return snapshot.with(row.with(row.group().withChange(after))).withNextVersion().answer(true);
   }
 
-  private boolean isPossible(RegistrySnapshot now, Group known) {
-    return (after.remove() == null || canGo(known)) && (after.add() == null || canJoin(now, known));
+  private boolean isPossible(RegistrySnapshot snapshot, Group currentGroup) {
+    return (after.remove() == null || canMemberLeave(currentGroup))
+        && (after.add() == null || canMemberJoin(snapshot, currentGroup));
   }
 
   /**
    * Whether the member can leave. The group must have at least its full number of members, so that
    * a planned change never leaves it two members short.
    */
-  private boolean canGo(Group known) {
-    return known.peers().contains(after.remove()) && known.peers().size() >= known.copies();
+  private boolean canMemberLeave(Group currentGroup) {
+    return currentGroup.peers().contains(after.remove())
+        && currentGroup.peers().size() >= currentGroup.copies();
   }
 
-  private boolean canJoin(RegistrySnapshot now, Group known) {
+  private boolean canMemberJoin(RegistrySnapshot snapshot, Group currentGroup) {
     PeerId joiner = after.add();
     boolean isItsOwnSuccessor =
         after.remove() != null && after.remove().worker() == joiner.worker();
-    return known.peers().size() <= known.copies()
-        && !known.peers().contains(joiner)
-        && (isItsOwnSuccessor || !known.members().contains(joiner.worker()))
-        && now.voter(joiner.worker()).equals(Optional.of(joiner));
+    return currentGroup.peers().size() <= currentGroup.copies()
+        && !currentGroup.peers().contains(joiner)
+        && (isItsOwnSuccessor || !currentGroup.members().contains(joiner.worker()))
+        && snapshot.voter(joiner.worker()).equals(Optional.of(joiner));
   }
 }

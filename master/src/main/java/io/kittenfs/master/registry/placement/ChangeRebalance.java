@@ -11,7 +11,9 @@ public record ChangeRebalance(Rebalance expected, Rebalance next)
     implements RegistryCommand<Boolean> {
 
   @Override
-  public Applied<Boolean> applyTo(RegistrySnapshot now) {
-    return now.rebalance().equals(expected) ? now.with(next).answer(true) : now.answer(false);
+  public Applied<Boolean> applyTo(RegistrySnapshot snapshot) {
+    return snapshot.rebalance().equals(expected)
+        ? snapshot.with(next).answer(true)
+        : snapshot.answer(false);
   }
 }

@@ -17,6 +17,6 @@ public record ChangeReplicas(int copies, Instant now) implements RegistryCommand
   public Applied<Void> applyTo(RegistrySnapshot before) {
     return before.cluster().copies() == copies
         ? before.answer(null)
-        : before.with(before.cluster().withCopies(copies)).replanned(now).answer(null);
+        : before.with(before.cluster().withCopies(copies)).withNewPlanRequested(now).answer(null);
   }
 }

@@ -10,7 +10,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
  */
 public record Clear() implements RegistryCommand<Void> {
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
-    return now.cleared().answer(null);
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
+    return snapshot.cleared().answer(null);
   }
 }

@@ -43,26 +43,26 @@ public record CreateGroups(
   }
 
   @Override
-  public Applied<Boolean> applyTo(RegistrySnapshot now) {
-    ClusterRow cluster = now.cluster();
-    SortedMap<Integer, PeerId> peers = peers(now);
-    List<Group> before = now.view().groups();
+  public Applied<Boolean> applyTo(RegistrySnapshot snapshot) {
+    ClusterRow cluster = snapshot.cluster();
+    SortedMap<Integer, PeerId> peers = peers(snapshot);
+    List<Group> before = snapshot.view().groups();
     if (cluster.copies() == 1
         || peers.size() < Math.max(cluster.copies(), workers.size())
-        || cluster.firstFreeGroup() + leaders.size() > Group.MAX_ID + 1
+        || cluster.firstFreeGroupId() + leaders.size() > Group.MAX_ID + 1
         || before.size() != groupsBefore
-        || !(now.mayBootstrapMap() || now.slots().isComplete())
-        || !now.everyWorkerReported()) {
-      return now.answer(false);
+        || !(snapshot.mayBootstrapMap() || snapshot.slots().isComplete())
+        || !snapshot.everyWorkerReported()) {
+      return snapshot.answer(false);
     }
-    RegistrySnapshot after = now.withNextVersion();
+    RegistrySnapshot after = snapshot.withNextVersion();
     for (int position = 0; position < leaders.size(); position++) {
       int leader = leaders.get(position);
       Group group =
           Group.replicated(
-              after.cluster().firstFreeGroup(),
+              after.cluster().firstFreeGroupId(),
               names.get(position),
-              members(leader, now).map(worker -> peers.get(worker)).toList(),
+              members(leader, snapshot).map(worker -> peers.get(worker)).toList(),
               leader);
       after = after.with(GroupRow.created(group));
     }
@@ -70,28 +70,28 @@ public record CreateGroups(
   }
 
   /** The voting ids of the workers that can vote, by index. */
-  private SortedMap<Integer, PeerId> peers(RegistrySnapshot now) {
+  private SortedMap<Integer, PeerId> peers(RegistrySnapshot snapshot) {
     SortedMap<Integer, PeerId> peers = new TreeMap<>();
     for (int worker : workers) {
-      if (now.worker(worker).filter(member -> !member.draining()).isPresent()) {
-        now.voter(worker).ifPresent(vote -> peers.put(worker, vote));
+      if (snapshot.worker(worker).filter(member -> !member.draining()).isPresent()) {
+        snapshot.voter(worker).ifPresent(vote -> peers.put(worker, vote));
       }
     }
     return peers;
   }
 
-  private Stream<Integer> members(int leader, RegistrySnapshot now) {
-    List<Group> before = now.view().groups();
+  private Stream<Integer> members(int leader, RegistrySnapshot snapshot) {
+    List<Group> before = snapshot.view().groups();
     List<Integer> ring = workersAfter(leader);
     Map<Integer, Long> memberships = new TreeMap<>();
     for (int worker : ring) {
       memberships.put(worker, before.stream().filter(group -> group.involves(worker)).count());
     }
-    return GroupRules.complete(
+    return GroupRules.fillUpMembers(
             List.of(leader),
-            now.cluster().copies(),
+            snapshot.cluster().copies(),
             ring,
-            now::zone,
+            snapshot::zone,
             Comparator.comparing(memberships::get))
         .stream()
         .sorted();

@@ -30,13 +30,13 @@ public record Drain(int index, boolean draining, SortedSet<Integer> available, I
     }
     if (draining
         && before.view().groups().stream().allMatch(Group::isDissolved)
-        && available.stream().noneMatch(group -> before.takesSlotsFrom(index, group))) {
+        && available.stream().noneMatch(group -> before.canGroupTakeSlotsFrom(index, group))) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "No other worker is up to take the slots of worker "
               + index
               + ". Start one, or cancel the draining of another with `kittenfs cluster drain INDEX --cancel`.");
     }
-    return before.with(member.withDraining(draining)).replanned(now).answer(null);
+    return before.with(member.withDraining(draining)).withNewPlanRequested(now).answer(null);
   }
 }

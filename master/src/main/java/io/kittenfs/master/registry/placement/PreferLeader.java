@@ -16,9 +16,10 @@ import io.kittenfs.model.cluster.Group;
 public record PreferLeader(int group, int worker) implements RegistryCommand<Void> {
 
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
     GroupRow row =
-        now.groupRow(group)
+        snapshot
+            .groupRow(group)
             .filter(known -> !known.group().isDissolved())
             .orElseThrow(
                 () ->
@@ -38,7 +39,7 @@ public record PreferLeader(int group, int worker) implements RegistryCommand<Voi
               + ".");
     }
     return known.preferred() == worker
-        ? now.answer(null)
-        : now.with(row.with(known.withPreferred(worker))).withNextVersion().answer(null);
+        ? snapshot.answer(null)
+        : snapshot.with(row.with(known.withPreferred(worker))).withNextVersion().answer(null);
   }
 }

@@ -22,9 +22,10 @@ public record RecoverGroup(Group before, PeerId member, UUID name)
     implements RegistryCommand<Void> {
 
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
     boolean isSame =
-        now.groupRow(before.id())
+        snapshot
+            .groupRow(before.id())
             .map(GroupRow::group)
             .filter(group -> group.uuid().equals(before.uuid()))
             .filter(group -> group.peers().equals(before.peers()))
@@ -34,7 +35,8 @@ public record RecoverGroup(Group before, PeerId member, UUID name)
           ErrorCode.CONFLICT,
           "The members of group " + before.id() + " have changed meanwhile. See GET /groups.");
     }
-    return now.with(now.slots().unconfirmed(before.id()))
+    return snapshot
+        .with(snapshot.slots().withClaimsUnconfirmed(before.id()))
         .with(GroupRow.created(before.recovered(name, member)))
         .withNextVersion()
         .answer(null);

@@ -23,10 +23,10 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
     implements RegistryCommand<Integer> {
 
   @Override
-  public Applied<Integer> applyTo(RegistrySnapshot now) {
-    MemberRecord member = now.requireWorker(index);
-    requireNoMemberOfGroups(now);
-    List<Integer> slots = now.slots().table().slotsOf(Group.solo(index).id()).boxed().toList();
+  public Applied<Integer> applyTo(RegistrySnapshot snapshot) {
+    MemberRecord member = snapshot.requireWorker(index);
+    requireNoMemberOfGroups(snapshot);
+    List<Integer> slots = snapshot.slots().table().slotsOf(Group.solo(index).id()).boxed().toList();
     if (!slots.isEmpty() && !discard) {
       throw new Refusal(
           ErrorCode.CONFLICT,
@@ -39,9 +39,9 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
               + "/drain moves them to other workers; ?discard=true deletes them with all their"
               + " keys.");
     }
-    return (slots.isEmpty() ? now : now.reassigned(slots, successors(now)))
+    return (slots.isEmpty() ? snapshot : snapshot.reassigned(slots, successors(snapshot)))
         .with(member.tombstone())
-        .with(now.rebalance().reactivated())
+        .with(snapshot.rebalance().reactivated())
         .withNextVersion()
         .answer(slots.size());
   }
@@ -50,11 +50,11 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
    * Refuses the removal while replicated groups need copies of the worker. A discarded worker may
    * be a member of groups that own no slots and are for another number of copies.
    */
-  private void requireNoMemberOfGroups(RegistrySnapshot now) {
+  private void requireNoMemberOfGroups(RegistrySnapshot snapshot) {
     List<Integer> ids =
-        now.view().groups().stream()
+        snapshot.view().groups().stream()
             .filter(group -> group.involves(index))
-            .filter(group -> !discard || isNeeded(now, group))
+            .filter(group -> !discard || isNeeded(snapshot, group))
             .map(Group::id)
             .toList();
     if (!ids.isEmpty()) {
@@ -70,14 +70,15 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
     }
   }
 
-  private static boolean isNeeded(RegistrySnapshot now, Group group) {
-    return now.slots().table().count(group.id()) > 0 || group.copies() == now.cluster().copies();
+  private static boolean isNeeded(RegistrySnapshot snapshot, Group group) {
+    return snapshot.slots().table().slotCountOf(group.id()) > 0
+        || group.copies() == snapshot.cluster().copies();
   }
 
   /** The available groups that other workers lead. */
-  private SortedSet<Integer> successors(RegistrySnapshot now) {
+  private SortedSet<Integer> successors(RegistrySnapshot snapshot) {
     SortedSet<Integer> successors = new TreeSet<>(available);
-    successors.removeIf(group -> !now.takesSlotsFrom(index, group));
+    successors.removeIf(group -> !snapshot.canGroupTakeSlotsFrom(index, group));
     if (successors.isEmpty()) {
       throw new Refusal(
           ErrorCode.CONFLICT,

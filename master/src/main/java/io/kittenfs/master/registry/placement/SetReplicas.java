@@ -10,15 +10,15 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 public record SetReplicas(int copies) implements RegistryCommand<Void> {
 
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
     // The version is not raised, so that the view of any worker with a cluster is newer.
-    return now.cluster().cluster() == null
-        ? now.with(now.cluster().withCopies(copies)).answer(null)
-        : now.answer(null);
+    return snapshot.cluster().cluster() == null
+        ? snapshot.with(snapshot.cluster().withCopies(copies)).answer(null)
+        : snapshot.answer(null);
   }
 
   @Override
-  public boolean isDecision(RegistrySnapshot now) {
+  public boolean isDecision(RegistrySnapshot snapshot) {
     return false;
   }
 }

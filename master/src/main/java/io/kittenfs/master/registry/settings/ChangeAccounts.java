@@ -30,30 +30,30 @@ import java.util.TreeMap;
 /** Stores users, their policies and their children. Unchanged accounts are not written again. */
 public record ChangeAccounts(AccountChange change, Instant time) implements RegistryCommand<Void> {
   /** The most children that a user may create. */
-  private static final int MAX_OWN_CHILDREN = 50;
+  private static final int MAX_CHILD_TOKENS_PER_USER = 50;
 
   /**
    * After this time without a login or a request, a person has no session. It includes a margin,
    * because only the day of a use is recorded.
    */
-  private static final Duration IDLE_PERSON_AGE = Session.MAX_LENGTH_FOR_PERSON.plusDays(2);
+  private static final Duration IDLE_PERSON_AGE = Session.MAX_DURATION_FOR_PERSON.plusDays(2);
 
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
-    TokenRow row = now.tokens();
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
+    TokenRow row = snapshot.tokens();
     for (Credential token : change.tokens()) {
       row = with(row, token);
     }
     for (String id : change.deleted()) {
       row = without(row, id);
     }
-    ClusterSettings rules = groupsAfter(rulesAfter(now.rules()));
+    ClusterSettings rules = groupsAfter(rulesAfter(snapshot.rules()));
     for (Credential token :
         Iterables.concat(
             change.tokens(), Iterables.filter(row.tokens(), it -> isAffected(it, rules)))) {
       Grants unused = UserPolicy.grantsOf(token, rules, PolicyVariables.NONE);
     }
-    return (row.equals(now.tokens()) ? now : now.with(row)).with(rules).answer(null);
+    return (row.equals(snapshot.tokens()) ? snapshot : snapshot.with(row)).with(rules).answer(null);
   }
 
   /** Whether a token depends on the policy or the group of this change. */
@@ -78,15 +78,17 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
       return before;
     }
     if (!Objects.equals(before.groups().get(group.name()), group.before())) {
-      throw outdated("the group " + group.name());
+      throw concurrentChangeError("the group " + group.name());
     }
     Map<String, UserGroup> groups = new TreeMap<>(before.groups());
     groups.compute(group.name(), (name, old) -> group.after());
-    return ChangeRules.checked(before, before.withGroups(groups, time), false);
+    return ChangeRules.requireValidSettings(before, before.withGroups(groups, time), false);
   }
 
   private TokenRow without(TokenRow row, String id) {
-    return row.find(it -> it.id().equals(id)).isEmpty() ? row : row.removing(id, time);
+    return row.find(it -> it.id().equals(id)).isEmpty()
+        ? row
+        : row.withoutAndLoginsRevoked(id, time);
   }
 
   private ClusterSettings rulesAfter(ClusterSettings before) {
@@ -95,7 +97,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
     Map<String, String> policies = new TreeMap<>(before.policies());
     policies.compute(change.policy(), (name, old) -> change.document());
-    return ChangeRules.checked(before, before.withPolicies(policies, time), false);
+    return ChangeRules.requireValidSettings(before, before.withPolicies(policies, time), false);
   }
 
   private TokenRow with(TokenRow row, Credential token) {
@@ -113,7 +115,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
     long revision = stored.get().account().revision();
     if (stored.get().wasDeleted() || revision != token.account().revision()) {
-      throw outdated(token.name());
+      throw concurrentChangeError(token.name());
     }
     return stored.get().equals(token)
         ? row
@@ -130,7 +132,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
    */
   private TokenRow prepareForNewPerson(Person person, Credential token, TokenRow row) {
     if (row.find(person::owns).isPresent()) {
-      throw outdated(token.name());
+      throw concurrentChangeError(token.name());
     }
     if (row.tokens().stream()
         .filter(person::owns)
@@ -160,11 +162,11 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
   private void requireMayAdd(TokenRow row, Credential token) {
     String parent = token.account().parent();
     if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
-      throw outdated(token.name());
+      throw concurrentChangeError(token.name());
     }
     if (change.byUser()
         && (row.isNearLimit(time)
-            || (parent != null && row.childrenOf(parent).size() >= MAX_OWN_CHILDREN))) {
+            || (parent != null && row.childrenOf(parent).size() >= MAX_CHILD_TOKENS_PER_USER))) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
@@ -173,7 +175,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
       String id = parent;
       parent =
           row.find(it -> it.id().equals(id))
-              .orElseThrow(() -> outdated(token.name()))
+              .orElseThrow(() -> concurrentChangeError(token.name()))
               .account()
               .parent();
       if (parents == TokenResolver.MAX_PARENTS) {
@@ -183,7 +185,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
   }
 
-  private static Refusal outdated(String name) {
+  private static Refusal concurrentChangeError(String name) {
     return new Refusal(
         ErrorCode.PRECONDITION_FAILED,
         "Another request has just changed " + name + ". Nothing was changed; try again.");

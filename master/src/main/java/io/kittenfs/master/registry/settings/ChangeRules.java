@@ -42,30 +42,33 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
   private static final int MAX_EVENT_BYTES = 200_000;
 
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
     ClusterSettings next =
-        now.rules()
+        snapshot
+            .rules()
             .with(
                 change,
                 time,
                 Objects.requireNonNullElse(keepDeleted, Duration.ZERO),
-                () -> validTokens(now));
-    return now.with(checked(now.rules(), next, change.isByWriter())).answer(null);
+                () -> validTokens(snapshot));
+    return snapshot
+        .with(requireValidSettings(snapshot.rules(), next, change.isByWriter()))
+        .answer(null);
   }
 
-  private Stream<Credential> validTokens(RegistrySnapshot now) {
-    List<Credential> stored = now.tokens().tokens();
+  private Stream<Credential> validTokens(RegistrySnapshot snapshot) {
+    List<Credential> stored = snapshot.tokens().tokens();
     // The registry has the root user's service accounts but not the root user, so a placeholder
     // stands in.
     Credential root = Credential.ofRoot(new ChosenKeys("root", "placeholder"));
     TokenResolver resolver =
-        new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), now.rules());
+        new TokenResolver(Stream.concat(Stream.of(root), stored.stream()), snapshot.rules());
     return stored.stream()
         .flatMap(token -> resolver.withId(token.id()).stream())
         .filter(token -> !token.isExpired(time));
   }
 
-  private static int size(ClusterSettings rules) {
+  private static int sizeInBytes(ClusterSettings rules) {
     return WireJson.write(rules).length - WireJson.write(rules.changes()).length;
   }
 
@@ -75,20 +78,20 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
    * do not grow are always allowed.
    */
   private static void requireRoom(
-      String what, int before, int after, int limit, boolean isByWriter) {
-    if (after > before && after > (isByWriter ? limit / 4 * 3 : limit)) {
+      String subject, int bytesBefore, int bytesAfter, int maxBytes, boolean isByNonAdmin) {
+    if (bytesAfter > bytesBefore && bytesAfter > (isByNonAdmin ? maxBytes / 4 * 3 : maxBytes)) {
       throw conflict(
           "The settings of %s take at most %s%s."
               .formatted(
-                  what,
-                  limit == MAX_BYTES ? "1 MB together" : "64 kB",
-                  isByWriter ? ", and the last quarter needs the admin right" : ""));
+                  subject,
+                  maxBytes == MAX_BYTES ? "1 MB together" : "64 kB",
+                  isByNonAdmin ? ", and the last quarter needs the admin right" : ""));
     }
   }
 
   /** Returns these rules, unless they are beyond a limit, or contradict each other. */
-  static ClusterSettings checked(
-      ClusterSettings before, ClusterSettings rules, boolean isByWriter) {
+  static ClusterSettings requireValidSettings(
+      ClusterSettings before, ClusterSettings rules, boolean isByNonAdmin) {
     rules
         .buckets()
         .forEach(
@@ -99,27 +102,27 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
                     WireJson.write(before.ofBucket(name)).length,
                     WireJson.write(next).length,
                     MAX_BYTES_PER_BUCKET,
-                    isByWriter);
+                    isByNonAdmin);
                 requireConsistent(name, next);
               }
             });
-    requireRoom("all buckets", size(before), size(rules), MAX_BYTES, isByWriter);
+    requireRoom("all buckets", sizeInBytes(before), sizeInBytes(rules), MAX_BYTES, isByNonAdmin);
     if (rules.writeRules().buckets().size() > MAX_BUCKETS_WITH_WRITE_RULES) {
       throw conflict("At most 2,000 buckets can have a quota or versions.");
     }
-    if (eventBytes(rules) > Math.max(eventBytes(before), MAX_EVENT_BYTES)) {
+    if (eventFilterBytes(rules) > Math.max(eventFilterBytes(before), MAX_EVENT_BYTES)) {
       throw conflict("The rules for events of all buckets take at most 200 kB.");
     }
     return rules;
   }
 
-  private static int eventBytes(ClusterSettings rules) {
+  private static int eventFilterBytes(ClusterSettings rules) {
     return rules.writeRules().events().entrySet().stream()
         .mapToInt(
             it ->
                 10
                     + it.getKey().length()
-                    + it.getValue().stream().mapToInt(EventFilter::bytes).sum())
+                    + it.getValue().stream().mapToInt(EventFilter::maxStoredBytes).sum())
         .sum();
   }
 
@@ -136,8 +139,8 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     }
   }
 
-  private static Refusal conflict(String limit) {
-    return new Refusal(ErrorCode.CONFLICT, limit + " Nothing was changed.");
+  private static Refusal conflict(String message) {
+    return new Refusal(ErrorCode.CONFLICT, message + " Nothing was changed.");
   }
 
   /** Allowed on a full disk, so that a public folder can always be made private. */

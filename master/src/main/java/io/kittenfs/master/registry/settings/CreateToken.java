@@ -8,7 +8,7 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 public record CreateToken(Credential token) implements RegistryCommand<Void> {
 
   @Override
-  public Applied<Void> applyTo(RegistrySnapshot now) {
-    return now.with(now.tokens().with(token)).answer(null);
+  public Applied<Void> applyTo(RegistrySnapshot snapshot) {
+    return snapshot.with(snapshot.tokens().with(token)).answer(null);
   }
 }

@@ -9,7 +9,7 @@ public record DeleteToken(String id, Instant now) implements RegistryCommand<Voi
 
   @Override
   public Applied<Void> applyTo(RegistrySnapshot before) {
-    return before.with(before.tokens().removing(id, now)).answer(null);
+    return before.with(before.tokens().withoutAndLoginsRevoked(id, now)).answer(null);
   }
 
   /** A client that fills the disk must not keep its token because the disk is full. */

@@ -19,13 +19,13 @@ public record RecordTokenUses(Map<String, LocalDate> days, LocalDate today)
    * Whether this command would change the registry. When several nodes report the same day for a
    * token, only the first report does.
    */
-  public boolean changes(RegistrySnapshot now) {
-    return applyTo(now).answer();
+  public boolean changes(RegistrySnapshot snapshot) {
+    return applyTo(snapshot).answer();
   }
 
   @Override
-  public Applied<Boolean> applyTo(RegistrySnapshot now) {
-    TokenRow after = now.tokens().usedOn(days, today);
-    return now.with(after).answer(!after.equals(now.tokens()));
+  public Applied<Boolean> applyTo(RegistrySnapshot snapshot) {
+    TokenRow after = snapshot.tokens().withLastUses(days, today);
+    return snapshot.with(after).answer(!after.equals(snapshot.tokens()));
   }
 }

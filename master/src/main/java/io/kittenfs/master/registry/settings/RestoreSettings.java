@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * kept, except that a token that is deleted in either the cluster or the backup ends up deleted.
  *
  * @param buckets the saved settings of each bucket, by name, in the form that {@link
- *     ClusterSettings#newerSettings} returns
+ *     ClusterSettings#settingsUnknownToEarlierReleases} returns
  * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
  * @param isForced whether rules are also restored in a cluster that has had rules
  */
@@ -78,14 +78,14 @@ public record RestoreSettings(
   }
 
   @Override
-  public Applied<RestoreReport> applyTo(RegistrySnapshot now) {
+  public Applied<RestoreReport> applyTo(RegistrySnapshot snapshot) {
     List<String> ofTokens = new ArrayList<>();
     List<String> ofRules = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
-    TokenRow row = tokensAfter(now, ofTokens, leftOut, failed);
-    ClusterSettings rules = rulesAfter(now.rules(), ofRules, leftOut);
-    RegistrySnapshot after = now;
+    TokenRow row = restoredTokens(snapshot, ofTokens, leftOut, failed);
+    ClusterSettings rules = restoredSettings(snapshot.rules(), ofRules, leftOut);
+    RegistrySnapshot after = snapshot;
     List<String> restored = new ArrayList<>();
     List<String> needsForce = new ArrayList<>();
     (mayChange ? restored : needsForce).addAll(ofTokens);
@@ -94,19 +94,19 @@ public record RestoreSettings(
     }
     // If the cluster has ever had bucket settings, restoring them needs force even when it has no
     // keys, because an operator may have made the backup's public folders private since.
-    boolean mayChangeRules = mayChange && (isForced || now.rules().version() == 0);
+    boolean mayChangeRules = mayChange && (isForced || snapshot.rules().version() == 0);
     (mayChangeRules ? restored : needsForce).addAll(ofRules);
     if (mayChangeRules) {
-      after = after.with(ChangeRules.checked(now.rules(), rules, false));
+      after = after.with(ChangeRules.requireValidSettings(snapshot.rules(), rules, false));
     }
     List<String> added = mayChange ? restored : needsForce;
     Map<String, String> policies =
-        merged("policy", now.rules().policies(), tokens.policies(), added, leftOut);
+        merged("policy", snapshot.rules().policies(), tokens.policies(), added, leftOut);
     Map<String, UserGroup> groups =
-        merged("group", now.rules().groups(), tokens.groups(), added, leftOut);
+        merged("group", snapshot.rules().groups(), tokens.groups(), added, leftOut);
     if (mayChange) {
       ClusterSettings next = after.rules().withPolicies(policies, time).withGroups(groups, time);
-      after = after.with(ChangeRules.checked(after.rules(), next, false));
+      after = after.with(ChangeRules.requireValidSettings(after.rules(), next, false));
     }
     return after.answer(
         new RestoreReport(restored, needsForce, leftOut, List.of()).with(failed, mayChange));
@@ -115,18 +115,18 @@ public record RestoreSettings(
   /** Adds the saved policies or groups whose names are free. */
   private static <T> Map<String, T> merged(
       String kind,
-      Map<String, T> own,
-      Map<String, T> saved,
-      List<String> added,
-      List<String> leftOut) {
-    Map<String, T> all = new TreeMap<>(own);
-    saved.forEach(
+      Map<String, T> clusterEntries,
+      Map<String, T> backupEntries,
+      List<String> addedNames,
+      List<String> skippedNames) {
+    Map<String, T> all = new TreeMap<>(clusterEntries);
+    backupEntries.forEach(
         (name, value) -> {
           T known = all.putIfAbsent(name, value);
           if (known == null) {
-            added.add(kind + " " + name);
+            addedNames.add(kind + " " + name);
           } else if (!known.equals(value)) {
-            leftOut.add(kind + " " + name + " (this cluster has another one)");
+            skippedNames.add(kind + " " + name + " (this cluster has another one)");
           }
         });
     return all;
@@ -136,41 +136,48 @@ public record RestoreSettings(
    * Whether a saved token refers to a policy or group whose name exists in this cluster with other
    * content. The restored token would then get other rights than it had.
    */
-  private boolean hasNameClash(Account account, ClusterSettings own) {
+  private boolean hasNameClash(Account account, ClusterSettings clusterSettings) {
     Stream<String> ofGroups =
         account.groups().stream()
             .flatMap(
                 name -> tokens.groups().getOrDefault(name, UserGroup.EMPTY).policies().stream());
-    return account.groups().stream().anyMatch(name -> differs(name, own.groups(), tokens.groups()))
+    return account.groups().stream()
+            .anyMatch(name -> differs(name, clusterSettings.groups(), tokens.groups()))
         || Stream.concat(account.policies().stream(), ofGroups)
-            .anyMatch(name -> differs(name, own.policies(), tokens.policies()));
+            .anyMatch(name -> differs(name, clusterSettings.policies(), tokens.policies()));
   }
 
-  private static boolean differs(String name, Map<String, ?> own, Map<String, ?> saved) {
-    return own.containsKey(name) && !own.get(name).equals(saved.get(name));
+  private static boolean differs(
+      String name, Map<String, ?> clusterEntries, Map<String, ?> backupEntries) {
+    return clusterEntries.containsKey(name)
+        && !clusterEntries.get(name).equals(backupEntries.get(name));
   }
 
-  private TokenRow tokensAfter(
-      RegistrySnapshot now, List<String> changed, List<String> leftOut, List<Failure> failed) {
+  private TokenRow restoredTokens(
+      RegistrySnapshot snapshot,
+      List<String> changedNames,
+      List<String> skippedNames,
+      List<Failure> failed) {
     Map<String, Credential> known =
-        now.tokens().tokens().stream().collect(Collectors.toMap(Credential::id, token -> token));
+        snapshot.tokens().tokens().stream()
+            .collect(Collectors.toMap(Credential::id, token -> token));
     // Deletions come first, because a new token may have the access key of a deleted one.
     TokenRow row =
-        now.tokens().mergedWith(tokens.all().stream().filter(Credential::wasDeleted).toList());
-    boolean mayHaveForgotten = mayHaveForgotten(now, known.keySet());
+        snapshot.tokens().mergedWith(tokens.all().stream().filter(Credential::wasDeleted).toList());
+    boolean mayHaveForgotten = mayHaveForgottenDeletions(snapshot, known.keySet());
     for (Credential token : tokens.all()) {
       Credential own = known.get(token.id());
       if (token.wasDeleted()) {
         if (own != null && !own.wasDeleted()) {
-          changed.add("the deletion of " + nameOf(token));
+          changedNames.add("the deletion of " + nameOf(token));
         }
       } else if (token.isExpired(time) || (own != null && !own.wasDeleted())) {
         // There is nothing to restore.
       } else if (own != null) {
-        leftOut.add(nameOf(token) + " (this cluster has deleted it)");
+        skippedNames.add(nameOf(token) + " (this cluster has deleted it)");
       } else if (mayHaveForgotten) {
-        leftOut.add(nameOf(token) + " (this cluster may have deleted it long ago)");
-      } else if (hasNameClash(token.account(), now.rules())) {
+        skippedNames.add(nameOf(token) + " (this cluster may have deleted it long ago)");
+      } else if (hasNameClash(token.account(), snapshot.rules())) {
         failed.add(
             new Failure(
                 nameOf(token),
@@ -178,7 +185,7 @@ public record RestoreSettings(
       } else {
         try {
           row = row.with(token);
-          changed.add(nameOf(token));
+          changedNames.add(nameOf(token));
         } catch (Refusal e) {
           failed.add(new Failure(nameOf(token), e.getMessage()));
         }
@@ -191,17 +198,17 @@ public record RestoreSettings(
    * Whether this cluster may have deleted some of the saved tokens without remembering it: the
    * backup shares the cluster's id or one of its tokens, and is older than tombstones are kept.
    */
-  private boolean mayHaveForgotten(RegistrySnapshot now, Set<String> known) {
+  private boolean mayHaveForgottenDeletions(RegistrySnapshot snapshot, Set<String> knownTokenIds) {
     return tokens.savedAt().plus(TokenRow.TOMBSTONE_RETENTION).isBefore(time)
-        && (Objects.equals(tokens.cluster(), now.view().cluster())
-            || tokens.all().stream().map(Credential::id).anyMatch(known::contains));
+        && (Objects.equals(tokens.cluster(), snapshot.view().cluster())
+            || tokens.all().stream().map(Credential::id).anyMatch(knownTokenIds::contains));
   }
 
-  private ClusterSettings rulesAfter(
-      ClusterSettings own, List<String> changed, List<String> leftOut) {
-    PublicPrefixes ownOpen = own.publicPrefixes();
+  private ClusterSettings restoredSettings(
+      ClusterSettings clusterSettings, List<String> changedNames, List<String> skippedNames) {
+    PublicPrefixes ownOpen = clusterSettings.publicPrefixes();
     PublicPrefixes added =
-        PublicPrefixes.from(
+        PublicPrefixes.buildEachList(
             kind ->
                 kind.apply(open).stream()
                     .filter(
@@ -209,23 +216,27 @@ public record RestoreSettings(
                             kind.apply(ownOpen).stream()
                                 .noneMatch(it -> !it.contains("*") && prefix.startsWith(it)))
                     .toList());
-    added.all().distinct().forEach(prefix -> changed.add("public folder kv:" + prefix));
+    added.all().distinct().forEach(prefix -> changedNames.add("public folder kv:" + prefix));
     PublicPrefixes both =
-        PublicPrefixes.from(kind -> concat(kind.apply(ownOpen), kind.apply(added)));
-    List<LifecycleRule> all = new ArrayList<>(own.allRules());
-    for (LifecycleRule rule : ClusterSettings.allRules(expiries, buckets)) {
+        PublicPrefixes.buildEachList(kind -> concat(kind.apply(ownOpen), kind.apply(added)));
+    List<LifecycleRule> all = new ArrayList<>(clusterSettings.allLifecycleRules());
+    for (LifecycleRule rule : ClusterSettings.allLifecycleRules(expiries, buckets)) {
       String name = "lifecycle rule for kv:" + rule.prefix();
-      if (own.of(rule.prefix()).expiries().stream().noneMatch(other -> replaces(other, rule))) {
+      if (clusterSettings.of(rule.prefix()).lifecycleRules().stream()
+          .noneMatch(other -> replaces(other, rule))) {
         all.add(rule);
-        changed.add(name);
-      } else if (!own.of(rule.prefix()).expiries().contains(rule)) {
-        leftOut.add(name + " (this cluster has another one)");
+        changedNames.add(name);
+      } else if (!clusterSettings.of(rule.prefix()).lifecycleRules().contains(rule)) {
+        skippedNames.add(name + " (this cluster has another one)");
       }
     }
-    Map<String, BucketSettings> others = new TreeMap<>(own.buckets());
+    Map<String, BucketSettings> others = new TreeMap<>(clusterSettings.buckets());
     buckets.forEach(
         (name, saved) ->
-            others.put(name, new Merge(name, saved, changed, leftOut).into(own.ofBucket(name))));
+            others.put(
+                name,
+                new BucketSettingsMerge(name, saved, changedNames, skippedNames)
+                    .into(clusterSettings.ofBucket(name))));
     NavigableMap<String, BucketSettings> next = ClusterSettings.byBucket(both, all, others);
     next.replaceAll(
         (name, merged) -> {
@@ -233,27 +244,29 @@ public record RestoreSettings(
               || merged.publicPrefixes().equals(PublicPrefixes.NONE)) {
             return merged;
           }
-          changed.removeIf(
+          changedNames.removeIf(
               it ->
                   it.startsWith("public folder kv:" + name + "/")
                       || it.equals(nameOf(Setting.PUBLIC_ACCESS_BLOCK, name)));
-          leftOut.add("public access of the bucket " + name + " (this cluster has the opposite)");
+          skippedNames.add(
+              "public access of the bucket " + name + " (this cluster has the opposite)");
           return merged
-              .with(Setting.PUBLIC_FOLDERS, own.ofBucket(name).publicPrefixes())
+              .with(Setting.PUBLIC_FOLDERS, clusterSettings.ofBucket(name).publicPrefixes())
               .with(
-                  Setting.PUBLIC_ACCESS_BLOCK, own.ofBucket(name).get(Setting.PUBLIC_ACCESS_BLOCK));
+                  Setting.PUBLIC_ACCESS_BLOCK,
+                  clusterSettings.ofBucket(name).get(Setting.PUBLIC_ACCESS_BLOCK));
         });
-    return own.with(next, time);
+    return clusterSettings.with(next, time);
   }
 
   /** Takes each saved setting of a bucket, unless the cluster has one of that kind. */
-  private record Merge(
+  private record BucketSettingsMerge(
       String bucket, BucketSettings saved, List<String> changed, List<String> leftOut) {
     BucketSettings into(BucketSettings own) {
       BucketSettings merged = own;
       for (Setting<?> setting : Setting.ALL) {
         if (setting.isRestoredWhole() && saved.has(setting)) {
-          merged = add(setting, merged);
+          merged = addIfAbsent(setting, merged);
         }
       }
       if (merged.lock().enabled()) {
@@ -264,15 +277,15 @@ public record RestoreSettings(
           : merged.with(Setting.RESTORED_GAPS, saved.get(Setting.RESTORED_GAPS));
     }
 
-    private <T> BucketSettings add(Setting<T> setting, BucketSettings own) {
-      if (!own.has(setting)) {
+    private <T> BucketSettings addIfAbsent(Setting<T> setting, BucketSettings clusterSettings) {
+      if (!clusterSettings.has(setting)) {
         changed.add(nameOf(setting, bucket));
-        return own.with(setting, saved.get(setting));
+        return clusterSettings.with(setting, saved.get(setting));
       }
-      if (!own.get(setting).equals(saved.get(setting))) {
+      if (!clusterSettings.get(setting).equals(saved.get(setting))) {
         leftOut.add(nameOf(setting, bucket) + " (this cluster has others)");
       }
-      return own;
+      return clusterSettings;
     }
   }
 
@@ -280,13 +293,14 @@ public record RestoreSettings(
    * Whether the cluster's rule takes the place of a saved one: both expire keys of the same prefix,
    * or they have the same id in one bucket.
    */
-  private static boolean replaces(LifecycleRule own, LifecycleRule saved) {
-    String bucket = saved.prefix().substring(0, saved.prefix().indexOf('/') + 1);
-    return (own.prefix().equals(saved.prefix())
-            && Objects.equals(own.refinement(), saved.refinement())
-            && own.days() > 0
-            && saved.days() > 0)
-        || (Objects.equals(own.id(), saved.id()) && own.prefix().startsWith(bucket));
+  private static boolean replaces(LifecycleRule clusterRule, LifecycleRule backupRule) {
+    String bucket = backupRule.prefix().substring(0, backupRule.prefix().indexOf('/') + 1);
+    return (clusterRule.prefix().equals(backupRule.prefix())
+            && Objects.equals(clusterRule.refinement(), backupRule.refinement())
+            && clusterRule.days() > 0
+            && backupRule.days() > 0)
+        || (Objects.equals(clusterRule.id(), backupRule.id())
+            && clusterRule.prefix().startsWith(bucket));
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

@@ -45,7 +45,7 @@ public final class ReopenBackoff {
     if (!pause.hasPassed(1, now)) {
       return false;
     }
-    pauses.put(group, new Pause(now, backoff.after(pause.length())));
+    pauses.put(group, new Pause(now, backoff.pauseAfter(pause.length())));
     return true;
   }
 
@@ -55,7 +55,7 @@ public final class ReopenBackoff {
    * one counts as a first attempt again.
    */
   public boolean mayTry(int group) {
-    forget(group, 2);
+    resetAfterPauses(group, 2);
     boolean isFirst = !pauses.containsKey(group);
     return isRetryDue(group) || isFirst;
   }
@@ -71,11 +71,11 @@ public final class ReopenBackoff {
    * constantly.
    */
   void recordSuccess(int group) {
-    forget(group, 1);
+    resetAfterPauses(group, 1);
   }
 
-  private void forget(int group, int afterPauses) {
+  private void resetAfterPauses(int group, int pauseCount) {
     pauses.computeIfPresent(
-        group, (id, pause) -> pause.hasPassed(afterPauses, nanoTime.getAsLong()) ? null : pause);
+        group, (id, pause) -> pause.hasPassed(pauseCount, nanoTime.getAsLong()) ? null : pause);
   }
 }

@@ -61,13 +61,13 @@ public final class ReplicaManager implements Closeable {
   private final StoreOpener stores;
   private final BodyRules bodies;
   private final TaskQueue queue;
-  private final Runnable resignAll;
+  private final Runnable handOverAllLeaderships;
 
   /**
    * Held while the copy of the solo group opens or closes, so that it follows {@link
-   * #copiesWanted}.
+   * #shouldCopiesBeOpen}.
    */
-  private final Mutex soloChange;
+  private final Mutex soloOpenCloseLock;
 
   /**
    * The id and the port with which this worker takes part in replicated groups; null until it has
@@ -75,7 +75,7 @@ public final class ReplicaManager implements Closeable {
    */
   private volatile Member.Vote vote;
 
-  private volatile boolean copiesWanted = true;
+  private volatile boolean shouldCopiesBeOpen = true;
 
   private volatile ConsensusNode node;
   private volatile ReplicaStorage files;
@@ -83,13 +83,13 @@ public final class ReplicaManager implements Closeable {
   // Only the queue uses these fields.
   private ReplicaOrders orders;
   private ReplicaSupervisor upkeep;
-  private VoteKeeper.Found found;
+  private VoteKeeper.FoundOnDisk copiesFoundAtStart;
 
   /**
    * The last logged reason why this worker cannot take part in replicated groups, kept so that it
    * is logged only once.
    */
-  private String problem;
+  private String lastLoggedProblem;
 
   /**
    * Creates the manager without opening any copy.
@@ -97,14 +97,15 @@ public final class ReplicaManager implements Closeable {
    * @param space without enough space, copies are closed
    * @param nodes starts this worker's Raft node
    * @param bodies how the body of a PUT is read
-   * @param resignAll called before copies close, to hand over the groups that this worker leads
+   * @param handOverAllLeaderships called before copies close, to hand over the groups that this
+   *     worker leads
    */
   public ReplicaManager(
       Replicas replicas,
       ReplicaSpace space,
       VotingNodes nodes,
       BodyRules bodies,
-      Runnable resignAll) {
+      Runnable handOverAllLeaderships) {
     this.replicas = replicas;
     this.identity = nodes.identity();
     this.space = space;
@@ -112,8 +113,8 @@ public final class ReplicaManager implements Closeable {
     this.stores = nodes.stores();
     this.bodies = bodies;
     this.queue = new TaskQueue(stores.scheduler(), "group-replicas");
-    this.resignAll = resignAll;
-    this.soloChange = new Mutex(stores.scheduler());
+    this.handOverAllLeaderships = handOverAllLeaderships;
+    this.soloOpenCloseLock = new Mutex(stores.scheduler());
   }
 
   /**
@@ -125,11 +126,11 @@ public final class ReplicaManager implements Closeable {
   }
 
   /**
-   * Tries a new connection to the Raft port of a peer, and runs {@code connected} if that succeeds
-   * ({@link ConsensusNode#probe}). Call this only while this worker has a {@link #vote}.
+   * Tries a new connection to the Raft port of a peer, and runs {@code onConnected} if that
+   * succeeds ({@link ConsensusNode#probe}). Call this only while this worker has a {@link #vote}.
    */
-  public void probe(PeerId peer, Runnable connected) {
-    node.probe(peer, connected);
+  public void probeRaftPort(PeerId peer, Runnable onConnected) {
+    node.probe(peer, onConnected);
   }
 
   /**
@@ -146,14 +147,14 @@ public final class ReplicaManager implements Closeable {
 
   /**
    * The group of a copy that is on the disk but retired, which means that it may no longer vote
-   * ({@link ReplicaStorage#retired}). Empty if there is no such copy, or if this worker has never
-   * taken part in replicated groups.
+   * ({@link ReplicaStorage#groupOfRetiredCopy}). Empty if there is no such copy, or if this worker
+   * has never taken part in replicated groups.
    *
    * @throws KittenException UNAVAILABLE until it has found its copies after a start
    */
-  public Optional<Group> retired(int group) throws IOException {
+  public Optional<Group> groupOfRetiredCopy(int group) throws IOException {
     if (vote != null) {
-      return files.retired(group);
+      return files.groupOfRetiredCopy(group);
     }
     if (identity.vote().isPresent()) {
       throw new KittenException(
@@ -170,30 +171,35 @@ public final class ReplicaManager implements Closeable {
   /**
    * The reports about the copies of replicated groups for the master.
    *
-   * @param sendingTo returns the groups to which slots of a group are moving or may soon move
+   * @param destinationsOfGroup returns the groups to which slots of a group are moving or may soon
+   *     move
    */
-  public List<GroupReport> reports(IntFunction<Set<Integer>> sendingTo) {
+  public List<GroupReport> reports(IntFunction<Set<Integer>> destinationsOfGroup) {
     ClusterView view = identity.view();
-    return replicas.replicated().stream().map(replica -> report(replica, view, sendingTo)).toList();
+    return replicas.replicated().stream()
+        .map(replica -> report(replica, view, destinationsOfGroup))
+        .toList();
   }
 
   private GroupReport report(
-      Replica replica, ClusterView view, IntFunction<Set<Integer>> sendingTo) {
+      Replica replica, ClusterView view, IntFunction<Set<Integer>> destinationsOfGroup) {
     int group = replica.group().id();
     // The members and the receivers are read before the store. Then the count of missing files is
     // not older than the members that are reported with it, and a move that ends in between shows
     // in the store's slots.
     Configuration agreed = agreedMembers(group).orElse(null);
-    Set<Integer> receivers = sendingTo.apply(group);
+    Set<Integer> receivers = destinationsOfGroup.apply(group);
     GroupReport report = replica.report(view, agreed, receivers);
     return files.divergence(group).isSet() ? report.asDiverged() : report;
   }
 
   /** The report about the solo group for the master; empty while its copy is closed. */
-  public Optional<SlotReport> soloReport(IntFunction<Set<Integer>> sendingTo) {
+  public Optional<SlotReport> soloReport(IntFunction<Set<Integer>> destinationsOfGroup) {
     return replicas
         .solo()
-        .flatMap(solo -> solo.reportSlots(identity.view(), sendingTo.apply(solo.group().id())));
+        .flatMap(
+            solo ->
+                solo.reportSlots(identity.view(), destinationsOfGroup.apply(solo.group().id())));
   }
 
   /** Opens the copy of the solo group, and changes its slots as the master orders. */
@@ -201,15 +207,16 @@ public final class ReplicaManager implements Closeable {
     Replica solo = solo().orElseThrow();
     // The copy is not opened while it is closing, which takes as long as its slowest request.
     if (solo.state() == ReplicaState.CLOSED || solo.state() == ReplicaState.FAILED) {
-      soloChange.run(
+      soloOpenCloseLock.run(
           () -> {
-            if (copiesWanted) {
+            if (shouldCopiesBeOpen) {
               solo.tryToOpen();
             }
           });
     }
     Optional<Boolean> changed =
-        solo.ask(store -> store.slots().revokeAndAssign(reply.revoked(), reply.assignments()));
+        solo.applyIfOpen(
+            store -> store.slots().revokeAndAssign(reply.revoked(), reply.assignments()));
     if (changed.orElse(false)) {
       nodes.requestHeartbeat().run();
     }
@@ -264,7 +271,7 @@ public final class ReplicaManager implements Closeable {
           .ifPresent(replica -> replica.onMasterReply(group, losing.contains(group.id())));
     }
     if (!reply.groups().isEmpty() || replicas.all().stream().anyMatch(Replica::isLeaving)) {
-      queue.execute(() -> follow(reply.groups()));
+      queue.execute(() -> carryOutOrders(reply.groups()));
     }
   }
 
@@ -272,9 +279,9 @@ public final class ReplicaManager implements Closeable {
     identity.view().groups().forEach(this::updateGroup);
   }
 
-  private void follow(List<GroupOrder> ordered) {
+  private void carryOutOrders(List<GroupOrder> groupOrders) {
     if (orders != null) {
-      orders.carryOut(ordered);
+      orders.carryOut(groupOrders);
     }
   }
 
@@ -284,7 +291,7 @@ public final class ReplicaManager implements Closeable {
     if (replica.isEmpty()) {
       return;
     }
-    if (!replica.get().isOf(group)) {
+    if (!replica.get().isCopyOf(group)) {
       replica.get().leave();
       return;
     }
@@ -306,49 +313,55 @@ public final class ReplicaManager implements Closeable {
     try {
       VoteKeeper keeper = new VoteKeeper(stores.data(), identity, stores.random());
       if (node == null) {
-        found = keeper.readFromDisk();
-        node = nodes.start(found.peer(), keeper.logs(found.peer()), found.port());
+        copiesFoundAtStart = keeper.readFromDisk();
+        node =
+            nodes.start(
+                copiesFoundAtStart.peer(),
+                keeper.logsDirectory(copiesFoundAtStart.peer()),
+                copiesFoundAtStart.port());
       }
-      Member.Vote begun = keeper.begin(found, node.port());
+      Member.Vote begun = keeper.recordStart(copiesFoundAtStart, node.port());
       if (upkeep == null) {
-        prepare(begun);
+        createStorageAndSupervisor(begun);
       }
       upkeep.poll();
-      for (VoteKeeper.OnDisk replica : found.copies()) {
+      for (VoteKeeper.CopyOnDisk replica : copiesFoundAtStart.copies()) {
         Group group = replica.file().group();
         // An earlier attempt may have opened it.
         if (replicas.find(group.id()).isEmpty()) {
           replicas.byGroup().put(group.id(), open(group));
         }
       }
-      for (VoteKeeper.OnDisk replica : found.retired()) {
+      for (VoteKeeper.CopyOnDisk replica : copiesFoundAtStart.retired()) {
         LOGGER.warn(
             "The copy of group {} waits until the group adds this worker as a new member",
             replica.file().group().id());
       }
       vote = begun;
-      queue.every(UPKEEP_INTERVAL, upkeep::poll);
-      Runnable removeFormer = () -> upkeep.removeFormer(ReplicaSupervisor.FORMER_COPY_RETENTION);
+      queue.runEvery(UPKEEP_INTERVAL, upkeep::poll);
+      Runnable removeFormer =
+          () -> upkeep.removeFormerCopies(ReplicaSupervisor.FORMER_COPY_RETENTION);
       queue.execute(removeFormer);
-      queue.every(Duration.ofHours(1), removeFormer);
+      queue.runEvery(Duration.ofHours(1), removeFormer);
       nodes.requestHeartbeat().run();
     } catch (IOException e) {
       // The start is tried again with each reply of the master.
-      if (!e.toString().equals(problem)) {
-        problem = e.toString();
+      if (!e.toString().equals(lastLoggedProblem)) {
+        lastLoggedProblem = e.toString();
         LOGGER.error(
-            "This worker cannot take part in replicated groups yet, and tries again: {}", problem);
+            "This worker cannot take part in replicated groups yet, and tries again: {}",
+            lastLoggedProblem);
       }
     }
   }
 
-  private void prepare(Member.Vote begun) {
+  private void createStorageAndSupervisor(Member.Vote ownVote) {
     files =
         new ReplicaStorage(
             new ReplicaDirectories(stores.data(), stores::directoryOf, stores::time),
             node,
             nodes,
-            begun);
+            ownVote);
     Runnable requestHeartbeat = nodes.requestHeartbeat();
     LongSupplier nanoTime = stores.scheduler()::nanoTime;
     orders =
@@ -359,24 +372,28 @@ public final class ReplicaManager implements Closeable {
             files,
             space,
             nanoTime,
-            () -> copiesWanted,
-            resignAll,
+            () -> shouldCopiesBeOpen,
+            handOverAllLeaderships,
             requestHeartbeat);
   }
 
   private Replica open(Group group) {
     Replica replica =
         new Replica(
-            group, () -> files.open(group.id()), bodies, this::lackOfSpace, stores.scheduler());
-    if (orders.isReplaced(group)) {
+            group,
+            () -> files.open(group.id()),
+            bodies,
+            this::lackOfSpaceMessage,
+            stores.scheduler());
+    if (orders.isReplacedByRecovery(group)) {
       replica.leave();
     }
     upkeep.open(replica);
     return replica;
   }
 
-  private Optional<String> lackOfSpace() {
-    return copiesWanted ? space.problem() : Optional.empty();
+  private Optional<String> lackOfSpaceMessage() {
+    return shouldCopiesBeOpen ? space.problem() : Optional.empty();
   }
 
   /**
@@ -411,22 +428,22 @@ public final class ReplicaManager implements Closeable {
   }
 
   /** Hands a group that this worker leads to another member, if that member is not far behind. */
-  public void handOver(int group, int worker) {
+  public void handOverLeadership(int group, int worker) {
     files.log(group).ifPresent(log -> log.transferLeadership(worker));
   }
 
   /** Opens the copies: that of the solo group now, the others soon. */
   public void open() throws IOException {
-    setCopiesWanted(true);
+    setCopiesOpen(true);
     queue.execute(() -> replicas.replicated().forEach(replica -> upkeep.open(replica)));
   }
 
-  private void setCopiesWanted(boolean isWanted) throws IOException {
-    soloChange.run(
+  private void setCopiesOpen(boolean shouldBeOpen) throws IOException {
+    soloOpenCloseLock.run(
         () -> {
-          copiesWanted = isWanted;
+          shouldCopiesBeOpen = shouldBeOpen;
           Optional<Replica> solo = solo();
-          if (solo.isPresent() && isWanted) {
+          if (solo.isPresent() && shouldBeOpen) {
             solo.get().open();
           } else if (solo.isPresent()) {
             solo.get().close();
@@ -450,14 +467,14 @@ public final class ReplicaManager implements Closeable {
    */
   public void closeReplicas() throws IOException {
     try {
-      setCopiesWanted(false);
+      setCopiesOpen(false);
     } finally {
       closeReplicated();
     }
   }
 
   private void closeReplicated() {
-    resignAll.run();
+    handOverAllLeaderships.run();
     // In parallel, because each log takes up to a second to close.
     replicas.replicated().stream()
         .map(replica -> replica.closeSoon(null))
@@ -468,7 +485,7 @@ public final class ReplicaManager implements Closeable {
   /** Closes the copies and the Raft node. Idempotent. */
   @Override
   public void close() throws IOException {
-    copiesWanted = false;
+    shouldCopiesBeOpen = false;
     queue.close(CLOSE_TIMEOUT);
     ConsensusNode started = node;
     try (started) {

@@ -69,17 +69,19 @@ public final class ReplicaOrders {
             .map(order -> order.group().id())
             .collect(Collectors.toSet());
     replicas.values().stream()
-        .filter(replica -> !leaving.contains(replica.group().id()) && !isReplaced(replica.group()))
+        .filter(
+            replica ->
+                !leaving.contains(replica.group().id()) && !isReplacedByRecovery(replica.group()))
         .forEach(Replica::cancelRemoval);
     // An order that fails does not stop the others.
     orders.forEach(order -> TaskFailures.runAndLogFailure(() -> carryOut(order)));
     replicas.values().stream()
-        .filter(replica -> isReplaced(replica.group()))
+        .filter(replica -> isReplacedByRecovery(replica.group()))
         .forEach(replica -> TaskFailures.runAndLogFailure(() -> removeReplacedCopy(replica)));
   }
 
   /** Whether this group was recovered under another uuid; never a solo group. */
-  boolean isReplaced(Group group) {
+  boolean isReplacedByRecovery(Group group) {
     return identity
         .view()
         .group(group.id())
@@ -90,7 +92,7 @@ public final class ReplicaOrders {
   private void removeReplacedCopy(Replica replica) {
     Group former = replica.group();
     Group present = identity.view().group(former.id()).orElseThrow();
-    if (replica.state() != ReplicaState.LEFT || !isObsolete(present)) {
+    if (replica.state() != ReplicaState.LEFT || !isFormerCopyObsolete(present)) {
       return;
     }
     try {
@@ -108,11 +110,12 @@ public final class ReplicaOrders {
    * group continues gets an order; the others are kept until the group has all its copies again, or
    * until this worker joins it.
    */
-  private boolean isObsolete(Group present) {
+  private boolean isFormerCopyObsolete(Group recoveredGroup) {
     boolean hasCopies =
-        present.isDissolved()
-            || (present.peers().size() >= present.copies() && present.change() == null);
-    return !files.isMember(present) && (hasCopies || files.isJoining(present));
+        recoveredGroup.isDissolved()
+            || (recoveredGroup.peers().size() >= recoveredGroup.copies()
+                && recoveredGroup.change() == null);
+    return !files.isMember(recoveredGroup) && (hasCopies || files.isJoining(recoveredGroup));
   }
 
   private void recover(Replica replica, Group group) {
@@ -134,10 +137,10 @@ public final class ReplicaOrders {
     }
   }
 
-  private void recoverWithRetired(Group group) {
+  private void recoverWithRetiredCopy(Group group) {
     try {
       files
-          .retired(group.id())
+          .groupOfRetiredCopy(group.id())
           .filter(former -> group.recoveries() > former.recoveries())
           .ifPresent(former -> recover(former, group));
     } catch (IOException e) {
@@ -148,7 +151,7 @@ public final class ReplicaOrders {
   private void carryOut(GroupOrder order) {
     Group group = order.group();
     Optional<Replica> known = Optional.ofNullable(replicas.get(group.id()));
-    if (known.filter(replica -> !replica.isOf(group)).isPresent()) {
+    if (known.filter(replica -> !replica.isCopyOf(group)).isPresent()) {
       boolean isLater = group.recoveries() > known.get().group().recoveries();
       if (order.create() && isLater && files.isMemberOrJoining(group)) {
         recover(known.get(), group);
@@ -175,11 +178,11 @@ public final class ReplicaOrders {
     Group group = order.group();
     Consensus log = files.log(group.id()).orElseThrow();
     if (leader
-        .ask(store -> store.slots().revokeAndAssign(order.revoked(), order.assignments()))
+        .applyIfOpen(store -> store.slots().revokeAndAssign(order.revoked(), order.assignments()))
         .orElse(false)) {
       requestHeartbeat.run();
     }
-    if (order.dissolve() && leader.run(store -> store.slots().dissolve())) {
+    if (order.dissolve() && leader.runIfOpen(store -> store.slots().dissolve())) {
       LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
       requestHeartbeat.run();
     }
@@ -199,7 +202,7 @@ public final class ReplicaOrders {
     } else if (!order.create() || group.recoveries() > 0) {
       // A recovered group continues with an existing copy, and never with an empty one.
       if (order.create() && files.isMember(group)) {
-        recoverWithRetired(group);
+        recoverWithRetiredCopy(group);
       }
       return;
     } else if (!files.isMemberOrJoining(group)) {
@@ -207,7 +210,7 @@ public final class ReplicaOrders {
       return;
     }
     try {
-      files.begin(group);
+      files.beginEmptyCopy(group);
       // Registered even if it does not open, because opening is tried again, as for any other copy.
       replicas.put(group.id(), opener.apply(group));
       requestHeartbeat.run();

@@ -15,32 +15,32 @@ public final class ReplicaSpace {
 
   private final LongSupplier usableBytes;
   private final LongSupplier deadBytes;
-  private final long size;
-  private final long minFree;
-  private final Supplier<Optional<String>> fault;
+  private final long diskSizeBytes;
+  private final long minFreeBytes;
+  private final Supplier<Optional<String>> diskFaultMessage;
   private volatile boolean isEnough = true;
 
   /** Free bytes at the last check. */
-  private volatile long free;
+  private volatile long freeBytes;
 
   /**
    * @param usableBytes returns the free bytes on the disk, called at each check
    * @param deadBytes returns the bytes that open stores are about to free
-   * @param size the size of the disk, in bytes
-   * @param minFree free bytes below which writes are refused; 0 for never
-   * @param fault returns why the disk takes no copies, however much is free
+   * @param diskSizeBytes the size of the disk, in bytes
+   * @param minFreeBytes free bytes below which writes are refused; 0 for never
+   * @param diskFaultMessage returns why the disk takes no copies, however much is free
    */
   public ReplicaSpace(
       LongSupplier usableBytes,
       LongSupplier deadBytes,
-      long size,
-      long minFree,
-      Supplier<Optional<String>> fault) {
-    this.fault = fault;
-    this.size = size;
+      long diskSizeBytes,
+      long minFreeBytes,
+      Supplier<Optional<String>> diskFaultMessage) {
+    this.diskFaultMessage = diskFaultMessage;
+    this.diskSizeBytes = diskSizeBytes;
     this.usableBytes = usableBytes;
     this.deadBytes = deadBytes;
-    this.minFree = minFree;
+    this.minFreeBytes = minFreeBytes;
   }
 
   /**
@@ -51,24 +51,27 @@ public final class ReplicaSpace {
    */
   boolean poll(BooleanSupplier makeSpace) {
     boolean wasEnough = isEnough;
-    free = usableBytes.getAsLong();
-    if ((free / 2 < minFree || free < size / 20) && makeSpace.getAsBoolean()) {
-      free = usableBytes.getAsLong();
+    freeBytes = usableBytes.getAsLong();
+    if ((freeBytes / 2 < minFreeBytes || freeBytes < diskSizeBytes / 20)
+        && makeSpace.getAsBoolean()) {
+      freeBytes = usableBytes.getAsLong();
     }
     // A closed copy cannot compact its database. So the copies stay open with less free space
     // while they have dead rows, which a compaction will free.
-    long closesBelow = Math.max(minFree / 4, minFree / 2 - deadBytes.getAsLong());
-    isEnough = fault.get().isEmpty() && free >= (wasEnough ? closesBelow : reopenThresholdBytes());
+    long closesBelow = Math.max(minFreeBytes / 4, minFreeBytes / 2 - deadBytes.getAsLong());
+    isEnough =
+        diskFaultMessage.get().isEmpty()
+            && freeBytes >= (wasEnough ? closesBelow : reopenThresholdBytes());
     return isEnough != wasEnough;
   }
 
   private long reopenThresholdBytes() {
-    return minFree - minFree / 4;
+    return minFreeBytes - minFreeBytes / 4;
   }
 
   /** How many MiB were free at the last check. */
   long freeMebibytes() {
-    return free / MEBIBYTE;
+    return freeBytes / MEBIBYTE;
   }
 
   /** Whether copies may take part, according to the last check. */
@@ -80,14 +83,14 @@ public final class ReplicaSpace {
   Optional<String> problem() {
     return isEnough
         ? Optional.empty()
-        : Optional.of(fault.get().orElseGet(this::lackOfSpaceMessage));
+        : Optional.of(diskFaultMessage.get().orElseGet(this::lackOfSpaceMessage));
   }
 
   private String lackOfSpaceMessage() {
     return "Only "
         + freeMebibytes()
         + " MiB are free on this worker's disk, and --min-free is "
-        + minFree / MEBIBYTE
+        + minFreeBytes / MEBIBYTE
         + " MiB, so its copies of replicated groups are closed. They open again when "
         + (reopenThresholdBytes() + MEBIBYTE - 1) / MEBIBYTE
         + " MiB are free: free some space, or restart the worker with a lower --min-free.";

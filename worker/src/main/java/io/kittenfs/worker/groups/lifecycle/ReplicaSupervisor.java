@@ -26,22 +26,23 @@ public final class ReplicaSupervisor {
   static final Duration FORMER_COPY_RETENTION = Duration.ofDays(1);
 
   /** The longest pause before a failed copy is opened again. */
-  static final Duration MAX_PAUSE = Duration.ofMinutes(5);
+  static final Duration MAX_REOPEN_PAUSE = Duration.ofMinutes(5);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaSupervisor.class);
 
   private final Collection<Replica> replicas;
   private final ReplicaStorage files;
   private final ReplicaSpace space;
-  private final ReopenBackoff reopenings;
-  private final BooleanSupplier wanted;
-  private final Runnable handOver;
+  private final ReopenBackoff reopenBackoff;
+  private final BooleanSupplier shouldCopiesBeOpen;
+  private final Runnable handOverAllLeaderships;
   private final Runnable requestHeartbeat;
 
   /**
    * @param replicas the copies that are here, which may change
-   * @param wanted whether copies should be open
-   * @param handOver called before copies close, to hand over the groups that this worker leads
+   * @param shouldCopiesBeOpen whether copies should be open
+   * @param handOverAllLeaderships called before copies close, to hand over the groups that this
+   *     worker leads
    * @param requestHeartbeat called to send a heartbeat soon
    */
   ReplicaSupervisor(
@@ -49,28 +50,28 @@ public final class ReplicaSupervisor {
       ReplicaStorage files,
       ReplicaSpace space,
       LongSupplier nanoTime,
-      BooleanSupplier wanted,
-      Runnable handOver,
+      BooleanSupplier shouldCopiesBeOpen,
+      Runnable handOverAllLeaderships,
       Runnable requestHeartbeat) {
     this.replicas = replicas;
     this.files = files;
     this.space = space;
-    this.reopenings = new ReopenBackoff(MAX_PAUSE, nanoTime);
-    this.wanted = wanted;
-    this.handOver = handOver;
+    this.reopenBackoff = new ReopenBackoff(MAX_REOPEN_PAUSE, nanoTime);
+    this.shouldCopiesBeOpen = shouldCopiesBeOpen;
+    this.handOverAllLeaderships = handOverAllLeaderships;
     this.requestHeartbeat = requestHeartbeat;
   }
 
   /** Opens a copy, or begins to replace its database, unless it should be closed. */
   void open(Replica replica) {
-    if (!wanted.getAsBoolean() || !space.isEnough()) {
+    if (!shouldCopiesBeOpen.getAsBoolean() || !space.isEnough()) {
       return;
     }
     replica.tryToOpen();
     if (replica.state() == ReplicaState.QUARANTINED) {
       replica.resyncSoon(files);
     }
-    if (!wanted.getAsBoolean()) {
+    if (!shouldCopiesBeOpen.getAsBoolean()) {
       // The copies may have been closed meanwhile, before this one was open.
       replica.closeSoon(null);
     }
@@ -78,7 +79,7 @@ public final class ReplicaSupervisor {
 
   /** Opens or closes copies as the free space demands, and opens failed ones again. */
   void poll() {
-    if (space.poll(() -> removeFormer(Duration.ZERO))) {
+    if (space.poll(() -> removeFormerCopies(Duration.ZERO))) {
       space
           .problem()
           .ifPresentOrElse(
@@ -93,7 +94,7 @@ public final class ReplicaSupervisor {
     if (space.isEnough()) {
       replicas.forEach(this::keepOpen);
     } else if (closable().findAny().isPresent()) {
-      handOver.run();
+      handOverAllLeaderships.run();
       // Each on its own thread: a copy with a slow reader must not keep the others open.
       closable().forEach(replica -> replica.closeSoon(null));
     }
@@ -111,22 +112,22 @@ public final class ReplicaSupervisor {
     int group = replica.group().id();
     switch (replica.state()) {
       case FAILED, QUARANTINED -> {
-        if (isDue(group)) {
+        if (isReopenDue(group)) {
           open(replica);
         }
       }
       case STOPPED -> {
-        if (isDue(group)) {
+        if (isReopenDue(group)) {
           // The next check opens it; this thread does not wait for requests that use it.
-          replica.closeSoon(Replica.LOG_STOPPED);
+          replica.closeSoon(Replica.LOG_STOPPED_MESSAGE);
         }
       }
-      case CLOSED, OPEN, CLOSING, RESYNCING, LEAVING, LEFT -> reopenings.recordSuccess(group);
+      case CLOSED, OPEN, CLOSING, RESYNCING, LEAVING, LEFT -> reopenBackoff.recordSuccess(group);
     }
   }
 
-  private boolean isDue(int group) {
-    return wanted.getAsBoolean() && reopenings.isRetryDue(group);
+  private boolean isReopenDue(int group) {
+    return shouldCopiesBeOpen.getAsBoolean() && reopenBackoff.isRetryDue(group);
   }
 
   /**
@@ -172,9 +173,9 @@ public final class ReplicaSupervisor {
 
   /** Deletes former copies that were kept for this long; returns whether there were any. */
   @CanIgnoreReturnValue
-  boolean removeFormer(Duration kept) {
+  boolean removeFormerCopies(Duration minAge) {
     try {
-      return files.removeFormer(kept);
+      return files.removeFormerCopies(minAge);
     } catch (IOException e) {
       LOGGER.warn("Former copies could not be deleted: {}", e.toString());
       return false;

@@ -26,10 +26,10 @@ record ReplicaComparison(
   /**
    * Compares the copies.
    *
-   * @param members number of members
+   * @param memberCount number of members
    * @param answers the digests by worker, of those that answered for this checkpoint
    */
-  static ReplicaComparison of(int members, Map<Integer, ReplicaDigest> answers) {
+  static ReplicaComparison of(int memberCount, Map<Integer, ReplicaDigest> answers) {
     SortedSet<Integer> largest = new TreeSet<>();
     answers.forEach(
         (worker, answer) -> {
@@ -39,7 +39,7 @@ record ReplicaComparison(
             largest.addAll(same);
           }
         });
-    boolean isMajority = largest.size() > members / 2;
+    boolean isMajority = largest.size() > memberCount / 2;
     SortedSet<Integer> agreeing = isMajority ? largest : new TreeSet<>();
     List<ReplicaDigest> compared =
         answers.values().stream().filter(ReplicaDigest::isThere).toList();
@@ -51,7 +51,8 @@ record ReplicaComparison(
             wrong.put(worker, "it is damaged: " + answer.damage());
           } else if (isMajority && !agreeing.contains(worker)) {
             ReplicaDigest right = answers.get(agreeing.first());
-            wrong.put(worker, "it differs from the majority in " + difference(answer, right));
+            wrong.put(
+                worker, "it differs from the majority in " + describeDifference(answer, right));
           } else if (!isMajority && differ && answer.isThere()) {
             wrong.put(
                 worker, "it differs from another copy, and no majority shows which one is right");
@@ -66,10 +67,10 @@ record ReplicaComparison(
    * and not because of damage. A difference in only one slot, and in nothing else, is assumed to be
    * damage that no checksum has detected.
    */
-  Optional<Integer> diverged(Map<Integer, ReplicaDigest> answers) {
+  Optional<Integer> firstDivergedWorker(Map<Integer, ReplicaDigest> answers) {
     ReplicaDigest right = answers.get(agreeing.first());
     return wrong.keySet().stream()
-        .filter(worker -> isSound(answers.get(worker)))
+        .filter(worker -> isPresentAndUndamaged(answers.get(worker)))
         .filter(
             worker ->
                 !answers.get(worker).rest().equals(right.rest())
@@ -83,18 +84,18 @@ record ReplicaComparison(
     SortedSet<Integer> same = new TreeSet<>();
     answers.forEach(
         (worker, answer) -> {
-          if (isSound(one) && isSound(answer) && answer.isSameAs(one)) {
+          if (isPresentAndUndamaged(one) && isPresentAndUndamaged(answer) && answer.isSameAs(one)) {
             same.add(worker);
           }
         });
     return same;
   }
 
-  private static boolean isSound(ReplicaDigest answer) {
+  private static boolean isPresentAndUndamaged(ReplicaDigest answer) {
     return answer.damage() == null && answer.isThere();
   }
 
-  private static String difference(ReplicaDigest one, ReplicaDigest other) {
+  private static String describeDifference(ReplicaDigest one, ReplicaDigest other) {
     int slots = countDifferingSlots(List.of(one, other));
     return slots == 0 ? "data that belongs to no slot" : slots + " of its slots";
   }
@@ -104,11 +105,11 @@ record ReplicaComparison(
         copies.stream()
             .flatMap(copy -> copy.slots().keySet().stream())
             .distinct()
-            .filter(slot -> distinct(copies, slot) > 1)
+            .filter(slot -> countDistinctDigests(copies, slot) > 1)
             .count();
   }
 
-  private static long distinct(List<ReplicaDigest> copies, int slot) {
+  private static long countDistinctDigests(List<ReplicaDigest> copies, int slot) {
     Stream<String> digests = copies.stream().map(copy -> Objects.toString(copy.slots().get(slot)));
     return digests.distinct().count();
   }

@@ -41,7 +41,7 @@ public final class Scrubs implements Closeable {
   private static final Duration INTERVAL_AFTER_MISSING_ANSWERS = Duration.ofMinutes(1);
 
   /** The pause while a copy is wrong and not known to be repaired. */
-  private static final Duration INTERVAL_WHILE_WRONG = Duration.ofSeconds(15);
+  private static final Duration INTERVAL_WHILE_COPY_IS_WRONG = Duration.ofSeconds(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(10);
@@ -51,7 +51,7 @@ public final class Scrubs implements Closeable {
   private final Replicas replicas;
   private final HandOvers handOvers;
   private final WorkerIdentity identity;
-  private final ScrubRequests members;
+  private final ScrubRequests memberRequests;
   private final Scheduler scheduler;
   private final TaskQueue queue;
 
@@ -59,7 +59,7 @@ public final class Scrubs implements Closeable {
   private final Map<Integer, Boolean> requestedGroups = new ConcurrentHashMap<>();
 
   // Only the queue uses this field.
-  private final Map<Integer, Last> lastComparisons = new TreeMap<>();
+  private final Map<Integer, LastComparison> lastComparisons = new TreeMap<>();
 
   /**
    * The result of the last comparison.
@@ -68,7 +68,7 @@ public final class Scrubs implements Closeable {
    * @param wrong the problems by worker
    * @param pace the pause until the next comparison
    */
-  private record Last(long nanos, Map<Integer, String> wrong, Duration pace) {}
+  private record LastComparison(long nanos, Map<Integer, String> wrong, Duration pace) {}
 
   /** Starts to compare the copies. */
   public Scrubs(
@@ -80,26 +80,26 @@ public final class Scrubs implements Closeable {
     this.replicas = replicas;
     this.handOvers = handOvers;
     this.identity = identity;
-    this.members = new ScrubRequests(http);
+    this.memberRequests = new ScrubRequests(http);
     this.scheduler = scheduler;
     this.queue = new TaskQueue(scheduler, "scrubs");
-    queue.every(POLL_INTERVAL, () -> replicas.replicated().forEach(this::tryToPoll));
+    queue.runEvery(POLL_INTERVAL, () -> replicas.replicated().forEach(this::tryToPoll));
   }
 
   /**
    * Compares the copies of a group soon.
    *
-   * @param verify whether each member also verifies everything on its disk
+   * @param alsoVerifyDisks whether each member also verifies everything on its disk
    * @throws KittenException NOT_FOUND when this worker has no copy, CONFLICT when it does not lead
    *     the group
    */
-  public void begin(int group, boolean verify) {
+  public void begin(int group, boolean alsoVerifyDisks) {
     Replica replica = replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
     if (!replica.leads()) {
       throw new KittenException(
           ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
     }
-    requestedGroups.merge(group, verify, Boolean::logicalOr);
+    requestedGroups.merge(group, alsoVerifyDisks, Boolean::logicalOr);
     queue.execute(() -> tryToPoll(replica));
   }
 
@@ -119,15 +119,16 @@ public final class Scrubs implements Closeable {
   private void poll(Replica replica) {
     int group = replica.group().id();
     if (replica.leads()) {
-      Last last =
+      LastComparison last =
           lastComparisons.computeIfAbsent(
-              group, begun -> new Last(scheduler.nanoTime(), Map.of(), INTERVAL));
+              group, begun -> new LastComparison(scheduler.nanoTime(), Map.of(), INTERVAL));
       if (requestedGroups.containsKey(group) || isDue(last, replica)) {
         Boolean verify = requestedGroups.remove(group);
         // The time is recorded before the comparison, so that a comparison that throws is not
         // repeated at once.
         lastComparisons.put(
-            group, new Last(scheduler.nanoTime(), last.wrong(), INTERVAL_AFTER_MISSING_ANSWERS));
+            group,
+            new LastComparison(scheduler.nanoTime(), last.wrong(), INTERVAL_AFTER_MISSING_ANSWERS));
         compare(replica, Boolean.TRUE.equals(verify), last.wrong());
       }
       return;
@@ -136,11 +137,11 @@ public final class Scrubs implements Closeable {
     requestedGroups.remove(group);
     replica.setDivergentSlots(0);
     if (replica.damage().isPresent()) {
-      replicas.leaderElsewhere(group).ifPresent(leader -> members.scrub(leader, group));
+      replicas.leaderElsewhere(group).ifPresent(leader -> memberRequests.scrub(leader, group));
     }
   }
 
-  private boolean isDue(Last last, Replica replica) {
+  private boolean isDue(LastComparison last, Replica replica) {
     return (last.wrong().isEmpty() && replica.damage().isPresent())
         || scheduler.nanoTime() - last.nanos() >= last.pace().toNanos();
   }
@@ -149,48 +150,49 @@ public final class Scrubs implements Closeable {
     return identity.view().member(worker).map(Member::address);
   }
 
-  private void compare(Replica replica, boolean verify, Map<Integer, String> wrongBefore) {
+  private void compare(
+      Replica replica, boolean alsoVerifyDisks, Map<Integer, String> earlierProblemsByWorker) {
     int group = replica.group().id();
     int self = identity.index().orElseThrow();
-    Optional<Checkpoint> made = replica.ask(store -> store.newCheckpoint(verify));
+    Optional<Checkpoint> made = replica.applyIfOpen(store -> store.newCheckpoint(alsoVerifyDisks));
     if (made.isEmpty()) {
       return;
     }
     long checkpoint = made.get().number();
-    Map<Integer, ReplicaDigest> answers = answers(replica, checkpoint);
+    Map<Integer, ReplicaDigest> answers = digestsByWorker(replica, checkpoint);
     ReplicaComparison found = ReplicaComparison.of(replica.group().members().size(), answers);
     boolean areAll = answers.keySet().containsAll(replica.group().members());
     Duration pace =
         !found.wrong().isEmpty()
-            ? INTERVAL_WHILE_WRONG
+            ? INTERVAL_WHILE_COPY_IS_WRONG
             : areAll ? INTERVAL : INTERVAL_AFTER_MISSING_ANSWERS;
-    lastComparisons.put(group, new Last(scheduler.nanoTime(), found.wrong(), pace));
+    lastComparisons.put(group, new LastComparison(scheduler.nanoTime(), found.wrong(), pace));
     replica.setDivergentSlots(found.divergentSlots());
-    report(group, wrongBefore, found.wrong(), answers.keySet());
+    logProblemsIfChanged(group, earlierProblemsByWorker, found.wrong(), answers.keySet());
     if (found.agreeing().isEmpty()) {
       return;
     }
     String own = found.wrong().get(self);
-    Optional<Integer> diverged = found.diverged(answers);
+    Optional<Integer> diverged = found.firstDivergedWorker(answers);
     if (diverged.isPresent()) {
       diverged
           .flatMap(this::address)
-          .ifPresent(member -> members.markDiverged(member, group, checkpoint));
+          .ifPresent(member -> memberRequests.markDiverged(member, group, checkpoint));
     } else if (own != null) {
       // The leader's own copy is wrong. It records the damage and hands the leadership over; as a
       // follower, it then asks the new leader for a comparison, which gets the copy replaced.
-      replica.run(store -> store.noteDamage(own));
+      replica.runIfOpen(store -> store.noteDamage(own));
       boolean unused = handOvers.resign(replica.group());
     } else {
       found.wrong().keySet().stream()
           .findFirst()
           .flatMap(this::address)
-          .ifPresent(member -> members.quarantine(member, group, checkpoint));
+          .ifPresent(member -> memberRequests.quarantine(member, group, checkpoint));
     }
   }
 
   /** The digests of the members that reach the checkpoint in time. */
-  private Map<Integer, ReplicaDigest> answers(Replica replica, long checkpoint) {
+  private Map<Integer, ReplicaDigest> digestsByWorker(Replica replica, long checkpoint) {
     Map<Integer, ReplicaDigest> answers = new TreeMap<>();
     Set<Integer> missing = new TreeSet<>(replica.group().members());
     long begun = scheduler.nanoTime();
@@ -199,7 +201,7 @@ public final class Scrubs implements Closeable {
         && scheduler.nanoTime() - begun < DIGEST_TIMEOUT.toNanos()) {
       for (int worker : List.copyOf(missing)) {
         try {
-          answer(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
+          digestOf(replica, worker, checkpoint).ifPresent(answer -> answers.put(worker, answer));
           missing.remove(worker);
         } catch (KittenException e) {
           LOGGER.debug("Worker {} did not answer for checkpoint {} yet", worker, checkpoint, e);
@@ -213,26 +215,30 @@ public final class Scrubs implements Closeable {
   }
 
   /** A member's digest; empty when the address of its worker is not known. */
-  private Optional<ReplicaDigest> answer(Replica replica, int worker, long checkpoint) {
+  private Optional<ReplicaDigest> digestOf(Replica replica, int worker, long checkpoint) {
     return identity.hasIndex(worker)
         ? Optional.of(ReplicaReports.digest(replica, checkpoint))
-        : address(worker).map(member -> members.digest(member, replica.group().id(), checkpoint));
+        : address(worker)
+            .map(member -> memberRequests.digest(member, replica.group().id(), checkpoint));
   }
 
   /**
    * Logs the result of a comparison, but only if it differs from the previous one, so that a copy
    * that is being replaced is not logged again and again.
    */
-  private static void report(
-      int group, Map<Integer, String> before, Map<Integer, String> now, Set<Integer> compared) {
-    if (now.equals(before)) {
+  private static void logProblemsIfChanged(
+      int group,
+      Map<Integer, String> earlierProblemsByWorker,
+      Map<Integer, String> problemsByWorker,
+      Set<Integer> comparedWorkers) {
+    if (problemsByWorker.equals(earlierProblemsByWorker)) {
       return;
     }
-    now.forEach(
+    problemsByWorker.forEach(
         (worker, what) ->
             LOGGER.error("Group {}: the copy of worker {} is wrong: {}", group, worker, what));
-    if (now.isEmpty()) {
-      LOGGER.info("Group {}: the copies of workers {} are equal", group, compared);
+    if (problemsByWorker.isEmpty()) {
+      LOGGER.info("Group {}: the copies of workers {} are equal", group, comparedWorkers);
     }
   }
 

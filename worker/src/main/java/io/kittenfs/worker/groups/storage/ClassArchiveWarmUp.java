@@ -49,7 +49,7 @@ public final class ClassArchiveWarmUp {
   }
 
   /** Runs the group if this process creates an archive of classes; takes some seconds. */
-  public static void ifRequested() throws IOException {
+  public static void runIfRequested() throws IOException {
     if (Boolean.getBoolean(REQUEST_PROPERTY)) {
       new ClassArchiveWarmUp(Files.createTempDirectory("rehearsal")).run();
     }

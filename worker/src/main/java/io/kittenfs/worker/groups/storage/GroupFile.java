@@ -22,7 +22,7 @@ import java.util.Optional;
  *     log
  */
 public record GroupFile(Group group, PeerId peer, long incarnation, boolean begun) {
-  private static final String NAME = "group.json";
+  private static final String FILE_NAME = "group.json";
 
   /** Rejects a file that lacks the group or the peer ID. */
   public GroupFile {
@@ -36,14 +36,14 @@ public record GroupFile(Group group, PeerId peer, long incarnation, boolean begu
    * @throws IOException when it cannot be read
    */
   public static Optional<GroupFile> load(Path directory) throws IOException {
-    return VoteKeeper.read(directory.resolve(NAME), GroupFile.class);
+    return VoteKeeper.read(directory.resolve(FILE_NAME), GroupFile.class);
   }
 
   /** Replaces the file, durably when this returns. */
   void save(Path directory) throws IOException {
-    Directories.require(directory.getParent().getParent());
+    Directories.requireExisting(directory.getParent().getParent());
     Directories.create(directory);
-    SyncedFile.replace(directory.resolve(NAME), WireJson.write(this));
+    SyncedFile.replace(directory.resolve(FILE_NAME), WireJson.write(this));
   }
 
   GroupFile asBegun() {
@@ -54,7 +54,7 @@ public record GroupFile(Group group, PeerId peer, long incarnation, boolean begu
     return new GroupFile(changed, peer, incarnation, begun);
   }
 
-  GroupFile withIncarnation(long start) {
-    return new GroupFile(group, peer, start, begun);
+  GroupFile withIncarnation(long startNumber) {
+    return new GroupFile(group, peer, startNumber, begun);
   }
 }

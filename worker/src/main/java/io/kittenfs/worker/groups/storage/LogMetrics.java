@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * has. Safe for use by many threads.
  */
 public final class LogMetrics implements MultiCollector {
-  private final Map<String, Commits> logs = new ConcurrentSkipListMap<>();
+  private final Map<String, CommitMetrics> logs = new ConcurrentSkipListMap<>();
 
-  private static final class Commits implements CommitObserver {
+  private static final class CommitMetrics implements CommitObserver {
     private final Histogram durations = new Histogram(Histogram.Scale.DURATIONS);
     private final Histogram sizes = new Histogram(Histogram.Scale.COUNTS);
 
@@ -30,10 +30,10 @@ public final class LogMetrics implements MultiCollector {
   /**
    * Measures what a log commits.
    *
-   * @param log the name of the log in the metrics; several logs may share one
+   * @param logName the name of the log in the metrics; several logs may share one
    */
-  public CommitObserver of(String log) {
-    return logs.computeIfAbsent(log, unused -> new Commits());
+  public CommitObserver of(String logName) {
+    return logs.computeIfAbsent(logName, unused -> new CommitMetrics());
   }
 
   @Override

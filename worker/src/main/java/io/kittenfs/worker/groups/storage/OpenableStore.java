@@ -26,12 +26,12 @@ public final class OpenableStore extends Openable<Store> implements StoreAccess 
   @Override
   public void with(Use<Store> use) throws IOException {
     if (!use(use)) {
-      throw closed();
+      throw closedException();
     }
   }
 
   /** The refusal of a store that is not open. */
-  public static KittenException closed() {
+  public static KittenException closedException() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
         "This worker's store is closed. Open it with POST /worker/INDEX on this worker; GET"

@@ -29,24 +29,25 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaDirectories {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaDirectories.class);
 
-  private final IntFunction<Path> places;
-  private final Path former;
+  private final IntFunction<Path> directoryOfGroup;
+  private final Path formerCopiesDirectory;
   private final Supplier<CheckedTime> clock;
 
   /**
    * @param data the worker's directory
-   * @param places returns the directory of a group's copy
+   * @param directoryOfGroup returns the directory of a group's copy
    * @param clock measures how long former copies were kept
    */
-  public ReplicaDirectories(Path data, IntFunction<Path> places, Supplier<CheckedTime> clock) {
-    this.places = places;
-    this.former = data.resolve("former-copies");
+  public ReplicaDirectories(
+      Path data, IntFunction<Path> directoryOfGroup, Supplier<CheckedTime> clock) {
+    this.directoryOfGroup = directoryOfGroup;
+    this.formerCopiesDirectory = data.resolve("former-copies");
     this.clock = clock;
   }
 
   /** The directory of a group's copy. */
   Path directoryOf(int group) {
-    return places.apply(group);
+    return directoryOfGroup.apply(group);
   }
 
   /**
@@ -74,13 +75,13 @@ public final class ReplicaDirectories {
    * @param group the group before this copy is a member
    * @param self the peer ID that will vote with the copy
    */
-  void begin(Group group, PeerId self, long incarnation) throws IOException {
+  void prepareEmptyCopy(Group group, PeerId self, long startNumber) throws IOException {
     giveUp(group.id());
-    save(new GroupFile(group, self, incarnation, false));
+    save(new GroupFile(group, self, startNumber, false));
   }
 
   /** Saves the members of a group, because its log may no longer have the entry that names them. */
-  void noteMembers(Group group) throws IOException {
+  void saveMembers(Group group) throws IOException {
     GroupFile file = file(group.id());
     boolean isMember = group.peers().contains(file.peer());
     if (isMember && !new HashSet<>(group.peers()).equals(new HashSet<>(file.group().peers()))) {
@@ -98,35 +99,38 @@ public final class ReplicaDirectories {
    * present ID has begun to join the group, that copy has been moved to the former copies, and is
    * searched for there. Empty once the present ID has joined.
    */
-  Optional<VoteKeeper.OnDisk> retired(int group, PeerId self) throws IOException {
+  Optional<VoteKeeper.CopyOnDisk> findRetiredCopy(int group, PeerId self) throws IOException {
     Optional<GroupFile> present = find(group);
     if (present.filter(file -> !file.peer().equals(self)).isPresent()) {
-      return Optional.of(new VoteKeeper.OnDisk(directoryOf(group), present.get()));
+      return Optional.of(new VoteKeeper.CopyOnDisk(directoryOf(group), present.get()));
     }
     if (present.filter(file -> file.group().peers().contains(self)).isPresent()
-        || !Files.isDirectory(former)) {
+        || !Files.isDirectory(formerCopiesDirectory)) {
       return Optional.empty();
     }
-    List<VoteKeeper.OnDisk> found = new ArrayList<>();
-    try (DirectoryStream<Path> copies = Files.newDirectoryStream(former, group + "-*")) {
+    List<VoteKeeper.CopyOnDisk> found = new ArrayList<>();
+    try (DirectoryStream<Path> copies =
+        Files.newDirectoryStream(formerCopiesDirectory, group + "-*")) {
       for (Path copy : copies) {
         GroupFile.load(copy)
             .filter(file -> !file.peer().equals(self) && file.group().peers().contains(file.peer()))
-            .ifPresent(file -> found.add(new VoteKeeper.OnDisk(copy, file)));
+            .ifPresent(file -> found.add(new VoteKeeper.CopyOnDisk(copy, file)));
       }
     }
     return found.stream().max(Comparator.comparing(copy -> copy.file().incarnation()));
   }
 
-  /** Makes the {@link #retired} copy, if there is one, the copy of its group again. */
-  void bringBackRetired(int group, PeerId self) throws IOException {
+  /** Makes the {@link #findRetiredCopy} copy, if there is one, the copy of its group again. */
+  void bringBackRetiredCopy(int group, PeerId self) throws IOException {
     Optional<Path> aside =
-        retired(group, self).map(VoteKeeper.OnDisk::directory).filter(it -> it.startsWith(former));
+        findRetiredCopy(group, self)
+            .map(VoteKeeper.CopyOnDisk::directory)
+            .filter(it -> it.startsWith(formerCopiesDirectory));
     if (aside.isPresent()) {
       giveUp(group);
       Files.move(aside.get(), directoryOf(group));
       Directories.sync(directoryOf(group).getParent());
-      Directories.sync(former);
+      Directories.sync(formerCopiesDirectory);
     }
   }
 
@@ -138,14 +142,14 @@ public final class ReplicaDirectories {
   /** Moves a directory with data of a group to the former copies, if it exists. */
   void moveToFormerCopies(int group, Path directory) throws IOException {
     if (Files.exists(directory)) {
-      Directories.create(former);
+      Directories.create(formerCopiesDirectory);
       long millis = clock.get().forDating();
-      while (Files.exists(former.resolve(group + "-" + millis))) {
+      while (Files.exists(formerCopiesDirectory.resolve(group + "-" + millis))) {
         millis++;
       }
-      Path aside = former.resolve(group + "-" + millis);
+      Path aside = formerCopiesDirectory.resolve(group + "-" + millis);
       Files.move(directory, aside);
-      Directories.sync(former);
+      Directories.sync(formerCopiesDirectory);
       LOGGER.info(
           "Former data of group {} is kept in {} for a day, or until the disk is nearly full",
           group,
@@ -154,16 +158,16 @@ public final class ReplicaDirectories {
   }
 
   /** Deletes former copies that were kept for this long; returns whether there were any. */
-  boolean removeFormer(Duration kept) throws IOException {
-    if (!Files.isDirectory(former)) {
+  boolean removeFormerCopies(Duration minAge) throws IOException {
+    if (!Files.isDirectory(formerCopiesDirectory)) {
       return false;
     }
     boolean isAny = false;
-    try (DirectoryStream<Path> copies = Files.newDirectoryStream(former)) {
+    try (DirectoryStream<Path> copies = Files.newDirectoryStream(formerCopiesDirectory)) {
       for (Path copy : copies) {
         String name = copy.getFileName().toString();
         Long since = Longs.tryParse(name.substring(name.indexOf('-') + 1));
-        if (since != null && (kept.isZero() || isOver(since + kept.toMillis()))) {
+        if (since != null && (minAge.isZero() || hasTimePassed(since + minAge.toMillis()))) {
           MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
           LOGGER.info("The former copy {} was deleted", copy);
           isAny = true;
@@ -173,7 +177,7 @@ public final class ReplicaDirectories {
     return isAny;
   }
 
-  private boolean isOver(long millis) {
+  private boolean hasTimePassed(long millis) {
     return clock.get().forDeleting().stream().anyMatch(now -> now >= millis);
   }
 }

@@ -45,8 +45,8 @@ public final class ReplicaStorage {
   private final ConsensusNode node;
   private final VotingNodes nodes;
   private final PeerId self;
-  private final long incarnation;
-  private final Semaphore copying = new Semaphore(1);
+  private final long workerStartNumber;
+  private final Semaphore downloadPermit = new Semaphore(1);
   private final Map<Integer, Consensus> logs = new ConcurrentHashMap<>();
 
   private final Map<Integer, DivergenceMark> divergences = new ConcurrentHashMap<>();
@@ -67,7 +67,7 @@ public final class ReplicaStorage {
     this.node = node;
     this.nodes = nodes;
     this.self = vote.peer();
-    this.incarnation = vote.incarnation();
+    this.workerStartNumber = vote.incarnation();
   }
 
   /** The log of a group; empty before its copy is first opened. */
@@ -107,25 +107,25 @@ public final class ReplicaStorage {
    * own log (or its {@code group.json}, if the log was never open) shows that this worker was added
    * after that state, because other members may rely on the data on this disk.
    *
-   * @param agreed a term in which the group agreed on its members; 0 when unknown
+   * @param termOfAgreedMembers a term in which the group agreed on its members; 0 when unknown
    * @throws IOException when that file cannot be read
    */
-  public boolean mayBeGivenUp(Group group, long agreed) throws IOException {
+  public boolean mayBeGivenUp(Group group, long termOfAgreedMembers) throws IOException {
     Optional<Configuration> own = configuration(group.id());
     if (own.isEmpty()) {
-      own = directories.find(group.id()).map(file -> file.group().configured());
+      own = directories.find(group.id()).map(file -> file.group().voterConfiguration());
     }
     return !isMemberOrJoining(group)
         && !divergence(group.id()).isSet()
-        && own.filter(word -> word.mayGiveVoteTo(group, agreed, self)).isEmpty();
+        && own.filter(word -> word.mayGiveVoteTo(group, termOfAgreedMembers, self)).isEmpty();
   }
 
   /**
    * The group of a copy that belongs to an earlier peer ID of this worker, for example because the
    * directory is from a backup. Such a copy stays closed, unless its group is recovered with it.
    */
-  public Optional<Group> retired(int group) throws IOException {
-    return directories.retired(group, self).map(copy -> copy.file().group());
+  public Optional<Group> groupOfRetiredCopy(int group) throws IOException {
+    return directories.findRetiredCopy(group, self).map(copy -> copy.file().group());
   }
 
   /** Whether this worker's peer ID joins a group. */
@@ -139,12 +139,12 @@ public final class ReplicaStorage {
    *
    * @param group the group before this copy is a member
    */
-  public void begin(Group group) throws IOException {
+  public void beginEmptyCopy(Group group) throws IOException {
     if (isJoining(group)) {
       node.removeLog(group.uuid());
       forget(group.id());
     }
-    directories.begin(group, self, incarnation);
+    directories.prepareEmptyCopy(group, self, workerStartNumber);
     divergences.remove(group.id());
   }
 
@@ -158,7 +158,7 @@ public final class ReplicaStorage {
             .stores()
             .openReplicated(
                 group, (database, machine) -> log(file, database, machine, source), others);
-    source.begin(store);
+    source.setStore(store);
     if (!file.begun()) {
       try {
         directories.save(file.asBegun());
@@ -210,7 +210,7 @@ public final class ReplicaStorage {
   }
 
   private SnapshotDownload snapshotDownload(int group, BlobPeers others) {
-    return new SnapshotDownload(group, others, copying, nodes.stores().scheduler());
+    return new SnapshotDownload(group, others, downloadPermit, nodes.stores().scheduler());
   }
 
   /** Prevents a copy from being opened until its database was replaced. */
@@ -240,28 +240,28 @@ public final class ReplicaStorage {
 
   /**
    * Makes a closed copy the first copy of a recovered group, and moves its old log to the former
-   * copies. If there is a {@link #retired} copy, that one is used instead of the present one. After
-   * a crash in between, the log is missing, and this call must be repeated.
+   * copies. If there is a {@link #groupOfRetiredCopy} copy, that one is used instead of the present
+   * one. After a crash in between, the log is missing, and this call must be repeated.
    *
    * @param former the group before the recovery
    * @param successor the group after the recovery
    */
   public void recover(Group former, Group successor) throws IOException {
-    directories.bringBackRetired(former.id(), self);
+    directories.bringBackRetiredCopy(former.id(), self);
     directories.moveToFormerCopies(former.id(), node.directoryOf(former.uuid()));
     // Begins with a later term than any before, so that an earlier leader is never mistaken for the
     // present one.
     node.beginVoting(successor.uuid(), successor.recoveries() * LogStatus.TERMS_PER_RECOVERY);
     forget(successor.id());
     divergence(successor.id()).remove();
-    directories.save(new GroupFile(successor, self, incarnation, false));
+    directories.save(new GroupFile(successor, self, workerStartNumber, false));
   }
 
   /** Updates the members of a group, including the one that joins. */
   public void updateGroup(Group group) throws IOException {
-    node.introduce(group.peers());
-    group.joining().map(List::of).ifPresent(node::introduce);
-    directories.noteMembers(group);
+    node.registerPeers(group.peers());
+    group.joining().map(List::of).ifPresent(node::registerPeers);
+    directories.saveMembers(group);
   }
 
   /**
@@ -275,8 +275,8 @@ public final class ReplicaStorage {
   }
 
   /** Deletes former copies that were kept for this long; returns whether there were any. */
-  public boolean removeFormer(Duration kept) throws IOException {
-    return directories.removeFormer(kept);
+  public boolean removeFormerCopies(Duration minAge) throws IOException {
+    return directories.removeFormerCopies(minAge);
   }
 
   private void forget(int group) {

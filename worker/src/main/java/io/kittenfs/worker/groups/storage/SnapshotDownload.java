@@ -50,7 +50,7 @@ final class SnapshotDownload implements SnapshotSource {
   }
 
   /** Sets the open store whose contents are replaced. */
-  void begin(Store opened) {
+  void setStore(Store opened) {
     store = opened;
   }
 
@@ -71,16 +71,17 @@ final class SnapshotDownload implements SnapshotSource {
     copy(resync::startInstall, isCancelled, SnapshotInstall::finish);
   }
 
-  private interface Start {
+  private interface InstallStarter {
     SnapshotInstall install() throws IOException;
   }
 
-  private interface End {
+  private interface InstallFinisher {
     void of(SnapshotInstall whole) throws IOException;
   }
 
-  private void copy(Start start, BooleanSupplier isCancelled, End end) throws IOException {
-    awaitTurn(isCancelled);
+  private void copy(InstallStarter start, BooleanSupplier isCancelled, InstallFinisher end)
+      throws IOException {
+    awaitDownloadPermit(isCancelled);
     try (SnapshotInstall install = start.install()) {
       peers.fetchRows(bytes -> install.receiveRows(new CancellableStream(bytes, isCancelled)));
       LOGGER.info("Group {}: received all rows; the files of large values follow", group);
@@ -91,7 +92,7 @@ final class SnapshotDownload implements SnapshotSource {
     }
   }
 
-  private void awaitTurn(BooleanSupplier isCancelled) {
+  private void awaitDownloadPermit(BooleanSupplier isCancelled) {
     while (!downloadPermit.tryAcquire()) {
       if (isCancelled.getAsBoolean()) {
         throw new CancellationException();
@@ -117,7 +118,7 @@ final class SnapshotDownload implements SnapshotSource {
   private long fetchMissingOnce(SnapshotInstall install, BooleanSupplier isCancelled) {
     AtomicLong missing = new AtomicLong();
     try (Fetches fetches = new Fetches(scheduler)) {
-      install.forEachMissing(
+      install.forEachMissingBlob(
           blob -> {
             if (isCancelled.getAsBoolean()) {
               throw new CancellationException();
@@ -139,7 +140,8 @@ final class SnapshotDownload implements SnapshotSource {
       return true;
     }
     if (peers.isDropped(blob.id(), install.position())
-        || (install.isLocked(blob) && peers.isLost(blob.id(), /* exceptOne= */ true))) {
+        || (install.belongsToLockedVersion(blob)
+            && peers.isLost(blob.id(), /* exceptOne= */ true))) {
       install.skipBlob(blob);
       return true;
     }

@@ -84,7 +84,7 @@ public record StoreOpener(
 
   /** Starts the timer after which the stores use the clock although no master has compared it. */
   public Scheduler.Timer limitWaitForClock() {
-    return scheduler.after(StoreClock.MAX_WAIT, clock::stopWaiting);
+    return scheduler.after(StoreClock.MAX_WAIT, clock::stopWaitingForComparison);
   }
 
   private StoreOptions clusterStoreOptions() {
@@ -99,11 +99,11 @@ public record StoreOpener(
     return new StoreResync(directoryOf(group), engine, space, clock, random, scheduler);
   }
 
-  private Store open(Path directory, StoreOptions options, String log) throws IOException {
-    CommitObserver observer = commits.of(log);
+  private Store open(Path directory, StoreOptions options, String logName) throws IOException {
+    CommitObserver observer = commits.of(logName);
     LogFactory factory =
         (database, machine) ->
-            new LocalLog(database, machine, fsync, log + "-log", scheduler, observer);
+            new LocalLog(database, machine, fsync, logName + "-log", scheduler, observer);
     return open(directory, options, factory, Optional::empty, BlobPeers.NONE);
   }
 
@@ -111,10 +111,10 @@ public record StoreOpener(
       Path directory,
       StoreOptions options,
       LogFactory logs,
-      Supplier<Optional<String>> objection,
+      Supplier<Optional<String>> whyWritesAreRefused,
       BlobPeers peers)
       throws IOException {
-    Directories.require(data);
+    Directories.requireExisting(data);
     StoreClock time =
         new StoreClock(
             clock,
@@ -123,7 +123,7 @@ public record StoreOpener(
             scheduler::nanoTime,
             cautious::millis,
             cautious::trust,
-            objection,
+            whyWritesAreRefused,
             scheduler);
     return Store.open(
         directory, engine, options.withVerifyRate(verifyRate), logs, space, time, random, peers);

@@ -31,24 +31,24 @@ import org.slf4j.LoggerFactory;
  */
 public final class VoteKeeper {
   private static final Logger LOGGER = LoggerFactory.getLogger(VoteKeeper.class);
-  private static final String NAME = "vote.json";
+  private static final String VOTE_FILE_NAME = "vote.json";
 
-  private final Path data;
+  private final Path dataDirectory;
   private final WorkerIdentity identity;
   private final RandomGenerator random;
 
   /**
-   * @param data the worker's directory
+   * @param dataDirectory the worker's directory
    * @param random for new peer IDs
    */
-  public VoteKeeper(Path data, WorkerIdentity identity, RandomGenerator random) {
-    this.data = data;
+  public VoteKeeper(Path dataDirectory, WorkerIdentity identity, RandomGenerator random) {
+    this.dataDirectory = dataDirectory;
     this.identity = identity;
     this.random = random;
   }
 
   /** A copy of a group in a directory. */
-  public record OnDisk(Path directory, GroupFile file) {}
+  public record CopyOnDisk(Path directory, GroupFile file) {}
 
   /**
    * What a start finds on the disk.
@@ -58,15 +58,16 @@ public final class VoteKeeper {
    * @param copies the copies with which it may vote
    * @param retired copies that belong to another peer ID
    */
-  public record Found(PeerId peer, int port, List<OnDisk> copies, List<OnDisk> retired) {}
+  public record FoundOnDisk(
+      PeerId peer, int port, List<CopyOnDisk> copies, List<CopyOnDisk> retired) {}
 
   /** The directory of the logs of this peer ID. */
-  public Path logs(PeerId peer) {
-    return votes().resolve(peer.nonce());
+  public Path logsDirectory(PeerId peer) {
+    return raftDirectory().resolve(peer.nonce());
   }
 
-  private Path votes() {
-    return data.resolve("raft");
+  private Path raftDirectory() {
+    return dataDirectory.resolve("raft");
   }
 
   /**
@@ -74,21 +75,21 @@ public final class VoteKeeper {
    *
    * @throws IOException when it cannot be read
    */
-  public Found readFromDisk() throws IOException {
-    Directories.require(data);
+  public FoundOnDisk readFromDisk() throws IOException {
+    Directories.requireExisting(dataDirectory);
     int worker = identity.index().orElseThrow();
     Optional<Member.Vote> kept = identity.vote();
     Optional<Member.Vote> beside = readVoteBesideLogs();
-    List<OnDisk> copies = copies();
+    List<CopyOnDisk> copies = copies();
     int port = kept.map(Member.Vote::port).orElse(0);
-    List<OnDisk> own = copies.stream().filter(copy -> belongsTo(kept, copy)).toList();
+    List<CopyOnDisk> own = copies.stream().filter(copy -> belongsTo(kept, copy)).toList();
     boolean isFirst = kept.isEmpty() && beside.isEmpty() && copies.isEmpty();
     if (!isFirst
         && !identity.isSuperseded()
         && recordsAgree(kept, beside, own)
         && own.stream().noneMatch(this::hasDamagedVote)) {
-      List<OnDisk> others = copies.stream().filter(copy -> !own.contains(copy)).toList();
-      return new Found(kept.get().peer(), port, own, others);
+      List<CopyOnDisk> others = copies.stream().filter(copy -> !own.contains(copy)).toList();
+      return new FoundOnDisk(kept.get().peer(), port, own, others);
     }
     PeerId fresh = PeerId.random(worker, random);
     if (!isFirst) {
@@ -99,29 +100,32 @@ public final class VoteKeeper {
           copies.stream().map(copy -> copy.file().group().id()).toList(),
           fresh);
     }
-    return new Found(fresh, port, List.of(), copies);
+    return new FoundOnDisk(fresh, port, List.of(), copies);
   }
 
-  private boolean hasDamagedVote(OnDisk copy) {
+  private boolean hasDamagedVote(CopyOnDisk copy) {
     GroupFile file = copy.file();
-    return RatisNode.hasDamagedVote(logs(file.peer()), file.group().uuid());
+    return RatisNode.hasDamagedVote(logsDirectory(file.peer()), file.group().uuid());
   }
 
-  private static boolean belongsTo(Optional<Member.Vote> kept, OnDisk copy) {
-    return kept.filter(vote -> vote.peer().equals(copy.file().peer())).isPresent();
+  private static boolean belongsTo(Optional<Member.Vote> voteInIdentity, CopyOnDisk copy) {
+    return voteInIdentity.filter(vote -> vote.peer().equals(copy.file().peer())).isPresent();
   }
 
   private static boolean recordsAgree(
-      Optional<Member.Vote> kept, Optional<Member.Vote> beside, List<OnDisk> own) {
-    return kept.isPresent()
-        && beside.isPresent()
-        && beside.get().peer().equals(kept.get().peer())
-        && beside.get().incarnation() >= kept.get().incarnation()
-        && own.stream().allMatch(copy -> copy.file().incarnation() >= kept.get().incarnation());
+      Optional<Member.Vote> voteInIdentity,
+      Optional<Member.Vote> voteBesideLogs,
+      List<CopyOnDisk> ownCopies) {
+    return voteInIdentity.isPresent()
+        && voteBesideLogs.isPresent()
+        && voteBesideLogs.get().peer().equals(voteInIdentity.get().peer())
+        && voteBesideLogs.get().incarnation() >= voteInIdentity.get().incarnation()
+        && ownCopies.stream()
+            .allMatch(copy -> copy.file().incarnation() >= voteInIdentity.get().incarnation());
   }
 
   private Optional<Member.Vote> readVoteBesideLogs() throws IOException {
-    return read(votes().resolve(NAME), Member.Vote.class);
+    return read(raftDirectory().resolve(VOTE_FILE_NAME), Member.Vote.class);
   }
 
   /**
@@ -143,17 +147,17 @@ public final class VoteKeeper {
     }
   }
 
-  private List<OnDisk> copies() throws IOException {
-    List<OnDisk> copies = new ArrayList<>();
-    Path cluster = data.resolve("cluster");
+  private List<CopyOnDisk> copies() throws IOException {
+    List<CopyOnDisk> copies = new ArrayList<>();
+    Path cluster = dataDirectory.resolve("cluster");
     if (Files.isDirectory(cluster)) {
       try (DirectoryStream<Path> directories = Files.newDirectoryStream(cluster)) {
         for (Path directory : directories) {
-          GroupFile.load(directory).ifPresent(file -> copies.add(new OnDisk(directory, file)));
+          GroupFile.load(directory).ifPresent(file -> copies.add(new CopyOnDisk(directory, file)));
         }
       }
     }
-    copies.sort(Comparator.comparing(OnDisk::directory));
+    copies.sort(Comparator.comparing(CopyOnDisk::directory));
     return copies;
   }
 
@@ -163,14 +167,14 @@ public final class VoteKeeper {
    * @param port port on which other members reach this worker
    * @return the vote as reported to others
    */
-  public Member.Vote begin(Found found, int port) throws IOException {
+  public Member.Vote recordStart(FoundOnDisk found, int port) throws IOException {
     Member.Vote vote = new Member.Vote(found.peer(), port, identity.incarnation());
-    for (OnDisk copy : found.copies()) {
+    for (CopyOnDisk copy : found.copies()) {
       copy.file().withIncarnation(vote.incarnation()).save(copy.directory());
     }
-    Directories.require(data);
-    Directories.create(votes());
-    SyncedFile.replace(votes().resolve(NAME), WireJson.write(vote));
+    Directories.requireExisting(dataDirectory);
+    Directories.create(raftDirectory());
+    SyncedFile.replace(raftDirectory().resolve(VOTE_FILE_NAME), WireJson.write(vote));
     identity.saveVote(vote);
     return vote;
   }

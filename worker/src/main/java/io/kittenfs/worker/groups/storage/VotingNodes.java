@@ -59,11 +59,11 @@ public record VotingNodes(
    *
    * @throws IOException when it cannot listen, or would listen beyond loopback without TLS
    * @param self the peer ID of this worker
-   * @param logs the directory of the groups' logs
+   * @param logsDirectory the directory of the groups' logs
    * @param lastPort the port of the last start; 0 when there was none
    */
-  public ConsensusNode start(PeerId self, Path logs, int lastPort) throws IOException {
-    if (isExposed() && !isOneServer.getAsBoolean()) {
+  public ConsensusNode start(PeerId self, Path logsDirectory, int lastPort) throws IOException {
+    if (isExposedWithoutTls() && !isOneServer.getAsBoolean()) {
       throw new IOException(
           "--host "
               + host
@@ -71,34 +71,35 @@ public record VotingNodes(
               + " Give all workers --tls-cert and --tls-key, or --insecure if no one else can reach"
               + " them");
     }
-    if (tls.isServed() && !tls.hasOwnAuthorities()) {
+    if (tls.servesTls() && !tls.hasOwnAuthorities()) {
       LOGGER.warn(
           "Anyone with a certificate that Java trusts can connect to the copies on this worker. Set"
               + " --tls-ca to an authority of your own.");
     }
     if (port != 0 || lastPort == 0) {
-      return listenAt(self, logs, port);
+      return listenAt(self, logsDirectory, port);
     }
     try {
-      return listenAt(self, logs, lastPort);
+      return listenAt(self, logsDirectory, lastPort);
     } catch (IOException e) {
       LOGGER.info("Port {} is taken; the replicated groups use another one", lastPort);
-      return listenAt(self, logs, 0);
+      return listenAt(self, logsDirectory, 0);
     }
   }
 
   /** Whether other machines could connect to this node's host without protection. */
-  private boolean isExposed() throws IOException {
-    return !tls.isServed() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress();
+  private boolean isExposedWithoutTls() throws IOException {
+    return !tls.servesTls() && !trustsNetwork && !InetAddress.getByName(host).isLoopbackAddress();
   }
 
-  private ConsensusNode listenAt(PeerId self, Path logs, int at) throws IOException {
-    boolean usesLoopback = isExposed();
+  private ConsensusNode listenAt(PeerId self, Path logsDirectory, int listenPort)
+      throws IOException {
+    boolean usesLoopback = isExposedWithoutTls();
     return library.listen(
         new RatisSettings(
-            logs,
+            logsDirectory,
             usesLoopback ? LOOPBACK : host,
-            at,
+            listenPort,
             self,
             MIN_ELECTION_TIMEOUT,
             MAX_ELECTION_TIMEOUT,

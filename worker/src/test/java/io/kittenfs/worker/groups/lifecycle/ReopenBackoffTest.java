@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** A failed copy is opened again, less and less often. */
 class ReopenBackoffTest {
   private long now = Long.MAX_VALUE - 5;
-  private final ReopenBackoff pauses = new ReopenBackoff(ReplicaSupervisor.MAX_PAUSE, () -> now);
+  private final ReopenBackoff pauses =
+      new ReopenBackoff(ReplicaSupervisor.MAX_REOPEN_PAUSE, () -> now);
 
   private void pass(int seconds) {
     now += Duration.ofSeconds(seconds).toNanos();

@@ -81,7 +81,7 @@ class SnapshotDownloadTest {
 
   @Test
   void itHasTheRowsAndTheFiles() throws IOException {
-    copy.begin(behind);
+    copy.setStore(behind);
     copy();
 
     assertIsCopy();
@@ -89,7 +89,7 @@ class SnapshotDownloadTest {
 
   @Test
   void filesThatCameBeforeItBrokeOffAreNotAskedForAgain() throws IOException {
-    copy.begin(behind);
+    copy.setStore(behind);
     peers.filesUntilItBreaks.set(2);
     assertThatThrownBy(this::copy)
         .isInstanceOf(IOException.class)
@@ -106,7 +106,7 @@ class SnapshotDownloadTest {
   /** Otherwise the copy of a store with frequent large writes would never be complete. */
   @Test
   void aValueThatIsWrittenAnewMeanwhileIsNotWaitedFor() throws IOException {
-    copy.begin(behind);
+    copy.setStore(behind);
     peers.afterRows =
         () -> {
           TestStores.put(leader, "large0", "another");
@@ -114,13 +114,13 @@ class SnapshotDownloadTest {
         };
     copy();
 
-    assertThat(behind.blobs().has(Key.of("large0"))).contains(false);
+    assertThat(behind.blobs().hasFileOf(Key.of("large0"))).contains(false);
     assertThat(TestStores.get(behind, "large1")).hasValue(LARGE);
   }
 
   @Test
   void rowsThatBreakOffChangeNothing() {
-    copy.begin(behind);
+    copy.setStore(behind);
     peers.rowsBreak = true;
 
     assertThatThrownBy(this::copy).isInstanceOf(Exception.class);
@@ -129,7 +129,7 @@ class SnapshotDownloadTest {
 
   @Test
   void itEndsWhenItIsCancelled() {
-    copy.begin(behind);
+    copy.setStore(behind);
     isCancelled.set(true);
 
     assertThatThrownBy(this::copy).isInstanceOf(IOException.class).hasMessage("cancelled");
@@ -191,13 +191,13 @@ class SnapshotDownloadTest {
     }
 
     @Override
-    public boolean isLost(BlobId id, boolean exceptOne) {
+    public boolean isLost(BlobId id, boolean allowsOneSilentMember) {
       return false;
     }
 
     @Override
-    public boolean isDropped(BlobId id, LogPosition named) {
-      return leader.blobs().hasDropped(id, named);
+    public boolean isDropped(BlobId id, LogPosition referencedAt) {
+      return leader.blobs().hasDropped(id, referencedAt);
     }
 
     @Override

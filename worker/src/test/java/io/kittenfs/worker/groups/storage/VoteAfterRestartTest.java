@@ -34,7 +34,7 @@ class VoteAfterRestartTest {
   private VoteKeeper start() throws IOException {
     WorkerIdentity identity =
         WorkerIdentity.start(data, "native", InstantSource.system(), UUID::randomUUID);
-    identity.claim(0);
+    identity.claimIndex(0);
     return new VoteKeeper(data, identity, random);
   }
 
@@ -42,7 +42,7 @@ class VoteAfterRestartTest {
   @BeforeEach
   void vote() throws IOException {
     VoteKeeper keeper = start();
-    first = keeper.begin(keeper.readFromDisk(), PORT);
+    first = keeper.recordStart(keeper.readFromDisk(), PORT);
     List<PeerId> peers =
         List.of(first.peer(), new PeerId(1, "0000000b"), new PeerId(2, "0000000c"));
     Group group = Group.replicated(GROUP, new UUID(0, 1), peers, 0);
@@ -50,10 +50,10 @@ class VoteAfterRestartTest {
         .save(data.resolve("cluster/" + GROUP));
   }
 
-  private VoteKeeper.Found restart() throws IOException {
+  private VoteKeeper.FoundOnDisk restart() throws IOException {
     VoteKeeper keeper = start();
-    VoteKeeper.Found found = keeper.readFromDisk();
-    keeper.begin(found, PORT);
+    VoteKeeper.FoundOnDisk found = keeper.readFromDisk();
+    keeper.recordStart(found, PORT);
     return found;
   }
 
@@ -69,7 +69,7 @@ class VoteAfterRestartTest {
   @Test
   void itsNameAndItsCopiesStay() throws IOException {
     for (int start = 0; start < 3; start++) {
-      VoteKeeper.Found found = restart();
+      VoteKeeper.FoundOnDisk found = restart();
       assertThat(found.peer()).isEqualTo(first.peer());
       assertThat(found.port()).isEqualTo(PORT);
       assertThat(found.copies()).hasSize(1);
@@ -81,9 +81,9 @@ class VoteAfterRestartTest {
   void aStartThatEndedBeforeItVotedChangesNothing() throws IOException {
     restart();
     VoteKeeper keeper = start();
-    VoteKeeper.Found found = keeper.readFromDisk();
+    VoteKeeper.FoundOnDisk found = keeper.readFromDisk();
     // The number of the start is written to the copies first, and then the process dies.
-    for (VoteKeeper.OnDisk copy : found.copies()) {
+    for (VoteKeeper.CopyOnDisk copy : found.copies()) {
       copy.file().withIncarnation(3).save(copy.directory());
     }
 
@@ -123,7 +123,7 @@ class VoteAfterRestartTest {
   void aLostCopyDoesNotMakeTheOthersForget() throws IOException {
     Files.delete(file("copy"));
 
-    VoteKeeper.Found found = restart();
+    VoteKeeper.FoundOnDisk found = restart();
     assertThat(found.peer()).isEqualTo(first.peer());
     assertThat(found.copies()).isEmpty();
   }
@@ -137,13 +137,13 @@ class VoteAfterRestartTest {
     assertThat(restart().peer()).isNotEqualTo(first.peer());
   }
 
-  private void assertRetired(VoteKeeper.Found found) throws IOException {
+  private void assertRetired(VoteKeeper.FoundOnDisk found) throws IOException {
     assertThat(found.peer().worker()).isZero();
     assertThat(found.peer()).isNotEqualTo(first.peer());
     assertThat(found.copies()).isEmpty();
     assertThat(found.retired()).hasSize(1);
     // The new peer ID is kept, and the old copy does not return with it.
-    VoteKeeper.Found next = restart();
+    VoteKeeper.FoundOnDisk next = restart();
     assertThat(next.retired()).hasSize(1);
     assertThat(next.copies()).isEmpty();
   }
@@ -152,7 +152,7 @@ class VoteAfterRestartTest {
   void aDirectoryThatTheMasterRefusedTakesANewNameOnce() throws IOException {
     Files.createFile(data.resolve("superseded"));
 
-    VoteKeeper.Found found = restart();
+    VoteKeeper.FoundOnDisk found = restart();
 
     assertThat(found.peer()).isNotEqualTo(first.peer());
     assertThat(found.copies()).isEmpty();
