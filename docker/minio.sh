@@ -5,7 +5,7 @@ shopt -s extglob nullglob
 
 # The flags of kittenfs serve that take no value.
 SWITCHES="auto-rebalance encrypted-disk h help insecure minio plain-http start-without-master strict-buckets V version"
-flags=() directories=() certificates="" configuration=""
+flags=() directories=() certificates="" configuration="" is_like_bitnami=""
 
 refuse() {
   echo "$* Nothing was changed." >&2
@@ -65,17 +65,28 @@ read_variables() { # FILE
 
 # Without a directory in the command: that of Bitnami's image if its volume is there, and otherwise /data.
 choose_default_directory() {
-  local chosen=${MINIO_DATA_DIR:-/data} mount other
+  local chosen=${MINIO_DATA_DIR:-/data}
   [ -n "${MINIO_DATA_DIR:-}" ] || [ ! -d /bitnami ] || chosen=/bitnami/minio/data
   if [ "$chosen" != /data ] && has_store /data && ! has_store "$chosen"; then
     refuse "/data has a store of KittenFS, but the data of MinIO belong in $chosen. Choose one with the command \"server DIR\"."
   fi
-  directories=("$chosen")
-  if has_store "$chosen" || [ -d "$chosen/.minio.sys" ] || has_flag --restore || [ -n "${KITTEN_RESTORE:-}" ]; then return; fi
+  directories=("$chosen") is_like_bitnami=true
+}
+
+# A new store must not hide that a volume has data of MinIO. serve itself looks into a range of directories.
+refuse_new_store_beside_data() {
+  local directory mount found
+  if has_flag --restore || [ -n "${KITTEN_RESTORE:-}" ]; then return; fi
+  for directory in "${directories[@]}"; do
+    if has_store "$directory" || [[ $directory == *@(...|://)* || -d $directory/.minio.sys || -d $directory/.kittenfs-data ]]; then
+      return
+    fi
+  done
   while read -r _ mount _; do
     [[ $mount != @(/|/proc*|/sys*|/dev*) ]] || continue
-    for other in "$(printf %b "$mount")"{,/*,/*/*}/.minio.sys; do
-      [ ! -d "$other" ] || refuse "${other%/*} holds data of MinIO. Use the command \"server ${other%/*}\"."
+    for found in "$(printf %b "$mount")"{,/*,/*/*}/.minio.sys; do
+      [ ! -d "$found" ] || refuse "${found%/*} holds data of MinIO. To import them, use the command \"server ${found%/*}\"." \
+        "For an empty store, create the directory ${directories[0]}/.kittenfs-data."
     done
   done </proc/mounts
 }
@@ -109,6 +120,11 @@ choose_certificate() {
   # Earlier releases of MinIO look in a subdirectory of the configuration's.
   [ -n "$certificates" ] || [ -z "$configuration" ] || [ ! -e "$folder/certs/public.crt" ] || folder=$folder/certs
   if [ -n "${KITTEN_TLS_CERT:-}" ] || has_flag --plain-http || is_on "${KITTEN_PLAIN_HTTP:-}"; then return; fi
+  if [[ -n $is_like_bitnami || ${MINIO_SCHEME:-} == https ]]; then
+    for other in "${MINIO_CERTS_DIR:-/certs}" /opt/bitnami/minio/certs; do
+      [ ! -e "$other/public.crt" ] || folder=${folder:-$other}
+    done
+  fi
   [ "${MINIO_SCHEME:-}" != https ] || folder=${folder:-${MINIO_CERTS_DIR:-/certs}}
   folder=${folder:-${HOME:-/root}/.minio/certs}
   if [ ! -e "$folder/public.crt" ] && [ ! -e "$folder/private.key" ] && [ "${MINIO_SCHEME:-}" != https ]; then return; fi
@@ -127,6 +143,7 @@ choose_certificate() {
 }
 
 [[ ${1:-} != ?(/usr/bin/)@(minio|silo) ]] || shift
+[ "${1:-}" != /opt/bitnami/scripts/minio/run.sh ] || set -- server "${@:2}"
 before=()
 while [[ ${1:-} == -* || (${#before[@]} -gt 0 && ${before[-1]} == +(-)@(S|C|certs-dir|config-dir)) ]] && [ $# -gt 0 ]; do
   before+=("$1") && shift
@@ -140,6 +157,7 @@ read_arguments "${before[@]}" "${@:2}"
 [ ! -e "${MINIO_CONFIG_ENV_FILE:-config.env}" ] || read_variables "${MINIO_CONFIG_ENV_FILE:-config.env}"
 choose_directories
 drop_own_address
+refuse_new_store_beside_data
 choose_certificate
 
 MINIO_ADDRESS=${MINIO_ADDRESS:-${MINIO_API_PORT_NUMBER:+:$MINIO_API_PORT_NUMBER}}

@@ -71,7 +71,7 @@ start() { # IMAGE OPTION... -- COMMAND...
   [ "$image" != "$reference" ] || set -- "$@" $FOR_MINIO
   [ "${NAMES[0]}" = none ] || options+=(-e "${NAMES[0]}=$ROOT_USER" -e "${NAMES[1]}=$PASSWORD")
   docker rm -fv "$store" >/dev/null 2>&1 || true
-  quietly docker run -d --name "$store" --network "$cluster" --network-alias minio --user "$OWNER" -v "$store:$VOLUME" \
+  quietly docker run -d --name "$store" --network "$cluster" --network-alias minio --user "$OWNER" -v "$store:$VOLUME:nocopy" \
     --health-cmd "${health//SCHEME/$SCHEME}" --health-interval 1s --health-timeout 5s --health-start-period 1s \
     --health-retries "$RETRIES" "${options[@]}" "$image" "$@"
 }
@@ -100,6 +100,8 @@ runs_on_minio() { # OPTION... -- COMMAND...
   prepare_volume
   start "$reference" "$@"
   require_healthy
+  quietly client true
+  quietly timeout 60 docker exec "$store" sh -ec "$INSIDE"
   quietly client "$JOB; mc mb s/old; echo meow | mc pipe s/old/cat.txt"
   quietly docker stop "$store"
 }
@@ -222,6 +224,8 @@ SCHEME=https works "TLS by a flag before the command" -v "$scratch/certs:/certs"
 SCHEME=https works "TLS by the configuration's directory" -v "$scratch/for-servers:/config" -- server -C /config /data
 SCHEME=https works "TLS with four drives" -v "$scratch/for-servers:/root/.minio/certs" -- server '/data/{1...4}'
 VOLUME=/mnt/data works "MINIO_VOLUMES beside a directory" -e MINIO_VOLUMES=/mnt/data -- server /data
+VOLUME=/bitnami/minio/data SCHEME=https FOR_MINIO="server /bitnami/minio/data -S /opt/bitnami/minio/certs" \
+  works "TLS of Bitnami" -v "$scratch/certs:/opt/bitnami/minio/certs" --
 VOLUME=/srv FOR_MINIO="server /srv/minio" stops "A volume that no command names" "server /srv/minio" --
 
 is_refused_at_once() { prepare_volume && is_refused "$@"; }
@@ -229,6 +233,12 @@ never_starts() { ! is_chosen "$1" || check "$1 is refused" is_refused_at_once "$
 never_starts "A list of machines" --join -- server http://minio/data http://minio-2/data
 never_starts "Bitnami's TLS without files" /certs -e MINIO_SCHEME=https --
 never_starts "SFTP" --sftp -- server /data --sftp address=:8022
+
+refuses_another_directory() {
+  runs_on_minio -- server /data
+  is_refused '"server /data"' -- server /export
+}
+! is_chosen "another directory" || check "A command for another directory is refused" refuses_another_directory
 
 makes_a_bucket_after_the_import() {
   runs_on_minio -- server /data
