@@ -230,7 +230,7 @@ public final class SimulatedCluster {
             host.clock(),
             workerMachine(host, machine),
             reason -> refused(host, reason));
-    worker.start(/* checksPeers= */ true);
+    worker.start(/* checksPeerReleases= */ true);
     return worker;
   }
 
