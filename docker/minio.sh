@@ -73,14 +73,16 @@ choose_default_directory() {
   directories=("$chosen") is_like_bitnami=true
 }
 
-# A new store must not hide that a volume has data of MinIO. serve itself looks into a range of directories.
+# A new store must not hide that a volume has data of MinIO.
 refuse_new_store_beside_data() {
   local directory mount found
   if has_flag --restore || [ -n "${KITTEN_RESTORE:-}" ]; then return; fi
   for directory in "${directories[@]}"; do
-    if has_store "$directory" || [[ $directory == *@(...|://)* || -d $directory/.minio.sys || -d $directory/.kittenfs-data ]]; then
-      return
-    fi
+    [[ $directory != *://* ]] || return
+    # A range, such as {1...4}, becomes a pattern.
+    while read -r found; do
+      if has_store "$found" || [ -d "$found/.minio.sys" ] || [ -d "$found/.kittenfs-data" ]; then return; fi
+    done < <(echo "$directory" && compgen -G "${directory//\{+([!\}])\}/*}")
   done
   while read -r _ mount _; do
     [[ $mount != @(/|/proc*|/sys*|/dev*) ]] || continue
@@ -127,10 +129,12 @@ choose_certificate() {
   fi
   [ "${MINIO_SCHEME:-}" != https ] || folder=${folder:-${MINIO_CERTS_DIR:-/certs}}
   folder=${folder:-${HOME:-/root}/.minio/certs}
+  [ ! -d "$folder" ] || [ -x "$folder" ] || refuse "$folder may have a certificate, but this user cannot read it."
   if [ ! -e "$folder/public.crt" ] && [ ! -e "$folder/private.key" ] && [ "${MINIO_SCHEME:-}" != https ]; then return; fi
   if [ ! -e "$folder/public.crt" ] || [ ! -e "$folder/private.key" ]; then
     refuse "TLS needs public.crt and private.key in $folder. For plain HTTP, set KITTEN_PLAIN_HTTP=true."
   fi
+  [ -z "${MINIO_CERT_PASSWD:-}" ] || refuse "Decrypt $folder/private.key with openssl pkey, and remove MINIO_CERT_PASSWD."
   for other in "$folder"/*/private.key; do
     refuse "KittenFS serves one certificate. Put all names into $folder/public.crt, and remove ${other%/*}."
   done
@@ -142,7 +146,7 @@ choose_certificate() {
   fi
 }
 
-[[ ${1:-} != ?(/usr/bin/)@(minio|silo) ]] || shift
+[[ ${1:-} != ?(/usr/bin/)@(minio|silo|kittenfs) ]] || shift
 [ "${1:-}" != /opt/bitnami/scripts/minio/run.sh ] || set -- server "${@:2}"
 before=()
 while [[ ${1:-} == -* || (${#before[@]} -gt 0 && ${before[-1]} == +(-)@(S|C|certs-dir|config-dir)) ]] && [ $# -gt 0 ]; do
@@ -155,6 +159,8 @@ read_arguments "${before[@]}" "${@:2}"
 [ ! -f /run/secrets/access_key ] || export MINIO_ROOT_USER_FILE=${MINIO_ROOT_USER_FILE:-access_key}
 [ ! -f /run/secrets/secret_key ] || export MINIO_ROOT_PASSWORD_FILE=${MINIO_ROOT_PASSWORD_FILE:-secret_key}
 [ ! -e "${MINIO_CONFIG_ENV_FILE:-config.env}" ] || read_variables "${MINIO_CONFIG_ENV_FILE:-config.env}"
+! is_on "${MINIO_DISTRIBUTED_MODE_ENABLED:-}" ||
+  refuse "MINIO_DISTRIBUTED_MODE_ENABLED is not supported. Name the drives in the command, and other machines in --join."
 choose_directories
 drop_own_address
 refuse_new_store_beside_data

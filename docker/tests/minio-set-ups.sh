@@ -85,7 +85,7 @@ require_healthy() {
 }
 
 client() { # COMMANDS
-  timeout 120 docker run --rm --network "$cluster" --entrypoint bash -e MC_INSECURE=true "$reference" -euo pipefail -c "
+  timeout 120 docker run --rm --init --network "$cluster" --entrypoint bash -e MC_INSECURE=true "$reference" -euo pipefail -c "
     until curl -fsk -o /dev/null $SCHEME://minio:$PORT/minio/health/cluster; do sleep 0.2; done
     mc alias set s $SCHEME://minio:$PORT '$ROOT_USER' '$PASSWORD' >/dev/null
     $1"
@@ -202,11 +202,13 @@ ROOT_USER=minioadmin PASSWORD=minioadmin without_root stops Huly MINIO_ROOT_PASS
 
 refuses_compression() {
   local JOB='mc admin config set s compression enable=on'
-  runs_on_minio -- server /data
+  moves_no_further "--leave-behind compressed" -- server /data
+  prepare_volume
   start "$IMAGE" -- server /data
+  require_healthy
   refuses "does not support the call set-config-kv" client "$JOB"
 }
-! is_chosen sitespeed.io || check "the job of sitespeed.io stops, and names its call" refuses_compression
+! is_chosen sitespeed.io || check "sitespeed.io stops, and names compression" refuses_compression
 
 # ---------------------------------------------------------------- what must never start wrongly
 
@@ -232,11 +234,14 @@ is_refused_at_once() { prepare_volume && is_refused "$@"; }
 never_starts() { ! is_chosen "$1" || check "$1 is refused" is_refused_at_once "${@:2}"; } # NAME WORDS OPTION... -- COMMAND...
 never_starts "A list of machines" --join -- server http://minio/data http://minio-2/data
 never_starts "Bitnami's TLS without files" /certs -e MINIO_SCHEME=https --
+never_starts "Bitnami's distributed mode" --join -e MINIO_DISTRIBUTED_MODE_ENABLED=yes --
+OWNER=1000 never_starts "An unreadable directory of certificates" "cannot read" --tmpfs /certs:mode=700 -- server /data -S /certs
 never_starts "SFTP" --sftp -- server /data --sftp address=:8022
 
 refuses_another_directory() {
   runs_on_minio -- server /data
   is_refused '"server /data"' -- server /export
+  is_refused '"server /data"' -- server '/data{1...4}'
 }
 ! is_chosen "another directory" || check "A command for another directory is refused" refuses_another_directory
 
