@@ -70,7 +70,11 @@ final class MinioPolicies {
           .forEach(it -> UserPolicy.checkCondition(new PolicyStatement("", it)));
     } catch (KittenException e) {
       findings.reportLoss(name, Loss.POLICIES.because(e));
-      text = PolicyDocument.of(document).enforceable().text();
+      PolicyDocument enforceable = PolicyDocument.of(document).enforceable();
+      if (enforceable.deniesEverything()) {
+        findings.note(name, "will deny everything to its users, until you change it.");
+      }
+      text = enforceable.text();
     }
     policiesByName.put(name, parse(text));
     supportedDocumentsByName.put(name, text);

@@ -54,6 +54,10 @@ record PolicyDocument(List<JsonNode> statements) {
             .toList());
   }
 
+  boolean deniesEverything() {
+    return statements.contains(DENY_ALL);
+  }
+
   private static JsonNode withoutCondition(JsonNode statement) {
     return statement instanceof ObjectNode object
         ? object.deepCopy().without("Condition")
