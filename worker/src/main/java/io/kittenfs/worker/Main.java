@@ -102,7 +102,7 @@ public final class Main implements Callable<Integer> {
               // not help.
               end.complete(ExitCode.USAGE);
             });
-    server.start(/* checksPeers= */ true);
+    server.start(/* checksPeerReleases= */ true);
     NodeProcess.runUntilExit(server);
     return end.join();
   }

@@ -78,7 +78,7 @@ final class ServerWorkers implements Closeable {
         return;
       }
       if (workerCount == 1 && disks.isEmpty()) {
-        worker.start(/* checksPeers= */ false);
+        worker.start(/* checksPeerReleases= */ false);
         continue;
       }
       worker.startSoon();

@@ -95,8 +95,8 @@ final class BackupRun {
     try (Closer lists = Closer.create()) {
       KeyList present = lists.register(new KeyList(NAME_IN_MESSAGES));
       savePass(archive, 1, lists.register(new KeyList(NAME_IN_MESSAGES)), present);
-      // Save the history before the further runs, which then find a held value that undo brings
-      // back meanwhile.
+      // Save the history before the next pass over the keys. If undo brings a held value back
+      // meanwhile, the history lacks it, but that pass finds it as a present value.
       KeyList former = lists.register(new KeyList(NAME_IN_MESSAGES));
       history.savePass(archive, 1, new KeyList(NAME_IN_MESSAGES), former);
       boolean hasNews = true;

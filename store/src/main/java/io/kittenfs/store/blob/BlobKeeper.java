@@ -190,7 +190,8 @@ public final class BlobKeeper implements AutoCloseable {
     boolean isMissing = !files.has(id, blob.get().size());
     files.requireDisk();
     return isMissing
-        && (!peers.hasOthers() || (lost.contains(id) && peers.isLost(id, /* exceptOne= */ false)));
+        && (!peers.hasOthers()
+            || (lost.contains(id) && peers.isLost(id, /* allowsOneSilentMember= */ false)));
   }
 
   /** Searches for missing files again after the records were replaced. Does not block. */
@@ -438,7 +439,7 @@ public final class BlobKeeper implements AutoCloseable {
       missing.remove(blob.id());
       return true;
     }
-    if (reaper.isLocked(blob.id()) && peers.isLost(blob.id(), /* exceptOne= */ true)) {
+    if (reaper.isLocked(blob.id()) && peers.isLost(blob.id(), /* allowsOneSilentMember= */ true)) {
       if (!lost.contains(blob.id())) {
         lostToRetry.add(blob);
       }

@@ -81,7 +81,7 @@ public final class StoreImport implements Closeable {
       submitter.submit(new ImportCommand.Abort(slot, generation));
       submitter.wakeJanitor();
     } catch (KittenException e) {
-      // The generation is not visible in either case.
+      // Readers never see the new generation, whether it is dropped now or at the next opening.
     }
   }
 }

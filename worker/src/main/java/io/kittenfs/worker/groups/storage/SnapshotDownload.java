@@ -141,7 +141,7 @@ final class SnapshotDownload implements SnapshotSource {
     }
     if (peers.isDropped(blob.id(), install.position())
         || (install.belongsToLockedVersion(blob)
-            && peers.isLost(blob.id(), /* exceptOne= */ true))) {
+            && peers.isLost(blob.id(), /* allowsOneSilentMember= */ true))) {
       install.skipBlob(blob);
       return true;
     }
