@@ -5,7 +5,7 @@ shopt -s extglob nullglob
 
 # The flags of kittenfs serve that take no value.
 SWITCHES="auto-rebalance encrypted-disk h help insecure minio plain-http start-without-master strict-buckets V version"
-flags=() directories=() certificates="" configuration="" is_like_bitnami=""
+flags=() directories=() certificates="" configuration="" is_like_bitnami="" port=""
 
 refuse() {
   echo "$* Nothing was changed." >&2
@@ -40,7 +40,7 @@ read_arguments() {
 take_flag() { # NAME VALUE
   case $1 in
     address) MINIO_ADDRESS=$2 ;;
-    port) KITTEN_PORT=$2 ;;
+    port) port=$2 ;;
     certs-dir | S) certificates=$2 ;;
     config-dir | C) configuration=$2 ;;
     tls-cert) export KITTEN_TLS_CERT=$2 ;;
@@ -67,6 +67,8 @@ read_variables() { # FILE
 choose_default_directory() {
   local chosen=${MINIO_DATA_DIR:-/data}
   [ -n "${MINIO_DATA_DIR:-}" ] || [ ! -d /bitnami ] || chosen=/bitnami/minio/data
+  # A store that lies in the default directory of serve stays in use.
+  ! has_store kittenfs-data || chosen=kittenfs-data
   if [ "$chosen" != /data ] && has_store /data && ! has_store "$chosen"; then
     refuse "/data has a store of KittenFS, but the data of MinIO belong in $chosen. Choose one with the command \"server DIR\"."
   fi
@@ -171,6 +173,7 @@ if [ -n "$MINIO_ADDRESS" ]; then
   host=${MINIO_ADDRESS%:*}
   export KITTEN_PORT=${MINIO_ADDRESS##*:} KITTEN_HOST=${host:-0.0.0.0}
 fi
+export KITTEN_PORT=${port:-$KITTEN_PORT}
 unset MINIO_{ADDRESS,API_PORT_NUMBER,ARGS,CERTS_DIR,CONFIG_ENV_FILE,DATA_DIR,ENDPOINTS,SCHEME,VOLUMES}
 # For own-server.sh, which sees neither the arguments nor the file of variables.
 printf '%s\n' "$KITTEN_PORT" "${KITTEN_TLS_CERT:-}" >/dev/shm/kittenfs-server
