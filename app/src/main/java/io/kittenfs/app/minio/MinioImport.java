@@ -121,7 +121,7 @@ public final class MinioImport {
   public void prepare(RemoteKeys keys, Optional<Duration> maxRetention) throws IOException {
     losses.requireAccepted("Nothing was written.");
     if (maxRetention.filter(max -> survey.longestLock.compareTo(max) > 0).isPresent()) {
-      throw new CommandFailure(survey.retentionAdvice() + " Nothing was written.");
+      throw new CommandFailure(survey.maxRetentionAdvice() + " Nothing was written.");
     }
     ClusterStatus status = keys.withClient(KittenClient::status);
     int copies = Objects.requireNonNullElse(status.replicas(), 1);

@@ -121,11 +121,11 @@ final class Survey {
             Display.size(bytes),
             Display.size(neededBytes()),
             longestLock.compareTo(LockRule.DEFAULT_MAX_RETENTION) > 0
-                ? " " + retentionAdvice()
+                ? " " + maxRetentionAdvice()
                 : "");
   }
 
-  String retentionAdvice() {
+  String maxRetentionAdvice() {
     return "Its locks need a store with --max-retention " + (longestLock.toDays() + 1) + "d.";
   }
 }

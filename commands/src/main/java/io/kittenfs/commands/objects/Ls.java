@@ -93,7 +93,7 @@ public final class Ls extends ClientCommand {
       try {
         return list(keys, wanted, parameters);
       } catch (CommandFailure e) {
-        listOwnFolders(keys, e);
+        listFoldersOfToken(keys, e);
         return ExitCode.OK;
       }
     }
@@ -118,7 +118,7 @@ public final class Ls extends ClientCommand {
    * Prints the folders of a token that may read only those, in place of the top level. For any
    * other token, throws the refusal.
    */
-  private void listOwnFolders(RemoteKeys keys, CommandFailure refusal) throws IOException {
+  private void listFoldersOfToken(RemoteKeys keys, CommandFailure refusal) throws IOException {
     Self self;
     try {
       self = refusal.hasStatusOf(ErrorCode.FORBIDDEN) ? keys.ask("/whoami", Self.class) : null;

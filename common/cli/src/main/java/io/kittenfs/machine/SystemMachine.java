@@ -65,7 +65,7 @@ public final class SystemMachine implements Machine {
   @Override
   public Engine engine(EngineChoice choice, Path data) throws IOException {
     Optional<String> risk =
-        choice == EngineChoice.AUTO ? MappingRisks.findRisk(data) : Optional.empty();
+        choice == EngineChoice.AUTO ? MappingRisks.findRiskOfMemoryMapping(data) : Optional.empty();
     risk.ifPresent(
         why -> LoggerFactory.getLogger(Engine.class).info("Using LevelDB in Java: {}", why));
     return Engine.choose(risk.isPresent() ? EngineChoice.JAVA : choice, data.resolve("native"));

@@ -69,7 +69,7 @@ public final class Bulkhead {
         (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS, heapBytes / HEAP_PER_LIST));
     return new Bulkhead(
         max,
-        ThreadBudget.THREADS_FOR_WAITING_LISTS,
+        ThreadBudget.THREADS_WAITING_TO_LIST,
         turn -> {
           boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
         },

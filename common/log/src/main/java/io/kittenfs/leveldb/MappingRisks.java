@@ -34,7 +34,7 @@ public final class MappingRisks {
   private MappingRisks() {}
 
   /** The risk for the databases in a node's directory; empty if none is known. */
-  public static Optional<String> findRisk(Path dataDirectory) {
+  public static Optional<String> findRiskOfMemoryMapping(Path dataDirectory) {
     if (hasChecksums(dataDirectory)) {
       return Optional.of("this file system reports damage as a read error");
     }

@@ -18,17 +18,20 @@ class MappingRisksTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void anUnreadableTableCountsAfterACrash(@TempDir Path data) throws IOException {
-    assumeThat(MappingRisks.findRisk(data)).isEmpty();
+    assumeThat(MappingRisks.findRiskOfMemoryMapping(data)).isEmpty();
     Path database = Files.createDirectories(data.resolve("cluster/0/db"));
     Files.writeString(database.resolve("000005.sst"), "rows");
     RunningFile running = new RunningFile(database, BootId.read());
     running.markOpen();
-    assertThat(MappingRisks.findRisk(data)).isEmpty();
+    assertThat(MappingRisks.findRiskOfMemoryMapping(data)).isEmpty();
 
     Files.createDirectory(database.resolve("000006.sst"));
-    assertThat(MappingRisks.findRisk(data)).get().asString().contains("cannot be read");
+    assertThat(MappingRisks.findRiskOfMemoryMapping(data))
+        .get()
+        .asString()
+        .contains("cannot be read");
 
     running.markClosed();
-    assertThat(MappingRisks.findRisk(data)).isEmpty();
+    assertThat(MappingRisks.findRiskOfMemoryMapping(data)).isEmpty();
   }
 }

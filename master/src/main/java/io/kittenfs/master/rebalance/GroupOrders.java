@@ -53,7 +53,7 @@ public record GroupOrders(
     List<GroupOrder> orders = new ArrayList<>();
     for (GroupRow row : now.groups()) {
       Group group = row.group();
-      if (isSender(group.joining())) {
+      if (isHeartbeatSender(group.joining())) {
         orders.add(GroupOrder.ofMembers(group));
       } else if (isMember(group)) {
         orderForMember(row, reports.get(group.id())).ifPresent(orders::add);
@@ -169,7 +169,7 @@ public record GroupOrders(
         .isPresent();
   }
 
-  private boolean isSender(Optional<PeerId> peer) {
+  private boolean isHeartbeatSender(Optional<PeerId> peer) {
     return peer.filter(vote -> vote.equals(heartbeat.voter())).isPresent();
   }
 

@@ -31,7 +31,7 @@ public final class ThreadBudget {
   public static final int THREADS_FOR_LISTS = 16;
 
   /** Threads that wait for one of the {@link #THREADS_FOR_LISTS} places. They hold no buffers. */
-  public static final int THREADS_FOR_WAITING_LISTS = 192;
+  public static final int THREADS_WAITING_TO_LIST = 192;
 
   /** Threads that wait for slots in the last step of their move. On a worker only. */
   public static final int THREADS_FOR_FROZEN_SLOTS = 32;

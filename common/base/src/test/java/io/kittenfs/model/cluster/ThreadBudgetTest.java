@@ -16,7 +16,7 @@ class ThreadBudgetTest {
                 + ThreadBudget.THREADS_FOR_NODE_BODIES
                 + ThreadBudget.THREADS_FOR_FORWARDING
                 + ThreadBudget.THREADS_FOR_LISTS
-                + ThreadBudget.THREADS_FOR_WAITING_LISTS
+                + ThreadBudget.THREADS_WAITING_TO_LIST
                 + ThreadBudget.THREADS_FOR_FROZEN_SLOTS
                 + ThreadBudget.THREADS_FOR_QUOTA_CHECKS
                 + ThreadBudget.THREADS_FOR_REPLICATION
@@ -31,7 +31,7 @@ class ThreadBudgetTest {
             ThreadBudget.THREADS_FOR_CLIENT_BODIES
                 + ThreadBudget.THREADS_FOR_FORWARDING
                 + ThreadBudget.THREADS_FOR_LISTS
-                + ThreadBudget.THREADS_FOR_WAITING_LISTS
+                + ThreadBudget.THREADS_WAITING_TO_LIST
                 + ThreadBudget.THREADS_FOR_FEEDS
                 + LEFT)
         .isLessThanOrEqualTo(ThreadBudget.ALL_REQUEST_THREADS);
