@@ -61,14 +61,14 @@ class NodesNameWhomTheyAskTest {
     calls.put("version", node -> client.version(node, DEADLINE).join());
     calls.put("health", node -> client.health(node, DEADLINE));
     calls.put("worker", node -> client.worker(node, 1, DEADLINE));
-    calls.put("gets", node -> client.masterMetadata(node, 1, DEADLINE));
+    calls.put("masterMetadata", node -> client.masterMetadata(node, 1, DEADLINE));
     calls.put("entries", node -> client.entries(node, 1, DEADLINE));
     calls.put("deleteKey", node -> client.deleteKey(node, "a", DEADLINE));
     calls.put("deleteHash", node -> client.deleteHash(node, "ab", DEADLINE));
     calls.put("open", node -> client.open(node, "/export", DEADLINE).close());
     calls.put("slots", node -> client.slots(node, 1, DEADLINE));
     calls.put("stats", node -> client.stats(node, DEADLINE));
-    calls.put("adopt", node -> client.adoptNodeLocalKeys(node, DEADLINE));
+    calls.put("adoptNodeLocalKeys", node -> client.adoptNodeLocalKeys(node, DEADLINE));
     calls.put("contents", node -> client.contents(node, 65_536, DEADLINE));
     calls.put("scrub", node -> client.scrub(node, 65_536, DEADLINE));
     calls.put("requestHeartbeat", node -> client.requestHeartbeat(node).join());
