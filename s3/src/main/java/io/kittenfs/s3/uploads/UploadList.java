@@ -114,7 +114,7 @@ public final class UploadList {
       }
       UploadName name = UploadName.parse(listed.key());
       if (name.isCut()) {
-        readLater(name.descriptionKey(), listed.entry().modifiedAt());
+        queueForBatchRead(name.descriptionKey(), listed.entry().modifiedAt());
         return name.head();
       }
       add(name.head(), name.id(), listed.entry().modifiedAt());
@@ -141,8 +141,8 @@ public final class UploadList {
       return found;
     }
 
-    private void readLater(Key description, Instant initiated) {
-      uploadsWithUnreadTarget.put(description, initiated);
+    private void queueForBatchRead(Key descriptionKey, Instant initiated) {
+      uploadsWithUnreadTarget.put(descriptionKey, initiated);
       if (uploadsWithUnreadTarget.size() == ClusterKeys.KEYS_PER_BATCH) {
         readTargets();
       }
