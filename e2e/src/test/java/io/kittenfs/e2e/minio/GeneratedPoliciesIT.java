@@ -94,7 +94,7 @@ class GeneratedPoliciesIT {
       ImmutableMap.of(
           "DeleteBucketWebsite",
           "DELETE_BUCKET_WEBSITE .*",
-          "does not include `s3:GetObject`",
+          "needs both that action and `s3:GetObject`",
           "(GET_OBJECT|HEAD_OBJECT|\\w*COPY\\w*) .*s3:GetObjectVersion\".*",
           "A `Deny` of an action for versions",
           ".*Deny.*(GetObjectVersion|Version(Tagging|Attributes)|Acl).*|.*(GetObjectVersion|Version(Tagging|Attributes)|Acl).*Deny.*",
