@@ -72,7 +72,7 @@ public final class ManyWorkers {
 
     void follow(HeartbeatReply reply) {
       BY_INDEX.put(reply.index(), this);
-      reply.assignments().stream().flatMap(SlotRange::each).forEach(this::take);
+      reply.assignments().stream().flatMap(SlotRange::singleSlotRanges).forEach(this::take);
       for (MoveOrder order : reply.orders()) {
         Simulated next = BY_INDEX.get(order.to());
         Long epoch = next == null ? null : give(order.slot());
