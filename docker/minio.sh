@@ -84,7 +84,7 @@ refuse_new_store_beside_data() {
     # A range, such as {1...4}, becomes a pattern.
     while read -r found; do
       if has_store "$found" || [ -d "$found/.minio.sys" ] || [ -d "$found/.kittenfs-data" ]; then return; fi
-    done < <(echo "$directory" && compgen -G "${directory//\{+([!\}])\}/*}")
+    done < <(echo "$directory" && compgen -G "${directory//\{+([!\}])\}/+([[:xdigit:]])}")
   done
   while read -r _ mount _; do
     [[ $mount != @(/|/proc*|/sys*|/dev*) ]] || continue
