@@ -11,8 +11,11 @@ interface FolderTotals { deleted?: number; locked?: number; lost?: number; overt
 interface FolderStep { key: string; bytes: number; version?: string; note?: string; line?: {delete?: string; undo?: string; if_match?: string} }
 interface DueTotals { objects: number; bytes: number; versions: number; version_bytes: number }
 interface EventRule { arn: string; events: string[]; prefix: string; suffix: string }
-interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; webhooks?: string[]; version: string }
-interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; account?: {parent?: string; policies?: string[]; flags?: string[]; notes?: Record<string, string>; grants?: {prefix: string; actions: string[]}[]} }
+interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; webhooks?: string[]; version: string; allowed: Actions[]; denied: Actions[] }
+interface Actions { prefix: string; actions: string[] }
+interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; may: string[]; own_rights: {admin: boolean; grants: Grant[]}; account?: {parent?: string; policies?: string[]; groups?: string[]; flags?: string[]; notes?: Record<string, string>; grants?: Grant[]} }
+interface Grant { prefix: string; actions: string[] }
+interface SharedLink { id: string; key: string; url?: string; shared_by?: string; owner?: string; created_at: string; expires_at: string; last_used_on?: string; suspended: boolean }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }
 interface ClusterStatus { replicas: number | null; problems: Problem[]; warnings?: Problem[]; usable_bytes?: number; fills_first?: number; keep_deleted_seconds?: number }

@@ -7,8 +7,21 @@ import {reason} from './format.js';
 import {finishLogin, isOffered, leaveForProvider} from './provider.js';
 import {ROOT, session} from './root.js';
 
-/** @type {(caller: Caller, right: string) => boolean} */
-export const may = (caller, right) => caller.rights.some(own => own === right || own === 'admin' || own === `safe_${right}`);
+/** @type {Record<string, string>} */
+const ACTION_OF_VERB = {list: 's3:ListBucket', get: 's3:GetObject', put: 's3:PutObject', delete: 's3:DeleteObject'};
+
+/**
+ * Whether the caller may do something with an object, or in a folder. Without either, whether they may do it anywhere.
+ * @param {Caller} caller
+ * @param {string} what list, get, put or delete; an action of a policy, such as s3:PutObjectTagging; or a right: read, write or admin
+ * @param {string} [keyOrFolder]
+ */
+export function may(caller, what, keyOrFolder) {
+  if (['read', 'write', 'admin'].includes(what)) return caller.rights.some(own => own === what || own === 'admin' || own === `safe_${what}`);
+  /** @param {Actions} grant */
+  const applies = ({prefix, actions}) => actions.includes(ACTION_OF_VERB[what] ?? what) && (keyOrFolder ?? prefix).startsWith(prefix);
+  return caller.allowed.some(applies) && (keyOrFolder === undefined || !caller.denied.some(applies));
+}
 
 /** @param {Caller} caller */
 export const mayDestroy = caller => !caller.rights.includes('safe_write');

@@ -3,6 +3,8 @@ package io.kittenfs.access.routes;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.Grant;
+import io.kittenfs.access.Grants;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
@@ -21,6 +23,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
 /**
@@ -52,6 +55,9 @@ public final class CredentialRoutes {
    * @param user the user's name; omitted unless the token is a user
    * @param webhooks the names of the webhooks; omitted if there are none, or if the sender is no
    *     admin
+   * @param allowed what the sender may do, so that the console offers nothing else. Patterns and
+   *     conditions in a policy may allow less
+   * @param denied what a Deny takes from that
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Sender(
@@ -65,7 +71,18 @@ public final class CredentialRoutes {
       String version,
       String user,
       Login session,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> webhooks) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> webhooks,
+      List<Actions> allowed,
+      List<Actions> denied) {}
+
+  /** Some actions, by their names in policies, on all keys with a prefix. */
+  record Actions(String prefix, List<String> actions) {
+    static List<Actions> of(Stream<Grant> grants) {
+      return grants
+          .map(it -> new Actions(it.prefix(), it.actions().stream().map(Action::text).toList()))
+          .toList();
+    }
+  }
 
   /**
    * The part of the answer that describes the sender's session.
@@ -106,7 +123,11 @@ public final class CredentialRoutes {
                                 : token.session().kind(),
                             token.accessKey(),
                             token.expiresAt()),
-                    token.has(Credential.Right.ADMIN) ? webhooks : Set.of()))
+                    token.has(Credential.Right.ADMIN) ? webhooks : Set.of(),
+                    Actions.of(token.grants().all().stream()),
+                    Actions.of(
+                        token.grants().denied().stream()
+                            .filter(it -> it.isPlain() && !it.isExact() && !it.needsPrefix()))))
         .orElseGet(
             () ->
                 new Sender(
@@ -120,7 +141,9 @@ public final class CredentialRoutes {
                     NodeVersion.text(),
                     null,
                     null,
-                    webhooks));
+                    webhooks,
+                    Actions.of(Grants.ADMIN.all().stream()),
+                    List.of()));
   }
 
   private boolean hasCa() {
@@ -133,7 +156,7 @@ public final class CredentialRoutes {
   private void sendAuthorities(Exchange exchange) throws IOException {
     if (!hasCa()) {
       throw new KittenException(
-          ErrorCode.NOT_FOUND, "This node has no certificate authority of its own.");
+          ErrorCode.NOT_FOUND, "This store has no certificate authority of its own.");
     }
     exchange.begin(200, "application/x-pem-file");
     JcaPEMWriter pem =
