@@ -113,7 +113,7 @@ final class WorkerParts {
 
   private void warnIfCertificateLacksHost() {
     if (!tls.isValidForHost(url.lastFoundUrl().host())
-        && !settings.http().tls().takesOwnUnchecked()) {
+        && !settings.http().tls().trustsOwnCertificateUnchecked()) {
       LoggerFactory.getLogger(WorkerServer.class)
           .warn(
               "The certificate does not name {}, where other nodes reach this worker, so they"

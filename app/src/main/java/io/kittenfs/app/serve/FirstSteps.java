@@ -123,8 +123,8 @@ final class FirstSteps {
   }
 
   /**
-   * A client of this server with all rights. It trusts the server's certificate, whoever has signed
-   * it.
+   * A client of this server with all rights. It trusts the file of the server's own certificate if
+   * one was given, and otherwise the authority that has signed the generated one.
    */
   RemoteKeys adminClient(String url) throws IOException {
     return new RemoteKeys(

@@ -42,7 +42,7 @@ public final class NodeTls implements Closeable {
    * @throws KittenException FORBIDDEN when a file cannot be used
    */
   public NodeTls(TlsFiles files, Scheduler scheduler) {
-    this.trustedCertificates = new TrustedCertificates(files.takesOwnUnchecked());
+    this.trustedCertificates = new TrustedCertificates(files.trustsOwnCertificateUnchecked());
     this.certificate = files.identity().map(this::certificate);
     this.hasOwnAuthorities = files.authorities().isPresent();
     this.trustManager = trustManager(files.authorities());

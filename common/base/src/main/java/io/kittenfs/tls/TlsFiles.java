@@ -11,15 +11,15 @@ import java.util.Optional;
  * @param authorities the certificates of the authorities that sign those of other nodes; by default
  *     those that Java trusts
  * @param lookEvery the time between two checks for changed files
- * @param takesOwnUnchecked whether the node accepts its own certificate from other nodes whatever
- *     hosts, uses and dates it names. A certificate for MinIO often has only a public name, because
- *     MinIO never calls itself
+ * @param trustsOwnCertificateUnchecked whether the node accepts its own certificate from other
+ *     nodes whatever hosts, uses and dates it names. A certificate for MinIO often has only a
+ *     public name, because MinIO never calls itself
  */
 public record TlsFiles(
     Optional<Identity> identity,
     Optional<Path> authorities,
     Duration lookEvery,
-    boolean takesOwnUnchecked) {
+    boolean trustsOwnCertificateUnchecked) {
   /** For a node that serves plain HTTP, and trusts the authorities that Java trusts. */
   public static final TlsFiles NONE = new TlsFiles(Optional.empty(), Optional.empty());
 
@@ -33,7 +33,7 @@ public record TlsFiles(
     this(identity, authorities, lookEvery, false);
   }
 
-  /** A copy of these files with another value for {@link #takesOwnUnchecked}. */
+  /** A copy of these files with another value for {@link #trustsOwnCertificateUnchecked}. */
   public TlsFiles trustingOwnCertificateUnchecked(boolean isUnchecked) {
     return new TlsFiles(identity, authorities, lookEvery, isUnchecked);
   }

@@ -69,8 +69,8 @@ final class TrustedCertificates {
     X509ExtendedTrustManager checking = TrustManagerUtils.createTrustManager(all);
     if (trustsOwnCertificateUnchecked && own.isPresent()) {
       // The handshake proves that the peer has this node's private key. The list of accepted
-      // issuers
-      // is concealed, because a peer would otherwise withhold a certificate whose issuer it lacks.
+      // issuers is concealed, because a peer would otherwise withhold a certificate whose issuer
+      // it lacks.
       checking =
           TrustManagerUtils.createEnhanceableTrustManager(
               checking, peer -> own.get().equals(peer.getChain()[0]), true);

@@ -2,6 +2,7 @@ package io.kittenfs.s3.operations;
 
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.Grants;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Error;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Lists the buckets that a signer may use. Safe for use by many threads. */
 public record BucketList(BucketDirectory buckets) {
@@ -29,8 +31,7 @@ public record BucketList(BucketDirectory buckets) {
                 .map(BucketList::prefixesVisibleTo)
                 .filter(prefixes -> !prefixes.contains(""))
                 .orElse(List.of()),
-            name ->
-                request.signer().token().map(token -> isVisibleTo(token, name + "/")).orElse(true),
+            request.signer().token().map(BucketList::bucketsVisibleTo).orElse(name -> true),
             parameters.text("prefix"),
             parameters.text("continuation-token"),
             most + 1);
@@ -74,12 +75,15 @@ public record BucketList(BucketDirectory buckets) {
     return action == Action.LIST_BUCKET || action == Action.GET_BUCKET_LOCATION;
   }
 
-  private static boolean isVisibleTo(Credential token, String bucket) {
-    return token.isAllowedForAllKeys(Action.LIST_ALL_MY_BUCKETS, "")
-        || !token.followsPolicies()
-        || token.isAllowedForAllKeys(Action.LIST_BUCKET, bucket)
-        // As in MinIO, the right to list only the top folder is enough.
-        || token.grants().forList(true, Optional.of("/")).allow(Action.LIST_BUCKET, bucket, false)
-        || token.isAllowedForAllKeys(Action.GET_BUCKET_LOCATION, bucket);
+  private static Predicate<String> bucketsVisibleTo(Credential token) {
+    if (token.isAllowedForAllKeys(Action.LIST_ALL_MY_BUCKETS, "") || !token.followsPolicies()) {
+      return name -> true;
+    }
+    // As in MinIO, the right to list only the top folder is enough.
+    Grants forTopFolder = token.grants().forList(true, Optional.of("/"));
+    return name ->
+        token.isAllowedForAllKeys(Action.LIST_BUCKET, name + "/")
+            || forTopFolder.allow(Action.LIST_BUCKET, name + "/", false)
+            || token.isAllowedForAllKeys(Action.GET_BUCKET_LOCATION, name + "/");
   }
 }

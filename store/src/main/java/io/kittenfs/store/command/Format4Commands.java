@@ -201,14 +201,4 @@ public final class Format4Commands {
           held.get().withVersion(value.metadata().version()));
     }
   }
-
-  /**
-   * The command that a {@link KeepingCommand} or a {@link HoldingCommand} wraps, or else this one.
-   */
-  static StoreCommand<?> unwrap(StoreCommand<?> command) {
-    if (command instanceof HoldingCommand<?> holding) {
-      return holding.change();
-    }
-    return command instanceof KeepingCommand<?> keeping ? keeping.change() : command;
-  }
 }

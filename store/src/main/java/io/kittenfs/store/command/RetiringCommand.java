@@ -31,8 +31,10 @@ public record RetiringCommand<R>(Layer keptIn, String author, StoreCommand<R> ch
     if (command instanceof TimedCommand<?> timed) {
       return unwrap(timed.change());
     }
-    return command instanceof RetiringCommand<?> retiring
-        ? retiring.change()
-        : Format4Commands.unwrap(command);
+    boolean retires =
+        command instanceof RetiringCommand<?>
+            || command instanceof Format4Commands.KeepingCommand<?>
+            || command instanceof Format4Commands.HoldingCommand<?>;
+    return retires ? command.wrapped().orElseThrow() : command;
   }
 }

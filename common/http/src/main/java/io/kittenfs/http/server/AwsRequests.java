@@ -8,6 +8,7 @@ import io.kittenfs.model.BucketName;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.eclipse.jetty.http.HttpFields;
@@ -107,7 +108,7 @@ final class AwsRequests extends Handler.Wrapper {
    * they send their token.
    */
   private boolean isAnonymousS3Request(Request request, String path) {
-    String bucket = KeyRouter.firstSegments(path, 1).substring(1);
+    String bucket = bucketOf(path);
     boolean isRead = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
     if (control.allowsAllRequests()
         || request.getHeaders().contains(HttpHeader.AUTHORIZATION)
@@ -118,15 +119,10 @@ final class AwsRequests extends Handler.Wrapper {
     if (isForm(request, path)) {
       return true;
     }
-    try {
-      PublicPrefixes open = control.rules().ofBucket(bucket).publicPrefixes();
-      return (isRead && path.equals("/" + bucket))
-          ? !open.list().isEmpty()
-          : !open.equals(PublicPrefixes.NONE);
-    } catch (KittenException e) {
-      // This node does not know the rules.
-      return false;
-    }
+    boolean isList = isRead && path.equals("/" + bucket);
+    return publicPrefixesOf(path)
+        .map(open -> isList ? !open.list().isEmpty() : !open.equals(PublicPrefixes.NONE))
+        .orElse(false);
   }
 
   /**
@@ -158,17 +154,22 @@ final class AwsRequests extends Handler.Wrapper {
                         || routeSegments.get(i).equals(pathSegments.get(i)));
   }
 
+  /** Also true while this node does not know the rules; the S3 route reports that to the client. */
   private boolean hasPublicPrefix(String path) {
+    return publicPrefixesOf(path).map(open -> !open.equals(PublicPrefixes.NONE)).orElse(true);
+  }
+
+  /** The public prefixes of the bucket of a path; empty while this node does not know the rules. */
+  private Optional<PublicPrefixes> publicPrefixesOf(String path) {
     try {
-      return !control
-          .rules()
-          .ofBucket(KeyRouter.firstSegments(path, 1).substring(1))
-          .publicPrefixes()
-          .equals(PublicPrefixes.NONE);
+      return Optional.of(control.rules().ofBucket(bucketOf(path)).publicPrefixes());
     } catch (KittenException e) {
-      // This node does not know the rules; the S3 route reports that to the client.
-      return true;
+      return Optional.empty();
     }
+  }
+
+  private static String bucketOf(String path) {
+    return KeyRouter.firstSegments(path, 1).substring(1);
   }
 
   /**
