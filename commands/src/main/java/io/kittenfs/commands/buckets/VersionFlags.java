@@ -45,7 +45,11 @@ final class VersionFlags {
           .orElseThrow(
               () ->
                   new TypeConversionException(
-                      "'" + text + "' is neither a number of days, such as 30d, nor " + other))
+                      "'"
+                          + text
+                          + "' is neither a number of days, such as 30d, nor "
+                          + other
+                          + DurationText.adviceOnMonths(text)))
           .toString();
     }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.text;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The reader of durations: {@code 500ms}, {@code 10min}, {@code 1h30m}, {@code 1.5 days}, {@code
- * 1y}. A month has no fixed length, so it is refused.
+ * 1y}, {@code an hour}. A month has no fixed length, so it is refused.
  */
 public final class DurationText {
   /** Examples of valid durations, for messages. */
@@ -23,6 +24,13 @@ public final class DurationText {
       Pattern.compile("\\G([0-9]{1,9}(?:[.,][0-9]{1,2})?)\\s*([a-z]+)\\s*");
   private static final BigDecimal MAX_MILLIS =
       BigDecimal.valueOf(Duration.ofDays(999_999_999).toMillis());
+
+  private static final ImmutableList<String> NUMBER_WORDS =
+      ImmutableList.of(
+          "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
+  private static final Pattern MONTHS_PATTERN =
+      Pattern.compile("(?:last )?(?:([0-9]{1,3}) ?)?(?:months?|mo)(?: ago)?");
+  private static final int DAYS_SUGGESTED_FOR_MONTH = 30;
 
   /** The units, the largest first. */
   private enum Unit {
@@ -48,7 +56,7 @@ public final class DurationText {
 
   /** Parses a duration; empty when the text is not one. */
   public static Optional<Duration> parse(String text) {
-    String lower = Ascii.toLowerCase(text.strip());
+    String lower = withDigits(text);
     Matcher part = NUMBER_AND_UNIT_PATTERN.matcher(lower);
     BigDecimal millis = BigDecimal.ZERO;
     long above = Long.MAX_VALUE;
@@ -70,6 +78,30 @@ public final class DurationText {
       }
     }
     return Optional.empty();
+  }
+
+  /** The text in lower case, with digits for a number word at its start, as in "an hour". */
+  private static String withDigits(String text) {
+    String lower = Ascii.toLowerCase(text.strip());
+    // A unit of one letter stays refused: "a m" may mean a month.
+    String[] words = lower.split("\\s+(?=[a-z]{3})", 2);
+    int number = words[0].matches("an?") ? 1 : NUMBER_WORDS.indexOf(words[0]) + 1;
+    return number > 0 && words.length == 2 ? number + " " + words[1] : lower;
+  }
+
+  /**
+   * The end of a refusal: for a text such as "3 months", a further sentence with the days to write
+   * instead, without a final period. Empty for any other text.
+   */
+  public static String adviceOnMonths(String text) {
+    Matcher months = MONTHS_PATTERN.matcher(withDigits(text));
+    if (!months.matches()) {
+      return "";
+    }
+    int count = months.group(1) == null ? 1 : Integer.parseInt(months.group(1));
+    return ". A month has no fixed length, so write days: "
+        + count * DAYS_SUGGESTED_FOR_MONTH
+        + "d";
   }
 
   /** Parses a positive number of whole days, with or without a unit. */

@@ -52,9 +52,15 @@ public record TimeText(ZonedDateTime now) {
         .withResolverStyle(ResolverStyle.STRICT);
   }
 
-  /** Parses a duration such as {@code 2d ago}. A plain number is seconds. */
+  /**
+   * Parses a duration such as {@code 2d ago}. A plain number is seconds, and {@code last week} is
+   * one week ago.
+   */
   public static Optional<Duration> parseTimeAgo(String text) {
-    String span = text.strip().replaceFirst("(?i)\\s+ago$", "");
+    String span =
+        text.strip()
+            .replaceFirst("(?i)^last\\s+(hour|day|week|year)$", "1 $1")
+            .replaceFirst("(?i)\\s+ago$", "");
     return DurationText.parse(span.matches("[0-9]+") ? span + "s" : span);
   }
 
@@ -64,7 +70,9 @@ public record TimeText(ZonedDateTime now) {
       return parseTimeAgo(text).map(now.toInstant()::minus).orElseGet(() -> parseAbsolute(text));
     } catch (DateTimeException e) {
       throw new KittenException(
-          ErrorCode.INVALID_REQUEST, "'" + text + "' is not a time such as " + EXAMPLES, e);
+          ErrorCode.INVALID_REQUEST,
+          "'" + text + "' is not a time such as " + EXAMPLES + DurationText.adviceOnMonths(text),
+          e);
     }
   }
 

@@ -39,6 +39,11 @@ class TypedTextTest {
   2026-10-25 02:30 +02:00 | 2026-10-25T00:30:00Z
   3 Sept 2026, 14:00      | 2026-09-03T12:00:00Z
   2d ago                  | 2026-12-31T08:30:00Z
+  an hour ago             | 2027-01-02T07:30:00Z
+  A day                   | 2027-01-01T08:30:00Z
+  two weeks ago           | 2026-12-19T08:30:00Z
+  last week               | 2026-12-26T08:30:00Z
+  Last year               | 2026-01-02T08:30:00Z
   1h30m                   | 2027-01-02T07:00:00Z
   1y                      | 2026-01-02T08:30:00Z
   6M                      | 2027-01-02T08:24:00Z
@@ -60,6 +65,12 @@ class TypedTextTest {
         "14:00",
         "6 months",
         "1y6m",
+        "a m",
+        "a",
+        "half an hour",
+        "a day and a half",
+        "last night",
+        "last week ago",
         "Monday 2026-12-30",
         "1,500d"
       })
@@ -83,6 +94,13 @@ class TypedTextTest {
       })
   void sizes(String text, Long meant) {
     assertThat(SizeText.parse(text)).isEqualTo(Optional.ofNullable(meant));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3 months, 90d", "last month, 30d", "a month ago, 30d", "Six Months ago, 180d"})
+  void monthsAreRefusedWithTheirDays(String text, String days) {
+    assertThat(DurationText.parse(text)).isEmpty();
+    assertThatThrownBy(() -> BERLIN.parse(text)).hasMessageEndingWith("write days: " + days);
   }
 
   @Test

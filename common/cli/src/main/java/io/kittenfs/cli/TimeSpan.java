@@ -14,7 +14,11 @@ public final class TimeSpan implements ITypeConverter<Duration>, ArgumentEcho.Ex
         .orElseThrow(
             () ->
                 new TypeConversionException(
-                    "'" + text + "' is not a time such as " + DurationText.EXAMPLES));
+                    "'"
+                        + text
+                        + "' is not a time such as "
+                        + DurationText.EXAMPLES
+                        + DurationText.adviceOnMonths(text)));
   }
 
   @Override

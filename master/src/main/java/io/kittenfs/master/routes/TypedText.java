@@ -42,12 +42,21 @@ record TypedText(InstantSource clock) {
                       days ->
                           new ParsedValue(
                               days.toString(), DurationText.describe(Duration.ofDays(days))))
-                  .orElseThrow(() -> refusal("whole days, such as 30d, 2w or 1y"));
+                  .orElseThrow(
+                      () ->
+                          refusal(
+                              "whole days, such as 30d, 2w or 1y"
+                                  + DurationText.adviceOnMonths(text)));
           case "duration" ->
               DurationText.parse(text)
                   .filter(time -> time.toSeconds() > 0 && !DurationText.mayMeanMonths(text))
                   .map(time -> new ParsedValue(time.toSeconds() + "s", DurationText.describe(time)))
-                  .orElseThrow(() -> refusal("a time such as " + DurationText.EXAMPLES));
+                  .orElseThrow(
+                      () ->
+                          refusal(
+                              "a time such as "
+                                  + DurationText.EXAMPLES
+                                  + DurationText.adviceOnMonths(text)));
           case "time" -> parseTime(text, query.get("zone").orElse("UTC"));
           default -> throw refusal("?kind= as size, days, duration or time");
         };
