@@ -85,10 +85,20 @@ public abstract class ClientCommand implements Callable<Integer> {
       exitCode = run(keys);
       out().flush();
       StandardOutput.check();
+    } catch (StandardOutput.ClosedPipeException e) {
+      exitCode = mayLoseItsReader() && !keys.hasWritten() ? CommandFailure.CLOSED_PIPE : report(e);
     } catch (IOException | UncheckedIOException | KittenClientException e) {
       exitCode = report(e);
     }
     return keys.hasWritten() ? CommandFailure.exitCodeAfterChanges(exitCode) : exitCode;
+  }
+
+  /**
+   * Whether the command ends without a message when its reader closes the pipe. A command that has
+   * changed the store always reports that, since its output may be the only copy of a new key.
+   */
+  protected boolean mayLoseItsReader() {
+    return true;
   }
 
   /** Prints a failure, and returns its exit code. */

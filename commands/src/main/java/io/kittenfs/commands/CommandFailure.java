@@ -22,6 +22,9 @@ public final class CommandFailure extends IOException {
   /** The exit code for a write whose outcome is unknown. The value may have been stored. */
   public static final int OUTCOME_UNKNOWN = 6;
 
+  /** The exit code that shells report for any program whose reader has closed the pipe. */
+  static final int CLOSED_PIPE = 141;
+
   private static final long serialVersionUID = 1L;
 
   private static final int NO_STATUS = 0;

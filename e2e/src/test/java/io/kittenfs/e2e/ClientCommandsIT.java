@@ -8,6 +8,8 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only a process of {@code kittenfs} shows: its arguments, its output and its rights. */
@@ -62,5 +65,30 @@ class ClientCommandsIT {
         .asString(StandardCharsets.UTF_8)
         .contains("Standard output cannot be written");
     assertThat(process.waitFor()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "status, 141",
+    "ls -r, 141",
+    "cat kv:printed, 141",
+    "backup -, 1",
+    "token create piped, 1"
+  })
+  @EnabledOnOs(OS.LINUX)
+  void aClosedPipeIsReportedOnlyIfSomethingIsLost(String line, int exitCode) throws Exception {
+    CLUSTER.get().master().send("PUT", "/kv/printed", "x");
+    ProcessBuilder builder = command(GuardedRoutes.SECRET, line.split(" "));
+    // The command starts only when its input ends, so the pipe is closed by then.
+    List<String> waiting = new ArrayList<>(List.of("sh", "-c", "read -r line; exec \"$@\"", "sh"));
+    waiting.addAll(builder.command());
+    Process process = builder.command(waiting).start();
+    process.getInputStream().close();
+    process.getOutputStream().close();
+
+    assertThat(process.getErrorStream())
+        .asString(StandardCharsets.UTF_8)
+        .matches(exitCode == 1 ? "(?s).*its reader has ended.*" : "");
+    assertThat(process.waitFor()).isEqualTo(exitCode);
   }
 }

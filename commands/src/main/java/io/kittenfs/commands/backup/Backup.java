@@ -92,6 +92,11 @@ public final class Backup extends ClientCommand {
     return failures.exitCode();
   }
 
+  @Override
+  protected boolean mayLoseItsReader() {
+    return selection.isDryRun();
+  }
+
   private String folder() {
     if (folderAndFileArguments.size() == 1) {
       return "";

@@ -100,6 +100,11 @@ public final class Watch extends ClientCommand {
     }
   }
 
+  @Override
+  protected boolean mayLoseItsReader() {
+    return webhook == null;
+  }
+
   private Feed.Page next(Feed feed, String sinceCursor, boolean hasBegun, Retries retries)
       throws IOException {
     while (true) {

@@ -10,6 +10,7 @@ import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.HumanSizes;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
@@ -150,6 +151,7 @@ public final class Ls extends ClientCommand {
       }
       page.prefixes().forEach(this::printFolder);
       page.keys().forEach(this::printKey);
+      StandardOutput.check();
       after = Optional.ofNullable(page.next());
     } while (after.isPresent());
     return ExitCode.OK;
@@ -170,6 +172,7 @@ public final class Ls extends ClientCommand {
               }
               page.prefixes().forEach(this::printFolder);
               page.versions().forEach(entry -> printVersion(entry, failures));
+              StandardOutput.check();
               if (pastTime != null && page.next() == null) {
                 PastKeys.report(page.gapsBelow(keyPrefix), failures);
               }
