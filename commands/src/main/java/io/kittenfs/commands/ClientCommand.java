@@ -22,6 +22,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -53,6 +55,10 @@ import picocli.CommandLine.TypeConversionException;
 public abstract class ClientCommand implements Callable<Integer> {
   private static final String REMOTE_PREFIX = "kv:";
 
+  /** An address of S3 clients, also as the value of a flag. One with a password does not match. */
+  private static final Pattern S3_ADDRESS_PATTERN =
+      Pattern.compile("(?is)(?:--[a-z-]+=)?(s3a?://([^/@:]*(?:/.*)?))");
+
   private final CommandContext context;
   private final BufferedReader userInput;
 
@@ -74,6 +80,7 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() {
+    printHintsOnS3Addresses();
     RemoteKeys keys;
     try {
       keys =
@@ -102,6 +109,19 @@ public abstract class ClientCommand implements Callable<Integer> {
    */
   protected boolean mayLoseItsReader() {
     return true;
+  }
+
+  private void printHintsOnS3Addresses() {
+    for (String argument : command.commandLine().getParseResult().originalArgs()) {
+      Matcher address = S3_ADDRESS_PATTERN.matcher(argument);
+      if (address.matches()) {
+        messages()
+            .println(
+                printable(
+                    "%s is an address for S3 clients. In kittenfs, write kv:%s"
+                        .formatted(address.group(1), address.group(2))));
+      }
+    }
   }
 
   /** Prints a failure, and returns its exit code. */

@@ -79,6 +79,11 @@ public final class CommandFailure extends IOException {
         completedWorkMessage + " " + getMessage(), exitCodeAfterChanges(exitCode), httpStatus);
   }
 
+  /** This failure, with a further sentence at the end of its message. */
+  public CommandFailure withHint(String sentence) {
+    return new CommandFailure(getMessage() + " " + sentence, exitCode, httpStatus);
+  }
+
   /** A failure that has changed nothing, and may end by itself. */
   public static CommandFailure unavailable(String message) {
     return new CommandFailure(message, UNAVAILABLE);

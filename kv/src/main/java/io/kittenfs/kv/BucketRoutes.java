@@ -363,7 +363,7 @@ record BucketRoutes(
         buckets.forRequest(exchange.requestId()).delete(name, token);
     if (obstacle.isPresent()) {
       throw new KittenException(
-          ErrorCode.CONFLICT, obstacle.get().message() + " Nothing was changed.");
+          ErrorCode.CONFLICT, obstacle.get().message(name) + " Nothing was changed.");
     }
 
     exchange.status(204);

@@ -7,6 +7,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TimeOption;
+import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.RemoteLists;
@@ -155,18 +156,24 @@ public final class Rm extends ClientCommand {
       }
     }
     if (!found && !isForced) {
-      throw notFound(key);
+      throw isRecursive ? notFound(key) : new FolderHints(keys).suggestSlash(key, notFound(key));
     }
     if (!found && !isFolder && !isRecursive) {
-      requireNodeAnswers(keys, key);
+      requireStoreAnswers(keys, key);
+      new FolderHints(keys)
+          .missingSlash(key)
+          .ifPresent(
+              hint ->
+                  messages()
+                      .println("Nothing was deleted under kv:" + printable(key) + ". " + hint));
     }
   }
 
   /**
-   * Checks with a listing that a node answers. A 404 is no proof that a key is gone: it may come
+   * Checks with a listing that the store answers. A 404 is no proof that a key is gone: it may come
    * from a proxy.
    */
-  private static void requireNodeAnswers(RemoteKeys keys, String key) throws IOException {
+  private static void requireStoreAnswers(RemoteKeys keys, String key) throws IOException {
     try {
       Optional<RemoteKeys.Entry> unused = keys.find(key);
     } catch (CommandFailure e) {
@@ -305,9 +312,7 @@ public final class Rm extends ClientCommand {
     if (!key.endsWith("/")) {
       return isRecursive
           ? CommandFailure.nothingUnder(key)
-          : new CommandFailure(
-              "There is no object under this key. To delete all objects below it: kv:" + key + "/",
-              CommandFailure.NOT_FOUND);
+          : new CommandFailure("There is no object under this key.", CommandFailure.NOT_FOUND);
     }
     return new CommandFailure(
         (isOnlyHeld ? "Nothing is held below kv:" : "There is nothing below kv:")

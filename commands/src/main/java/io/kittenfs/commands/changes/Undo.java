@@ -7,6 +7,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TimeOption;
+import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.PatternCheck;
@@ -114,6 +115,16 @@ public final class Undo extends ClientCommand {
     if (version != null && key.endsWith("/")) {
       throw usageError("--version-id is for one object. For a folder, use --at.");
     }
+    try {
+      return undo(keys, key);
+    } catch (CommandFailure e) {
+      throw version == null
+          ? new FolderHints(keys).suggestSlash(key, e)
+          : new FolderHints(keys).suggestList(key, e);
+    }
+  }
+
+  private int undo(RemoteKeys keys, String key) throws IOException {
     if (restoreTime != null) {
       return new UndoToTime(this, keys, selection, restoreTime).run(key, isSure);
     }

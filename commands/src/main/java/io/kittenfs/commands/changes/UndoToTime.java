@@ -116,7 +116,8 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
               "Restored %,d objects, and deleted %,d that did not exist then.%n",
               totals.restored(), totals.deleted());
     }
-    if (totals.lost() > 0) {
+    // Before the history begins, all objects are left, and the report of that gap has said why.
+    if (totals.lost() > 0 && totals.gaps().stream().noneMatch(PastKeys::isBeforeHistory)) {
       command
           .messages()
           .printf(

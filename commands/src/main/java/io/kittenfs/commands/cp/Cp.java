@@ -3,11 +3,13 @@ package io.kittenfs.commands.cp;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.commands.TimeOption;
+import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.Selection;
@@ -134,19 +136,28 @@ public final class Cp extends ClientCommand {
     String source = key(from).isEmpty() && !isPrinted ? "" : keyOrFolder(from);
     Selection selection = flags.selection();
     if (isPrinted) {
-      if (selection.isDryRun()) {
-        keys.send(requestToPrint(keys, "HEAD", source)).close();
-        Selection.printDryRunLine(this, "copy", from);
-      } else {
-        Download.write(keys, requestToPrint(keys, "GET", source), new StandardOutput());
-      }
+      print(keys, source);
       return ExitCode.OK;
     }
+
     FailureLog failures = new FailureLog(messages());
     try (DownloadPlan plan = new DownloadPlan(keys, failures, source, localPath(to))) {
       return transfer(
           plan.downloads(walker(keys, failures), to, key -> selection.excludes(key, source)),
           failures);
+    }
+  }
+
+  private void print(RemoteKeys keys, String key) throws IOException {
+    try {
+      if (flags.selection().isDryRun()) {
+        keys.send(requestToPrint(keys, "HEAD", key)).close();
+        Selection.printDryRunLine(this, "copy", "kv:" + key);
+      } else {
+        Download.write(keys, requestToPrint(keys, "GET", key), new StandardOutput());
+      }
+    } catch (CommandFailure e) {
+      throw new FolderHints(keys).suggestList(key, e);
     }
   }
 

@@ -8,6 +8,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.StandardOutput;
+import io.kittenfs.commands.selection.FolderHints;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -42,7 +43,7 @@ public final class Cat extends ClientCommand {
               version == null ? Call.ofKey("GET", key) : Call.ofVersion("GET", key, version))) {
         RemoteKeys.copy(value, new StandardOutput());
       } catch (CommandFailure e) {
-        failures.add("kv:" + key, e);
+        failures.add("kv:" + key, new FolderHints(keys).suggestList(key, e));
       }
     }
     return failures.exitCode();

@@ -7,6 +7,7 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.Metadata;
@@ -42,7 +43,7 @@ public final class Stat extends ClientCommand {
         throw new CommandFailure(
             e.getMessage() + " Undo keeps " + kept.get() + ".", CommandFailure.NOT_FOUND);
       }
-      throw e;
+      throw new FolderHints(keys).suggestList(key, e);
     }
     kept.ifPresent(text -> print("Undo", text));
     return ExitCode.OK;

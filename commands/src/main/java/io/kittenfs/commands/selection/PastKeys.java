@@ -94,7 +94,8 @@ public final class PastKeys {
     Gap last = Collections.max(gaps, Comparator.comparing(Gap::to));
     if (isBeforeHistory(last)) {
       return "objects of that time may be missing, because the history of this store begins at "
-          + last.to();
+          + last.to()
+          + ". Choose a later time.";
     }
     return "objects of that time may be missing, because the history is incomplete until "
         + (last.span().to() == Span.OPEN_END_MILLIS ? "all machines are upgraded" : last.to());

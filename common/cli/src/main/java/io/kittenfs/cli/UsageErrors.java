@@ -41,7 +41,9 @@ final class UsageErrors implements IParameterExceptionHandler {
         return "There is no command '"
             + typed
             + "'."
-            + NearestName.of(typed, commands).map(name -> " Did you mean " + name + "?").orElse("");
+            + NearestName.ofCommand(typed, commands)
+                .map(name -> " Did you mean " + name + "?")
+                .orElse("");
       }
       return failure.getMessage() + suggestion(unmatched);
     }

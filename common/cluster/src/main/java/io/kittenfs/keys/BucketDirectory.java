@@ -54,8 +54,7 @@ public record BucketDirectory(
   /** Why a bucket cannot be deleted. */
   public enum DeletionObstacle {
     NOT_EMPTY("The bucket has objects. Delete them first."),
-    HAS_VERSIONS(
-        "The bucket has old versions or delete markers." + Remedies.removeOldVersions("BUCKET")),
+    HAS_VERSIONS("The bucket has old versions or delete markers."),
     HAS_UPLOADS(
         "The bucket has unfinished uploads, and the right safe_write does not abort them all."),
     FLAGGED(
@@ -67,8 +66,8 @@ public record BucketDirectory(
       this.message = message;
     }
 
-    public String message() {
-      return message;
+    public String message(String bucket) {
+      return this == HAS_VERSIONS ? message + Remedies.removeOldVersions(bucket) : message;
     }
   }
 

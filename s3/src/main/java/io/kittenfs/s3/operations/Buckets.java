@@ -242,7 +242,7 @@ public final class Buckets {
           obstacle.get() != BucketDirectory.DeletionObstacle.FLAGGED
               ? "BucketNotEmpty"
               : "InvalidBucketState",
-          obstacle.get().message());
+          obstacle.get().message(bucket.bucket()));
     }
     request.status(204);
   }
