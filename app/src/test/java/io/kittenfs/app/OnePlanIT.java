@@ -309,7 +309,8 @@ class OnePlanIT {
     assertThat(person.messages).contains("Destroy 1 old versions with 5 bytes");
     assertThat(owner.run("bucket info --json papers")).contains("\"noncurrent_days\":30");
     assertThat(history("papers")).hasSize(2);
-    owner.run("bucket set papers --keep-versions 3d");
+    assertThat(owner.run("bucket set papers --keep-versions 3d"))
+        .contains("now destroys 1 old versions with 5 bytes");
     await().untilAsserted(() -> assertThat(history("papers")).containsExactly("a version 9"));
   }
 

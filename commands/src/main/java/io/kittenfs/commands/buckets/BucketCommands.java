@@ -20,6 +20,7 @@ import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.feed.DroppedEvents;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -77,6 +78,19 @@ public final class BucketCommands {
       return new LockReport(keys, bucket, context().clock().instant()).lines();
     }
 
+    /** Warns if the bucket has no room. The quota is set, so a failure to find out is a warning. */
+    final void reportQuota(RemoteKeys keys) throws IOException {
+      try {
+        QuotaReport.of(keys.askWithRetries(Call.of("GET", path()), BucketInfo.class))
+            .ifPresent(messages()::println);
+      } catch (CommandFailure e) {
+        messages()
+            .println(
+                "The quota is set, but it is unknown whether the bucket fits it. "
+                    + e.getMessage());
+      }
+    }
+
     final String path() {
       return KvProtocol.BUCKETS_ROUTE + "/" + name();
     }
@@ -112,6 +126,9 @@ public final class BucketCommands {
               ? call
               : call.with("like", nameIn(bucketToCopySettingsFrom)));
       messages().println("Created the bucket " + name() + ".");
+      if (!quota.isEmpty()) {
+        reportQuota(keys);
+      }
       return ExitCode.OK;
     }
   }
@@ -179,14 +196,22 @@ public final class BucketCommands {
       if (quota.isEmpty() && versions.isEmpty()) {
         throw usageError("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
       }
-      if (!isSure && versions.keptDays().isPresent() && context().isAtTerminal().getAsBoolean()) {
-        confirmRemovalOfOldVersions(keys, versions.keptDays().get());
+      boolean asks = !isSure && context().isAtTerminal().getAsBoolean();
+      Optional<String> due = dueVersions(keys, asks);
+      if (asks
+          && due.isPresent()
+          && !isConfirmed("Destroy " + due.get() + "? This cannot be undone.")) {
+        throw new CommandFailure("Nothing was changed.");
       }
+
       if (!quota.isEmpty()) {
         keys.ask(quota.addedTo(Call.of("PUT", path() + "/quota")));
+        reportQuota(keys);
       }
       if (!versions.isEmpty()) {
         keys.ask(versions.addedTo(Call.of("PUT", path() + "/versions")));
+        messages().println(versions.describeEffectOn(name()));
+        due.ifPresent(text -> messages().println("The store now destroys " + text + "."));
       }
       if (versions.changesLock()) {
         BucketInfo bucket = keys.askWithRetries(Call.of("GET", path()), BucketInfo.class);
@@ -200,31 +225,37 @@ public final class BucketCommands {
       return ExitCode.OK;
     }
 
-    private void confirmRemovalOfOldVersions(RemoteKeys keys, String daysToKeep)
-        throws IOException {
-      String amount;
+    /**
+     * The old versions that {@code --keep-versions} destroys at once, in words; empty if none.
+     *
+     * @param needsCount whether to fail if the store cannot count them at the moment
+     */
+    private Optional<String> dueVersions(RemoteKeys keys, boolean needsCount) throws IOException {
+      if (versions.keptDays().isEmpty()) {
+        return Optional.empty();
+      }
+
+      String days = versions.keptDays().get();
+      String amount = "all old versions";
       try {
         DueTotals due =
             keys.askWithRetries(
-                Call.of("GET", path() + "/due").with("noncurrent_days", daysToKeep),
-                DueTotals.class);
+                Call.of("GET", path() + "/due").with("noncurrent_days", days), DueTotals.class);
         if (due.versions() == 0) {
-          return;
+          return Optional.empty();
         }
         amount = "%,d old versions with %,d bytes".formatted(due.versions(), due.versionBytes());
       } catch (CommandFailure e) {
-        if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
+        if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
+          // If the bucket exists, the store runs a release that cannot count the old versions.
+          keys.ask(Call.of("GET", path()));
+        } else if (needsCount || e.concernsAllKeys()) {
           throw e;
         }
-        // If the bucket exists, the store runs a release that cannot count the old versions.
-        keys.ask(Call.of("GET", path()));
-        amount = "all old versions";
       }
-      if (!isConfirmed(
-          "Destroy %s of %s that were deleted or replaced more than %s days ago? This cannot be undone."
-              .formatted(amount, name(), daysToKeep))) {
-        throw new CommandFailure("Nothing was changed.");
-      }
+      return Optional.of(
+          "%s of %s that were deleted or replaced more than %s days ago"
+              .formatted(amount, name(), days));
     }
   }
 

@@ -75,6 +75,18 @@ final class VersionFlags {
     return Optional.ofNullable(daysToKeepVersions).filter(text -> !text.equals("forever"));
   }
 
+  /** What these flags do to later deletions and replacements, for the user. */
+  String describeEffectOn(String bucket) {
+    return (enablesVersions()
+            ? "The bucket %s keeps a version of each object that is deleted or replaced."
+            : "The bucket %s keeps no further versions. Those that it has stay, and take space.")
+        .formatted(bucket);
+  }
+
+  private boolean enablesVersions() {
+    return isEnabled == null || isEnabled;
+  }
+
   boolean changesLock() {
     return lockDays != null;
   }
@@ -89,9 +101,7 @@ final class VersionFlags {
    */
   Call addedTo(Call call) {
     Call withState =
-        isEmpty()
-            ? call
-            : call.with("versioning", isEnabled == null || isEnabled ? "enabled" : "suspended");
+        isEmpty() ? call : call.with("versioning", enablesVersions() ? "enabled" : "suspended");
     Call withDays =
         daysToKeepVersions == null
             ? withState
