@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class Mirror extends ClientCommand {
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
+  private static final String INCOMPLETE_MESSAGE = "The copy is not complete.";
 
   @Parameters(
       index = "0",
@@ -163,13 +164,16 @@ public final class Mirror extends ClientCommand {
         page = steps.step(false, false);
       }
       if (page.delayed().isPresent()) {
-        throw new CommandFailure("The copy is not complete. " + page.delayed().get());
+        throw CommandFailure.unavailable(page.delayed().get());
       }
       return steps.hasDoneAll() ? ExitCode.OK : copier.failureExitCode();
     } catch (CommandFailure e) {
-      throw e.isTransient() && copier.hasChangedAny()
-          ? e.afterPartialWork("The copy is not complete.")
-          : e;
+      if (!e.isTransient()) {
+        throw e;
+      }
+      throw copier.hasChangedAny()
+          ? e.afterPartialWork(INCOMPLETE_MESSAGE)
+          : e.withHint(INCOMPLETE_MESSAGE);
     } finally {
       messages().println(selection.isDryRun() ? "Dry run: nothing was changed." : steps.report());
     }
