@@ -44,7 +44,14 @@ record NodeSettings(
   /** Flags of a single node, which cannot apply to all nodes of a process. */
   private static final List<String> SINGLE_NODE_FLAGS =
       List.of(
-          "--port", "--data", "--master", "--advertise", "--new-cluster", "--join", "--capacity");
+          "--port",
+          "--data",
+          "--data-pool",
+          "--master",
+          "--advertise",
+          "--new-cluster",
+          "--join",
+          "--capacity");
 
   /** The flags that the help lists first. */
   private static final List<String> COMMON_FLAGS =
@@ -67,7 +74,6 @@ record NodeSettings(
         .filter(option -> serve.findOption(option.longestName()) == null)
         .forEach(option -> missing.putIfAbsent(option.longestName(), copy(option)));
     missing.keySet().removeAll(SINGLE_NODE_FLAGS);
-    missing.remove("--data-pool");
     serve.addArgGroup(
         group("Common settings", COMMON_FLAGS.stream().map(missing::remove).toList()));
     serve.addArgGroup(group("Further settings", List.copyOf(missing.values())));

@@ -375,6 +375,9 @@ public final class Serve implements Callable<Integer> {
       warnings.add(
           "Warning: --console-address has no effect. The console is at /ui on the same port.");
     }
+    if (EnvironmentDefaults.read(environment, "KITTEN_DATA_POOL").isPresent()) {
+      warn("KITTEN_DATA_POOL is ignored. serve keeps its data in the directories that you name.");
+    }
     Optional<ChosenKeys> unused = S3Options.rootUserKeys(environment);
     for (Path disk : disks.usedDirectoriesByNumber().values()) {
       ForeignData.describeMinioData(disk)
