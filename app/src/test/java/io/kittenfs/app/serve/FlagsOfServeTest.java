@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.app.home.Home;
+import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -20,8 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 
 /** {@code serve} takes each setting of its nodes as a flag. */
 class FlagsOfServeTest {
@@ -85,6 +91,41 @@ class FlagsOfServeTest {
     assertThat(nodes.server(new Home.Node(other, 4000), Optional.empty(), true, false).workers())
         .extracting(it -> it.http().port(), WorkerSettings::raftPort, it -> it.capacity().orElse(0))
         .containsExactly(tuple(4001, 4002, 2_000_000_000L), tuple(4003, 4004, 1_000_000_000L));
+  }
+
+  @Test
+  void thePoolOfSeparateWorkersIsIgnored() throws Exception {
+    assertThat(worker(nodes(Map.of("KITTEN_DATA_POOL", "pool"))).data())
+        .isEqualTo(worker(nodes(Map.of())).data());
+  }
+
+  static Stream<String> flags() {
+    return Serve.commandLine(Map.of()).getCommandSpec().options().stream()
+        .filter(option -> !option.usageHelp() && !option.versionHelp())
+        .map(OptionSpec::longestName);
+  }
+
+  @ParameterizedTest
+  @MethodSource("flags")
+  void aBadValueInAVariableIsBlamedOnThat(String flag) throws Exception {
+    String variable = EnvironmentDefaults.variable(flag);
+    StringWriter messages = new StringWriter();
+    // This is no host name, so nothing is looked up.
+    CommandLine line =
+        Serve.commandLine(Map.of(variable, "[/[")).setErr(new PrintWriter(messages, true));
+    String[] arguments = {directory.toString()};
+    try {
+      line.parseArgs(arguments);
+      NodeSettings nodes = line.<Serve>getCommand().plan().nodes();
+      MasterSettings unused = nodes.master(new Home.Node(directory, 0), "--new-cluster");
+      WorkerSettings alsoUnused = worker(nodes);
+    } catch (ParameterException | KittenException | IOException e) {
+      line.getParameterExceptionHandler()
+          .handleParseException(new ParameterException(line, e.getMessage()), arguments);
+      if (e.getMessage().contains(flag)) {
+        assertThat(messages.toString()).contains(variable);
+      }
+    }
   }
 
   @Test

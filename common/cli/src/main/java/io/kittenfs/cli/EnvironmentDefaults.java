@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -102,6 +103,26 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
    */
   String nameOf(String flag) {
     return isSet(flag) ? variable(flag) : flag;
+  }
+
+  /** Makes an error name the variable instead of its flag, if the value came from the variable. */
+  static String withNamesOfVariables(String message, CommandLine command, List<String> arguments) {
+    if (!(command.getDefaultValueProvider() instanceof EnvironmentDefaults defaults)) {
+      return message;
+    }
+
+    List<String> given = arguments.stream().map(UsageErrors::flagOf).toList();
+    String named = message;
+    for (OptionSpec option : command.getCommandSpec().options()) {
+      String flag = option.longestName();
+      if (defaults.isSet(flag) && !given.contains(flag) && !message.contains(variable(flag))) {
+        // Picocli writes "option '--port' (PORT)". Any later mention is an example, and stays.
+        named =
+            named.replaceFirst(
+                "option '%1$s'( \\(\\S+\\))?|%1$s(?![\\w-])".formatted(flag), variable(flag));
+      }
+    }
+    return named;
   }
 
   /**

@@ -202,7 +202,12 @@ public final class NodeOptions {
   }
 
   private static void print(CommandLine line, String message) {
-    line.getErr().println(line.getCommandName() + ": " + message);
+    line.getErr()
+        .println(
+            line.getCommandName()
+                + ": "
+                + EnvironmentDefaults.withNamesOfVariables(
+                    String.valueOf(message), line, line.getParseResult().expandedArgs()));
   }
 
   /**

@@ -47,11 +47,8 @@ final class UsageErrors implements IParameterExceptionHandler {
       }
       return failure.getMessage() + suggestion(unmatched);
     }
-    if (failure.getArgSpec() instanceof OptionSpec option && !isGiven(option, arguments)) {
-      String flag = option.longestName();
-      return failure.getMessage().replace("option '" + flag + "'", defaults.nameOf(flag));
-    }
-    return failure.getMessage();
+    return EnvironmentDefaults.withNamesOfVariables(
+        failure.getMessage(), failure.getCommandLine(), Arrays.asList(arguments));
   }
 
   private static String suggestion(UnmatchedArgumentException unmatched) {
@@ -63,12 +60,8 @@ final class UsageErrors implements IParameterExceptionHandler {
         .orElse("");
   }
 
-  private static boolean isGiven(OptionSpec option, String[] arguments) {
-    return Arrays.stream(arguments).anyMatch(each -> flagOf(each).equals(option.longestName()));
-  }
-
   /** The part of an argument before its value. */
-  private static String flagOf(String argument) {
+  static String flagOf(String argument) {
     return argument.replaceFirst("=.*", "");
   }
 }
