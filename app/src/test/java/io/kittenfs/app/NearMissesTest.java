@@ -67,7 +67,9 @@ class NearMissesTest {
   void aFolderWithoutItsSlashWorksOrGetsAHint(String line) {
     assumeThat(line).doesNotStartWith("share");
     if (shell.run(line.formatted("kv:photos/Beach")) != 0) {
-      assertThat(shell.messages()).containsAnyOf("kv:photos/Beach/", "slash");
+      assertThat(shell.messages())
+          .containsAnyOf("kv:photos/Beach/", "slash")
+          .doesNotContain("no bucket");
     }
   }
 

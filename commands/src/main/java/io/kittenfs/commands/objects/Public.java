@@ -63,7 +63,9 @@ public final class Public extends ClientCommand {
             "Nothing below kv:" + folder + " is public.", CommandFailure.NOT_FOUND);
       }
     } else {
-      warnIfNoBucket(keys, folder, "");
+      if (folder.endsWith("/")) {
+        warnIfNoBucket(keys, folder, "");
+      }
       keys.ask(call.with("list", allowsListing));
       messages()
           .println(
