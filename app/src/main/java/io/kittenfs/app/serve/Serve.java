@@ -298,7 +298,7 @@ public final class Serve implements Callable<Integer> {
     if (found.filter(ImportAtStart::isRunning).isPresent()) {
       if (!replacesMinio || join != null) {
         throw KittenException.invalid(
-            "An import at the start needs --minio, and no --join. For a cluster, use kittenfs restore.");
+            "An import at the start needs --minio, and no --join. For several machines, use kittenfs restore.");
       }
       // What the store then records as imported must survive a power failure.
       environment.put("KITTEN_FSYNC", "always");
@@ -387,8 +387,7 @@ public final class Serve implements Callable<Integer> {
     if (advertisedAddress != null
         && advertisedAddress.contains("://")
         && !command.commandLine().getParseResult().hasMatchedOption("--advertise")) {
-      warn(
-          "KITTEN_ADVERTISE is the URL of a single node, and is ignored. serve takes only a host.");
+      warn("KITTEN_ADVERTISE is a URL, and is ignored. serve takes only a host.");
       advertisedAddress = null;
     }
     Placement placement =

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
  */
 public final class NodeOptions {
   private static final String OWNERSHIP_HINT =
-      ". Everything in the data directory must belong to the user that runs this node.";
+      ". Everything in the data directory must belong to the user that runs KittenFS.";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -127,7 +127,7 @@ public final class NodeOptions {
       names = "--cluster-secret-file",
       paramLabel = "FILE",
       description =
-          "File with the secret that all nodes of the cluster share, at least 32 characters. With"
+          "File with the secret of the store, the same on all machines: at least 32 characters. With"
               + " it, clients need a token. [KITTEN_CLUSTER_SECRET_FILE]")
   private Path clusterSecretFile;
 
@@ -135,8 +135,8 @@ public final class NodeOptions {
       names = "--tls-cert",
       paramLabel = "FILE",
       description =
-          "PEM file with this node's certificate and its chain up to the authority. With it and"
-              + " --tls-key, the node accepts only TLS. [KITTEN_TLS_CERT]")
+          "PEM file with this machine's certificate and its chain up to the authority. With it and"
+              + " --tls-key, the store accepts only TLS. [KITTEN_TLS_CERT]")
   private Path tlsCertificate;
 
   @Option(
@@ -149,7 +149,7 @@ public final class NodeOptions {
       names = "--tls-ca",
       paramLabel = "FILE",
       description =
-          "PEM file with the authorities that this node trusts to certify other nodes. Default:"
+          "PEM file with the authorities that may certify the machines of the store. Default:"
               + " those that Java trusts. [KITTEN_TLS_CA]")
   private Path tlsAuthorities;
 
@@ -403,7 +403,7 @@ public final class NodeOptions {
     Optional<NodeUrl> url =
         Optional.ofNullable(advertisedUrl).map(value -> url("--advertise", value));
     if (tlsCertificate != null && url.stream().anyMatch(told -> told.scheme() != scheme())) {
-      throw flagError("--advertise", "must begin with https:// on a node with --tls-cert.");
+      throw flagError("--advertise", "must begin with https:// if --tls-cert is given.");
     }
     return url;
   }
