@@ -118,7 +118,7 @@ class FlagsOfServeTest {
       line.parseArgs(arguments);
       NodeSettings nodes = line.<Serve>getCommand().plan().nodes();
       MasterSettings unused = nodes.master(new Home.Node(directory, 0), "--new-cluster");
-      WorkerSettings alsoUnused = worker(nodes);
+      worker(nodes);
     } catch (ParameterException | KittenException | IOException e) {
       line.getParameterExceptionHandler()
           .handleParseException(new ParameterException(line, e.getMessage()), arguments);

@@ -11,7 +11,7 @@ public record FolderHints(RemoteKeys keys) {
   /** Adds a hint to the failure of a command that takes only objects, if none was found. */
   public CommandFailure suggestList(String name, CommandFailure failure) {
     String folder = RemoteKeys.folder(name);
-    return failure.exitCode() == CommandFailure.NOT_FOUND && hasEntries(folder)
+    return failure.exitCode() == CommandFailure.NOT_FOUND && hasEntries(folder, false)
         ? failure.withHint(
             "`kittenfs ls %s` lists the folder of that name."
                 .formatted(ClientCommand.printable(ClientCommand.quoted("kv:" + folder))))
@@ -27,16 +27,15 @@ public record FolderHints(RemoteKeys keys) {
 
   /** The hint of a command that also takes folders; empty unless a slash makes the name one. */
   public Optional<String> missingSlash(String name) {
-    return name.endsWith("/") || !hasEntries(name + "/")
+    return name.endsWith("/") || !hasEntries(name + "/", true)
         ? Optional.empty()
         : Optional.of(
             "For the folder of that name, add a slash: kv:" + ClientCommand.printable(name) + "/");
   }
 
-  /** Whether a folder has objects, deleted ones included. */
-  private boolean hasEntries(String folder) {
+  private boolean hasEntries(String folder, boolean includesDeleted) {
     try {
-      return new KeyVersions(keys).hasAny(folder);
+      return includesDeleted ? new KeyVersions(keys).hasAny(folder) : !keys.isEmpty(folder);
     } catch (IOException e) {
       // The token may lack the right to list. The command then reports its failure without a hint.
       return false;
