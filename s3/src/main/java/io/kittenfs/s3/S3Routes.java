@@ -269,7 +269,7 @@ public final class S3Routes {
             .run(
                 () ->
                     handlers.admin.answer(
-                        request, call.get(), () -> signatures.of(request, bucket)));
+                        request, bucket, call.get(), () -> signatures.of(request, bucket)));
       } else if (SecurityTokenService.isStsCall(request, target)) {
         sts.answer(request);
       } else if (FormUploads.isForm(request, target)) {

@@ -12,6 +12,7 @@ import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.s3.HiddenObjects;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,6 +57,13 @@ final class Survey {
         bucket,
         (key, found) -> {
           fingerprint += MinioDrives.fingerprint(key, found);
+          if (HiddenObjects.hasPathOfRoute(key)) {
+            findings.note(
+                key,
+                "a route of KittenFS may answer at its URL. Read it at /kv/"
+                    + key
+                    + ", or rename it.");
+          }
           ImportedVersion.allOf(key, found, now, findings)
               .forEach(version -> add(bucket, version, findings, now));
         },

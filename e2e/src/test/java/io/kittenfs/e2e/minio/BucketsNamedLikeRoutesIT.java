@@ -157,4 +157,25 @@ class BucketsNamedLikeRoutesIT {
     assertThat(server.root().s3("PUT", "/minio/health/ready", "meow").status()).isEqualTo(200);
     assertThat(server.root().s3("GET", "/minio/health/ready", "").text()).isEqualTo("meow");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/minio/admin/v3/info", "/minio/admin/v3/groups"})
+  void anAdminCallDoesNotAnswerForAnObjectFromKv(String path) {
+    assertThat(server.root().basic("PUT", "/kv" + path, "meow").status()).isEqualTo(201);
+
+    Reply read = server.root().s3("GET", path, "");
+    assertThat(read.status()).isEqualTo(409);
+    assertThat(read.text()).contains("<Error>", "/kv" + path);
+    assertThat(
+            server
+                .root()
+                .s3("GET", path, "", "User-Agent: MinIO (linux; amd64) madmin-go/3")
+                .status())
+        .isEqualTo(200);
+    assertThat(server.root().basic("GET", "/kv" + path, "").text()).isEqualTo("meow");
+
+    server.root().basic("DELETE", "/kv" + path, "");
+    assertThat(server.root().s3("GET", path, "").status()).isEqualTo(200);
+    assertThat(server.root().s3("GET", path + "?versionId=null", "").status()).isEqualTo(409);
+  }
 }

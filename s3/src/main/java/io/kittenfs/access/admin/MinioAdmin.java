@@ -1,11 +1,13 @@
 package io.kittenfs.access.admin;
 
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Action;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Json;
 import io.kittenfs.keys.BucketDirectory;
+import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
@@ -39,6 +41,7 @@ public final class MinioAdmin {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final AccessControl control;
+  private final ClusterKeys keys;
   private final Optional<Consumer<AccountChange>> changes;
   private final SealedBodies bodies;
   private final Scheduler scheduler;
@@ -57,6 +60,7 @@ public final class MinioAdmin {
       Scheduler scheduler,
       RandomGenerator random) {
     this.control = control;
+    this.keys = directory.keys();
     this.changes = directory.changes().accounts();
     this.scheduler = scheduler;
     this.bodies = new SealedBodies(random, Runtime.getRuntime().maxMemory(), scheduler);
@@ -133,7 +137,8 @@ public final class MinioAdmin {
   }
 
   /** Answers a call. Errors are sent as JSON, not as the XML of S3. */
-  public void answer(S3Request request, String name, Supplier<Signer> signer) throws IOException {
+  public void answer(S3Request request, Target target, String name, Supplier<Signer> signer)
+      throws IOException {
     try {
       request.notes().noteS3Operation("ADMIN", "minio/admin/" + name);
       request.setSigner(signer.get());
@@ -155,6 +160,16 @@ public final class MinioAdmin {
                     ? "mc admin in a store without tokens. Start it with --minio or --plain-http"
                     : "mc admin at a worker. Use the address of its master");
       }
+      if (mayMeanObject(request, target)) {
+        new S3Error(
+                409,
+                "InvalidObjectState",
+                "/%s is both an object and a call of mc admin. Read, rename or delete the object at /kv/%<s."
+                    .formatted(target.text()))
+            .withBucketAndKeyOf(target)
+            .answer(request);
+        return;
+      }
       run(handler, new AdminCall(request, bodies, control, changes.get()));
     } catch (S3Error | KittenException e) {
       S3Error refusal =
@@ -173,6 +188,22 @@ public final class MinioAdmin {
               "RequestId",
               request.requestId()));
     }
+  }
+
+  /**
+   * Whether a request may be for an object at the path of the call. S3 stores none there, but
+   * {@code /kv} and an import do. Only MinIO's admin library for Go says that it means the call.
+   */
+  private boolean mayMeanObject(S3Request request, Target target) {
+    return request.method().equals("GET")
+        && !request.header("User-Agent").orElse("").contains("madmin")
+        && request
+            .signer()
+            .token()
+            .filter(it -> it.grants().allow(Action.GET_OBJECT, target.text(), true))
+            .isPresent()
+        && (request.parameters().has("versionId")
+            || keys.forRequest(request.requestId()).head(target.key()).isPresent());
   }
 
   private void run(Handler handler, AdminCall call) throws IOException {
