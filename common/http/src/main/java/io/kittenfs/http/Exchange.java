@@ -149,4 +149,9 @@ public interface Exchange extends RequestHeaders {
 
   /** Breaks the connection, so that the client does not take half a response for a whole one. */
   void abort(Throwable cause);
+
+  /** Whether the client expects the error documents of S3. */
+  default boolean isForS3() {
+    return false;
+  }
 }

@@ -1,6 +1,8 @@
 package io.kittenfs.http;
 
 import com.google.common.base.Splitter;
+import com.google.common.escape.Escaper;
+import com.google.common.xml.XmlEscapers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.NotLeaderException;
@@ -8,9 +10,11 @@ import io.kittenfs.error.NotOwnerException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.error.UnsatisfiableRangeException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.eclipse.jetty.http.HttpStatus;
 
 /**
@@ -106,11 +110,50 @@ public record Problem(
   /** Answers with this problem. */
   public void write(Exchange exchange) throws IOException {
     headers.forEach(exchange::header);
+    if (exchange.isForS3()) {
+      byte[] document = forS3(exchange.requestId(), exchange::header);
+      exchange.status(status);
+      if (!exchange.method().equals("HEAD")) {
+        exchange.output().write(document);
+      }
+      return;
+    }
     if (status == 401 && exchange.header("Kitten-Console").isPresent()) {
       // The console has a login page; for Basic, the browser would open its password box.
       exchange.header("WWW-Authenticate", "Bearer realm=\"KittenFS\"");
     }
     Json.write(exchange, status, CONTENT_TYPE, document(exchange.requestId()));
+  }
+
+  /**
+   * Returns this problem as an error document of S3, for a request that fails outside the S3 route.
+   *
+   * @param fields receives the header fields of the response
+   */
+  public byte[] forS3(String requestId, BiConsumer<String, String> fields) {
+    Escaper xml = XmlEscapers.xmlContentEscaper();
+    byte[] document =
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<Error><Code>%s</Code><Message>%s</Message><RequestId>%s</RequestId></Error>"
+            .formatted(s3Code(), xml.escape(detail), xml.escape(requestId))
+            .getBytes(StandardCharsets.UTF_8);
+    fields.accept("Content-Type", "application/xml");
+    fields.accept("Content-Length", Integer.toString(document.length));
+    fields.accept("x-amz-request-id", requestId);
+    // MinIO's clients read the code of a HEAD, which gets no body, from this field.
+    fields.accept("x-minio-error-code", s3Code());
+    return document;
+  }
+
+  private String s3Code() {
+    return switch (status) {
+      case 401, 403 -> "AccessDenied";
+      case 405 -> "MethodNotAllowed";
+      case 408 -> "RequestTimeout";
+      case 413 -> "EntityTooLarge";
+      case 501 -> "NotImplemented";
+      case 503 -> "SlowDown";
+      default -> status < 500 ? "InvalidRequest" : "InternalError";
+    };
   }
 
   /** The type of the document. */

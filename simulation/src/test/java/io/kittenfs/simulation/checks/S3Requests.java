@@ -55,14 +55,9 @@ public record S3Requests(TestedCluster cluster, JsonNode token, Duration clockEr
       return reply.status() == 0 || error().equals("InternalError");
     }
 
-    /** A node that stops refuses in JSON, before it looks for the protocol. */
-    private boolean isRefusedByStoppingNode() {
-      return reply.status() == 503 && reply.text().contains("is stopping. Nothing was stored");
-    }
-
     /** Fails unless it is done, or a fault explains why not. */
     void requireDoneOrFault() {
-      boolean isRefused = TRANSIENT.contains(error()) || isRefusedByStoppingNode();
+      boolean isRefused = TRANSIENT.contains(error());
       assertThat(isDone() || isUnknown() || isRefused).as("%s", this).isTrue();
     }
 

@@ -74,6 +74,18 @@ final class AwsRequests extends Handler.Wrapper {
     return request.getAttribute(S3_REQUEST_ATTRIBUTE) != null;
   }
 
+  /** Whether a path is below {@link Routes#S3_PATH_PREFIX}. */
+  static boolean isS3Path(String path) {
+    return KeyRouter.firstSegments(path, 1).equals(Routes.S3_PATH_PREFIX);
+  }
+
+  /** Whether S3 answers a request, or would if the request got that far. */
+  boolean expectsS3Answer(Request request) {
+    return wasForS3(request)
+        || isForS3(request)
+        || isS3Path(Strings.nullToEmpty(request.getHttpURI().getPath()));
+  }
+
   private boolean isForS3(Request request) {
     if (isSigned(request) || isForSts(request)) {
       return true;

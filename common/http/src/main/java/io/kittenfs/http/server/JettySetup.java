@@ -53,7 +53,7 @@ final class JettySetup {
         });
     config.jetty.modifyServletContextHandler(
         context -> {
-          context.setErrorHandler(new ServerErrors());
+          context.setErrorHandler(new ServerErrors(handler::expectsS3Answer));
           context.getServletHandler().setDecodeAmbiguousURIs(true);
         });
     config.jetty.addConnector(
@@ -96,7 +96,7 @@ final class JettySetup {
         new GracefulStop(
             settings.importing().isRunning() ? new ImportGate(handler, settings) : handler,
             settings.stopSilence()));
-    server.setErrorHandler(new ServerErrors());
+    server.setErrorHandler(new ServerErrors(handler::expectsS3Answer));
     server.setStopTimeout(settings.stopTimeout().toMillis());
     OpenFiles.read()
         .maxConnections()

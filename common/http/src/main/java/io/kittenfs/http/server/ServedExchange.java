@@ -37,4 +37,9 @@ interface ServedExchange extends AsyncExchange {
 
   /** The status of the response so far. */
   int status();
+
+  @Override
+  default boolean isForS3() {
+    return AwsRequests.isS3Path(rawPath());
+  }
 }

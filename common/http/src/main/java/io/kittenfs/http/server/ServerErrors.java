@@ -7,6 +7,7 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.jetty.FieldsKeptOnReset;
 import io.kittenfs.model.Key;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -20,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers the errors that Jetty itself detects, such as a malformed request, with a problem
- * document (RFC 9457) instead of Jetty's HTML page. The response contains neither Jetty's message
- * nor a stack trace.
+ * document (RFC 9457), or the error document of S3, instead of Jetty's HTML page. The response
+ * contains neither Jetty's message nor a stack trace.
  */
 final class ServerErrors extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ServerErrors.class);
@@ -30,6 +31,12 @@ final class ServerErrors extends ErrorHandler {
   private static final Query EMPTY_QUERY = new Query(null);
 
   private static final String ANSWERED_ATTRIBUTE = ServerErrors.class.getName();
+
+  private final Predicate<Request> isForS3;
+
+  ServerErrors(Predicate<Request> isForS3) {
+    this.isForS3 = isForS3;
+  }
 
   /**
    * Whether a request got its response here. Jetty counts such a request as failed, even though it
@@ -59,14 +66,18 @@ final class ServerErrors extends ErrorHandler {
     if (status == HttpStatus.INTERNAL_SERVER_ERROR_500 && !(cause instanceof EofException)) {
       LOG.error("a request failed in the HTTP server (request {})", requestId, cause);
     }
+    String detail =
+        request.getAttribute(ImportGate.REASON) instanceof String reason
+            ? reason
+            : detail(status, message);
+    Problem problem = status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail);
+    HttpFields.Mutable headers = response.getHeaders();
     byte[] body =
-        body(
-            status,
-            request.getAttribute(ImportGate.REASON) instanceof String reason
-                ? reason
-                : detail(status, message),
-            response.getHeaders(),
-            requestId);
+        isForS3.test(request)
+            ? problem.forS3(requestId, headers::put)
+            : json(problem, headers, requestId);
+    headers.put(HttpHeader.CACHE_CONTROL, "no-store");
+    headers.put("X-Content-Type-Options", "nosniff");
     request.setAttribute(ANSWERED_ATTRIBUTE, true);
     response.setStatus(status);
     if (!request.getConnectionMetaData().isPersistent()) {
@@ -80,20 +91,16 @@ final class ServerErrors extends ErrorHandler {
     response.write(false, ByteBuffer.wrap(body), callback);
   }
 
-  private static byte[] body(
-      int status, String detail, HttpFields.Mutable headers, String requestId) {
-    Problem problem = status == 500 ? Failures.unexpected() : Problem.ofStatus(status, detail);
+  private static byte[] json(Problem problem, HttpFields.Mutable headers, String requestId) {
     byte[] body = Json.bytes(problem.document(requestId), EMPTY_QUERY);
     headers.put(HttpHeader.CONTENT_TYPE, Problem.contentType());
     headers.put(HttpHeader.CONTENT_LENGTH, body.length);
-    headers.put(HttpHeader.CACHE_CONTROL, "no-store");
-    headers.put("X-Content-Type-Options", "nosniff");
     return body;
   }
 
   private static String detail(int status, String message) {
     if (status == 400 && message != null && message.contains("SNI")) {
-      return "This node's certificate does not name the host of this request. Use a name that it has;"
+      return "The store's certificate does not name the host of this request. Use a name that it has;"
           + " a health check can send Host: localhost.";
     }
     return switch (status) {
@@ -107,7 +114,7 @@ final class ServerErrors extends ErrorHandler {
       case 417 -> "The only supported Expect is 100-continue. Leave the field out.";
       case 426 -> "Use HTTP/1.1.";
       case 431 -> "The header fields are too large. Send fewer or shorter ones.";
-      case 503 -> "This node is stopping. Nothing was stored; try again.";
+      case 503 -> "The store on this machine is stopping. Nothing was stored; try again.";
       case 505 -> "Use HTTP/1.1.";
       default -> HttpStatus.getMessage(status) + ".";
     };

@@ -68,7 +68,7 @@ class ErrorEndsItsExchangeOnceTest {
   private static final class LateAnswer implements Request.Handler {
     final CountDownLatch isSent = new CountDownLatch(1);
     private final CountDownLatch mayGoOn = new CountDownLatch(1);
-    private final ServerErrors errors = new ServerErrors();
+    private final ServerErrors errors = new ServerErrors(request -> false);
     private Thread thread;
 
     @Override
