@@ -1,14 +1,12 @@
 package io.kittenfs.transport;
 
-import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import io.kittenfs.model.event.WebhookTarget;
-import io.kittenfs.tls.CertificateDates;
+import io.kittenfs.tls.RefusedCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertPathBuilderException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,14 +99,7 @@ public final class HttpWebhook implements Webhook {
   }
 
   private static String describe(IOException failure) {
-    if (Throwables.getCausalChain(failure).stream()
-        .anyMatch(CertPathBuilderException.class::isInstance)) {
-      return "Java does not trust its certificate. Add its authority to Java's trust store, with keytool -importcert -cacerts, and start again.";
-    }
-    return CertificateDates.problem(failure)
-            .map(it -> "its certificate " + it)
-            .orElse(failure.getMessage())
-        + ".";
+    return RefusedCertificate.explain(failure).orElse(failure.getMessage() + ".");
   }
 
   private Request request(HttpUrl url, String json) {

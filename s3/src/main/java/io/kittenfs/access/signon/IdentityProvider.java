@@ -3,6 +3,7 @@ package io.kittenfs.access.signon;
 import static io.kittenfs.access.http.OpenIdSettings.DISCOVERY_PATH;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.StandardSystemProperty;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
@@ -53,9 +54,11 @@ import io.kittenfs.access.http.OpenIdSettings;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Query;
+import io.kittenfs.tls.RefusedCertificate;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +66,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The client of the OpenID provider, which is not contacted before the first login. A node keeps no
@@ -73,6 +78,7 @@ import java.util.stream.Stream;
  */
 final class IdentityProvider {
 
+  private static final Logger LOG = LoggerFactory.getLogger(IdentityProvider.class);
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final int MAX_BYTES = 1 << 20;
 
@@ -93,6 +99,7 @@ final class IdentityProvider {
   private final InstantSource clock;
   private final ClientID client;
   private volatile Optional<DiscoveryResult> discovered = Optional.empty();
+  private Instant lastWarning = Instant.EPOCH;
 
   private record DiscoveryResult(
       OIDCProviderMetadata metadata, DefaultJWTProcessor<SecurityContext> tokens) {}
@@ -391,12 +398,29 @@ final class IdentityProvider {
     return new KittenException(ErrorCode.FORBIDDEN, message, cause);
   }
 
-  private static KittenException unavailable(Exception cause) {
+  private KittenException unavailable(Exception cause) {
+    Optional<String> certificate =
+        RefusedCertificate.explain(cause)
+            .map(why -> "The identity provider cannot be used: " + why);
+    certificate.ifPresent(this::warnRarely);
     return new KittenException(
         ErrorCode.UNAVAILABLE,
-        "The identity provider does not answer as it should: "
-            + cause.getMessage()
-            + ". Passwords and tokens still work.",
+        certificate.orElse(
+            "The identity provider does not answer as it should: "
+                + cause.getMessage()
+                + ". Passwords and tokens still work."),
         cause);
+  }
+
+  /** Logs a warning at most once a minute, because anybody can try to log in. */
+  private synchronized void warnRarely(String message) {
+    if (Duration.between(lastWarning, clock.instant()).abs().toMinutes() > 0) {
+      lastWarning = clock.instant();
+      // The packages and the images bring their own Java, whose keytool may not be on the PATH.
+      LOG.warn(
+          "{} (The store runs on the Java in {}.)",
+          message,
+          StandardSystemProperty.JAVA_HOME.value());
+    }
   }
 }
