@@ -3,6 +3,8 @@ package io.kittenfs.app.minio;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimap;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.PolicyVariables;
 import io.kittenfs.access.policy.UserPolicy;
@@ -12,6 +14,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.text.Wildcards;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,10 @@ final class MinioPolicies {
   private final Map<String, PolicyDocument> policiesByName = new TreeMap<>();
 
   private final Set<String> reportedPolicies = new HashSet<>();
+  private final Map<PolicyDocument, Boolean> isAdminByPolicy = new HashMap<>();
+
+  /** The policies to which each note on lost rights applies. */
+  private final Multimap<String, String> policiesByNote = LinkedHashMultimap.create();
 
   MinioPolicies(IamFiles files, Findings findings) {
     this.files = files;
@@ -104,15 +111,14 @@ final class MinioPolicies {
     }
     // MinIO ignores the name of a policy that was deleted.
     List<String> known = names.stream().filter(policiesByName::containsKey).toList();
-    known.forEach(name -> reportLostRights("policy " + name, policiesByName.get(name)));
+    known.forEach(name -> collectLostRights("policy " + name, policiesByName.get(name)));
     return Optional.of(known);
   }
 
   /** Names a user who loses the admin right because of a Deny in one of these policies. */
   void reportIfNoLongerAdmin(String user, Set<String> policyNames) {
     List<PolicyDocument> documents = policyNames.stream().map(policiesByName::get).toList();
-    if (documents.stream()
-            .anyMatch(it -> UserPolicy.compile(it.text(), PolicyVariables.NONE).isAdmin())
+    if (documents.stream().anyMatch(this::isAdmin)
         && documents.stream().anyMatch(it -> !it.denyStatements().isEmpty())) {
       findings.note(user, "is no admin here, because one of its policies has a Deny.");
     }
@@ -121,33 +127,40 @@ final class MinioPolicies {
   /** Checks the policy of a service account, and names what it no longer allows. */
   void requireSupported(String owner, String document) {
     UserPolicy.check(document);
-    reportLostRights("the policy of " + owner, parse(document));
+    collectLostRights("the policy of " + owner, parse(document));
   }
 
-  /**
-   * Reports, once for each policy, the rights that it gave in MinIO but does not give in KittenFS.
-   */
-  private void reportLostRights(String name, PolicyDocument policy) {
-    if (!reportedPolicies.add(name)
-        || UserPolicy.compile(policy.text(), PolicyVariables.NONE).isAdmin()) {
+  private boolean isAdmin(PolicyDocument policy) {
+    return isAdminByPolicy.computeIfAbsent(
+        policy, it -> UserPolicy.compile(it.text(), PolicyVariables.NONE).isAdmin());
+  }
+
+  /** Reports each kind of lost right once, with the names of its policies. Call it last. */
+  void reportLostRights() {
+    policiesByNote.asMap().forEach((note, names) -> findings.note(String.join(", ", names), note));
+  }
+
+  /** Collects the rights that a policy gave in MinIO, but does not give in KittenFS. */
+  private void collectLostRights(String name, PolicyDocument policy) {
+    if (!reportedPolicies.add(name) || isAdmin(policy)) {
       return;
     }
     if (policy.allowStatements().stream()
         .anyMatch(it -> it.path("Action").toString().contains("admin:"))) {
-      findings.note(
-          name,
-          "its admin: actions give nothing here. An admin needs admin:* and s3:* for all buckets, without a Deny.");
+      policiesByNote.put(
+          "admin: actions give nothing here. An admin needs admin:* and s3:* for all buckets, without a Deny.",
+          name);
     }
     List<String> lost =
         ADMIN_ONLY_ACTIONS.stream().filter(action -> allowsAction(policy, action)).toList();
     if (!lost.isEmpty()) {
-      findings.note(name, "only an admin has " + String.join(", ", lost) + " here.");
+      policiesByNote.put("only an admin has " + String.join(", ", lost) + " here.", name);
     }
     for (String action : List.of("s3:GetObject", "s3:DeleteObject", "s3:ListBucket")) {
       String ofVersions = action + (action.endsWith("Bucket") ? "Versions" : "Version");
       if (allowsAction(policy, action) && !allowsAction(policy, ofVersions)) {
-        findings.note(
-            name, action + " does not include old versions here, which need " + ofVersions + ".");
+        policiesByNote.put(
+            action + " does not include old versions here, which need " + ofVersions + ".", name);
       }
     }
   }

@@ -72,6 +72,7 @@ final class MinioUsers {
     forEach("users", (name, stored) -> users.put(name, withPolicies(token(stored), imported)));
     List<Credential> all = new ArrayList<>(users.values());
     forEach("service-accounts", (name, stored) -> all.add(serviceAccount(stored, rootUserName)));
+    policies.reportLostRights();
     all.removeIf(token -> token.isExpired(now));
     return new SavedSettings.Users(all, policies.supportedDocumentsByName(), imported);
   }

@@ -180,4 +180,29 @@ class LimitsOfPoliciesIT {
 
     assertThat(sign(reader, key).text()).contains("does not open the past");
   }
+
+  @Test
+  void aRefusalNamesThePolicyOfItsStatement() {
+    AdminClient admin = new AdminClient(server.root());
+    admin.send(
+        "PUT",
+        "add-canned-policy?name=office",
+        """
+        {"Statement": [{"Effect": "Deny", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::*",
+          "Condition": {"NotIpAddress": {"aws:SourceIp": "192.0.2.0/24"}}}]}""");
+    admin.sendEncrypted(
+        "PUT",
+        "add-user?accessKey=clerk",
+        """
+        {"secretKey": "a-password", "status": "enabled"}""");
+
+    assertThat(
+            admin
+                .send(
+                    "PUT",
+                    "set-user-or-group-policy?isGroup=false&policyName=readwrite,office&userOrGroup=clerk",
+                    "")
+                .text())
+        .contains("(statement 1 of the policy office)");
+  }
 }

@@ -3,9 +3,11 @@ package io.kittenfs.e2e.minio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kittenfs.http.Reply;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -62,6 +64,43 @@ class RefusedImportIT {
   void twoDrivesAreSaidToLoseTheirMirror() throws Exception {
     try (ServerProcess server = ServerProcess.kittenfs(fill("old{1...2}"), Map.of())) {
       assertThat(server.log()).containsSubsequence("this store cannot", "Imported:");
+    }
+  }
+
+  @Test
+  void notesNameHiddenObjectsAndAllPoliciesThatLoseARight() throws Exception {
+    Path drives = directory.resolve("old");
+    try (ServerProcess minio = ServerProcess.minio(drives)) {
+      minio.root().s3("PUT", "/ready", "");
+      minio.root().s3("PUT", "/ready/here", "meow");
+      minio.root().s3("PUT", "/ready/there", "meow");
+      AdminClient admin = new AdminClient(minio.root());
+      for (String name : List.of("one", "two")) {
+        admin.send(
+            "PUT",
+            "add-canned-policy?name=" + name,
+            """
+            {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": ["admin:ServerInfo"]}]}""");
+        admin.sendEncrypted(
+            "PUT",
+            "add-user?accessKey=" + name,
+            """
+            {"secretKey": "a-password", "status": "enabled"}""");
+        Reply attached =
+            admin.send(
+                "PUT",
+                "set-user-or-group-policy?isGroup=false&policyName=%s&userOrGroup=%<s"
+                    .formatted(name),
+                "");
+        assertThat(attached.status()).as(attached.text()).isEqualTo(200);
+      }
+    }
+
+    try (ServerProcess server = ServerProcess.kittenfs(drives, Map.of())) {
+      assertThat(server.log())
+          .contains("note: ready/here: a route", "note: policy one, policy two: admin: actions")
+          .containsOnlyOnce("give nothing here")
+          .doesNotContain("ready/there");
     }
   }
 }

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * One statement of a policy of AWS, for a user or a bucket. Reading refuses a malformed one with
  * INVALID_REQUEST, and one that KittenFS cannot obey with NOT_IMPLEMENTED.
  *
- * @param name its Sid, or its number
+ * @param name its Sid or its number, for messages
  */
 public record PolicyStatement(String name, JsonNode json) {
   /** The prefix of each resource. */

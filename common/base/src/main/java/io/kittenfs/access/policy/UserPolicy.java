@@ -100,7 +100,10 @@ public final class UserPolicy {
     List<PolicyStatement> statements = new ArrayList<>();
     for (String name : names) {
       String document = rules.policies().getOrDefault(name, BUILT_IN.get(name));
-      statements.addAll(statementsOf(required(document, "policy " + name, token)));
+      for (PolicyStatement statement : statementsOf(required(document, "policy " + name, token))) {
+        statements.add(
+            new PolicyStatement(statement.name() + " of the policy " + name, statement.json()));
+      }
     }
     if (account.policy() != null) {
       statements.addAll(statementsOf(account.policy()));
