@@ -1,5 +1,6 @@
 package io.kittenfs.e2e.doors;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -42,5 +43,38 @@ class AccessLogOfBatchesTest {
             "method:DELETE,key:d,held:true",
             "method:DELETE,key:e,version:0000018bcfe56800",
             "method:DELETE,key:in/a,forever:true");
+  }
+
+  @Test
+  void theVersionNullIsNamed(@TempDir Path directory) throws IOException {
+    Path log = directory.resolve("access.log");
+    Map<String, String> variables = Map.of("KITTEN_ACCESS_LOG", log.toString());
+    try (TestServer server = new TestServer(directory.resolve("data"), 0, variables)) {
+      RawClient client = server.master();
+      client.sendText("PUT", "/kv/box/a", "before versioning");
+      client.send("PUT", "/kv:buckets/box/versions?versioning=enabled");
+      client.sendText("PUT", "/kv/box/a", "present");
+
+      client.send("GET", "/s3/box/a?versionId=null");
+      client.send("GET", "/kv:versions/box/a?version=null");
+      client.send("PUT", "/s3/box/b", "x-amz-copy-source: box/a?versionId=null");
+      client.sendText(
+          "POST",
+          "/s3/box?delete",
+          "<Delete><Object><Key>a</Key><VersionId>null</VersionId></Object></Delete>");
+      client.sendText("POST", "/kv:batch", "{\"delete\": \"box/a\", \"version\": \"null\"}");
+      client.send("DELETE", "/s3/box/a?versionId=null");
+    }
+
+    assertThat(AccessLogReader.lines(log))
+        .filteredOn(line -> line.toString().contains("version\":\"null\""))
+        .map(line -> line.path("operation").asText())
+        .containsExactlyInAnyOrder(
+            "s3:GetObject",
+            "/kv:versions",
+            "s3:CopyObject",
+            "s3:DeleteObjects",
+            "/kv:batch",
+            "s3:DeleteObject");
   }
 }
