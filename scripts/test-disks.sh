@@ -176,7 +176,7 @@ check_missing() { # DISK
   umount "$1"
   start 1 1a 1b 1c
   await "the other disks" are_some_readable
-  await "the name of the missing disk" grep -q "disk $scratch/$1 of worker . is missing" 1.log
+  await "the name of the missing disk" grep -q "disk $scratch/$1 (number .) is missing" 1.log
   [ -z "$(ls -A "$1")" ] || fail "something was written to the mount point $1"
   [ "$(send -o /dev/null -w '%{http_code}' "$KITTEN_URL/kv")" = 401 ] || fail "without $1, the store is open"
   if kittenfs status >/dev/null; then fail "without $1, the status is good"; fi

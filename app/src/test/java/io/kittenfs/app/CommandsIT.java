@@ -154,7 +154,7 @@ class CommandsIT {
       assertThat(run("status")).isNotZero();
       assertThat(cluster.messages())
           .contains(
-              "The master's store is closed. Restart the master to open it. POST / does that, too.");
+              "The server's catalog is closed. Restart the server to open it. POST / does that, too.");
     } finally {
       assertThat(cluster.client().send("POST", "/").status()).isEqualTo(200);
       await().until(() -> cluster.client().send("GET", "/ready").status() == 200);

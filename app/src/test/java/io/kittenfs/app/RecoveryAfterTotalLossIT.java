@@ -135,7 +135,7 @@ class RecoveryAfterTotalLossIT {
       assertThat(shell.messages())
           .contains(
               "public folder kv:site/ (the store is in use",
-              "token laptop (this cluster has deleted it)");
+              "token laptop (this store has deleted it)");
       assertThat(statusOfVisitor(machine)).isEqualTo(401);
 
       assertThat(shell.run("restore --settings all.tar")).as(shell::messages).isZero();

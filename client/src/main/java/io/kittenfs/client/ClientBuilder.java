@@ -32,7 +32,7 @@ public final class ClientBuilder {
           failure ->
               "its certificate is not accepted ("
                   + failure.getMessage()
-                  + "). Give ClientBuilder.trust() the ca.pem of the cluster.");
+                  + "). Give ClientBuilder.trust() the ca.pem of the store.");
 
   private final String urls;
   private Optional<String> token = Optional.empty();

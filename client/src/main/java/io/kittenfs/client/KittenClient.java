@@ -364,12 +364,12 @@ public final class KittenClient implements AutoCloseable {
     NodeInfo node = transport.ask(root, NodeInfo.class);
     if (!"master".equals(node.node())) {
       throw new KittenClientException(
-          "%s is %s, which does not know the state of the cluster. Set %s to %s."
+          "%s is %s, which does not know the state of the store. Set %s to %s."
               .formatted(
                   transport.url("/"),
-                  "worker".equals(node.node()) ? "a worker" : "another program",
+                  "worker".equals(node.node()) ? "the port of one disk" : "another program",
                   transport.names().url(),
-                  Objects.requireNonNullElse(node.master(), "a master")),
+                  Objects.requireNonNullElse(node.master(), "the address of the store")),
           404,
           false);
     }

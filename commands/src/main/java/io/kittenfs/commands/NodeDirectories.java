@@ -27,7 +27,7 @@ public final class NodeDirectories {
     Optional<Path> owner = find(path);
     if (owner.isPresent()) {
       throw new CommandFailure(
-          owner.get() + " belongs to a KittenFS node, and no command changes it.");
+          owner.get() + " belongs to a KittenFS server, and no command changes it.");
     }
   }
 

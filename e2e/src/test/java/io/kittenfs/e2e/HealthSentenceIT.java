@@ -71,9 +71,10 @@ class HealthSentenceIT {
       cluster.worker(1).stop();
       // In real time: with awaitDown, worker 0 would still report its last answer as recent.
       assertThat(sentence(cluster, "worker-down"))
-          .startsWith("Worker 1 at " + cluster.worker(1).url() + " is down since ")
-          .contains("Start it again.");
-      assertThat(sentence(cluster, "not-ready")).endsWith("Start the workers that are down.");
+          .startsWith("Disk 1 at " + cluster.worker(1).url() + " is down since ")
+          .contains("Start its server again.");
+      assertThat(sentence(cluster, "not-ready"))
+          .endsWith("Start the servers of the disks that are down.");
 
       cluster.worker(1).start();
       awaitNoProblem(cluster);
@@ -86,7 +87,7 @@ class HealthSentenceIT {
       AtomicLong ahead = new AtomicLong(60);
       cluster.addWorker(worker -> worker.clockedBy(() -> Instant.now().plusSeconds(ahead.get())));
       assertThat(sentence(cluster, "clock-apart"))
-          .startsWith("The clock of worker 2 is ")
+          .startsWith("The clock of the machine with disk 2 is ")
           .contains(" ahead of ")
           .endsWith("Set it, for example with NTP.");
 
@@ -103,7 +104,7 @@ class HealthSentenceIT {
       Closeable wrong = start(setup.advertised(closed));
       try (wrong) {
         assertThat(sentence(cluster, "worker-unreachable"))
-            .startsWith("Worker 1 runs, but other nodes cannot connect to " + closed + ".")
+            .startsWith("Disk 1 runs, but other servers cannot connect to " + closed + ".")
             .contains("--advertise");
       }
 
@@ -129,7 +130,7 @@ class HealthSentenceIT {
       Closeable worker = start(anotherWorker(cluster).withTls(tls));
       try (worker) {
         assertThat(sentence(cluster, "certificate-ends"))
-            .startsWith("The certificate of worker 1 ends at ")
+            .startsWith("The certificate of disk 1 ends at ")
             .endsWith("Replace its files; a restart is not needed.");
         assertThat(sentence(cluster, "worker-unreachable"))
             .contains("they do not accept its certificate")
@@ -168,10 +169,10 @@ class HealthSentenceIT {
         // The store has not needed a new file yet.
       }
       assertThat(sentence(cluster, "disk-failed"))
-          .startsWith("The disk of worker 0 failed")
-          .contains("Repair the disk, then restart the worker.");
+          .startsWith("Disk 0 failed")
+          .contains("Repair the disk, then restart its server.");
       assertThat(sentence(cluster, "not-ready"))
-          .endsWith("Restart the workers whose disks failed.");
+          .endsWith("Restart the servers whose disks failed.");
       Files.move(unmounted, mounted);
       worker.restart();
       awaitNoProblem(cluster);
@@ -182,7 +183,7 @@ class HealthSentenceIT {
   void theStoreOfTheMasterIsClosed() throws Exception {
     try (DevCluster cluster = DevCluster.start(directory, 1)) {
       assertThat(cluster.master().send("POST", "/close").status()).isEqualTo(200);
-      assertThat(sentence(cluster, "master-closed")).endsWith("Restart the master to open it.");
+      assertThat(sentence(cluster, "master-closed")).endsWith("Restart the server to open it.");
 
       cluster.master().restart();
       awaitNoProblem(cluster);

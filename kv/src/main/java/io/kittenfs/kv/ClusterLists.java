@@ -27,7 +27,7 @@ record ClusterLists(ClusterKeys keys, ListScope scope) implements FolderLists {
     try {
       return listed.entry();
     } catch (IOException e) {
-      throw new KittenException(ErrorCode.BAD_GATEWAY, "A worker sent a malformed list.", e);
+      throw new KittenException(ErrorCode.BAD_GATEWAY, "A disk sent a malformed list.", e);
     }
   }
 

@@ -53,7 +53,8 @@ public record ForwardedPuts(KeyOperations keys) {
 
   private static ValueSource parseRelayedSource(String headerValue) {
     if (!headerValue.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/[0-9a-f]{32}")) {
-      throw KittenException.invalid("Only nodes send " + KvProtocol.RELAYED_HEADER + ".");
+      throw KittenException.invalid(
+          "Only KittenFS servers send " + KvProtocol.RELAYED_HEADER + ".");
     }
     List<String> halves = Splitter.on('/').splitToList(headerValue);
     return new ValueSource.Relayed(UUID.fromString(halves.get(0)), halves.get(1));

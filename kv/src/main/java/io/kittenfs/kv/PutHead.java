@@ -74,9 +74,7 @@ final class PutHead {
 
   private static void requireWholeBody(Exchange exchange) {
     if (KeyCopy.isAskedFor(exchange)) {
-      throw invalid(
-          KeyCopy.COPY_FROM_HEADER
-              + " works only for cluster keys: PUT /kv/KEY. Nothing was stored.");
+      throw invalid(KeyCopy.COPY_FROM_HEADER + " works only with PUT /kv/KEY. Nothing was stored.");
     }
     if (exchange.header("Content-Range").isPresent()) {
       throw invalid(

@@ -213,10 +213,10 @@ class KeysOfReplicatedGroupsTest {
       assertThat(refused.header("Retry-After")).isEqualTo("1");
       assertThat(refused.detail())
           .isEqualTo(
-              "Slot "
+              "Part "
                   + Key.of("mood").slot()
-                  + " is in group 65536 on workers 0, 1, 2; workers 0 and 2 are down,"
-                  + " so there is no majority. Nothing was stored.");
+                  + " is in disk set 65536 on disks 0, 1, 2; disks 0 and 2 are down, so there is"
+                  + " no majority. Nothing was stored.");
     }
   }
 

@@ -45,7 +45,7 @@ public final class MasterServer implements Closeable {
     http = new MasterServices(parts, local, openResources).serve(openResources);
     LoggerFactory.getLogger(MasterServer.class)
         .info(
-            "KittenFS master {} listens on {}, data in {}, {} LevelDB, fsync {}",
+            "KittenFS server {} listens on {}, data in {}, {} LevelDB, fsync {}",
             NodeVersion.withJava(),
             url,
             parts.settings.data(),

@@ -113,7 +113,10 @@ class ClocksOfWorkersIT {
     Answer refused = prefer(2);
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.detail())
-        .contains("The clock of worker 2 is 1.6 s behind the median", "group " + GROUP, "NTP");
+        .contains(
+            "The clock of the machine with disk 2 is 1.6 s behind the median",
+            "disk set " + GROUP,
+            "NTP");
     assertThat(groups.groups().get(0).preferred()).isZero();
 
     report(0L, 0L, -1_500L);

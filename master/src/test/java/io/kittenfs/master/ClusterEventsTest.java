@@ -40,7 +40,7 @@ class ClusterEventsTest {
     cluster = new FakeCluster(master);
     cluster.awaitFirstMap(clock, 2);
     one = cluster.workers.get(1);
-    log.await("All 1024 slots are claimed by their owners (worker 0: 512, worker 1: 512)");
+    log.await("All 1024 parts of the store are on their disks (disk 0: 512, disk 1: 512)");
   }
 
   @AfterEach
@@ -52,12 +52,12 @@ class ClusterEventsTest {
 
   @Test
   void workersJoinAndClaimTheirSlots() {
-    log.await("Worker 0 joined at " + cluster.workers.get(0).url());
-    log.await("Worker 1 joined at " + one.url());
+    log.await("Disk 0 joined at " + cluster.workers.get(0).url());
+    log.await("Disk 1 joined at " + one.url());
     cluster.heartbeat();
     master.close();
-    assertThat(log.count("Worker 1 joined")).isEqualTo(1);
-    assertThat(log.count("All 1024 slots are claimed")).isEqualTo(1);
+    assertThat(log.count("Disk 1 joined")).isEqualTo(1);
+    assertThat(log.count("All 1024 parts of the store are on")).isEqualTo(1);
   }
 
   @Test
@@ -65,38 +65,38 @@ class ClusterEventsTest {
     cluster.lose(one);
     clock.move(Duration.ofSeconds(4));
     cluster.heartbeat();
-    log.await("Worker 1 is suspect: no heartbeat since");
+    log.await("Disk 1 is suspect: no report since");
     clock.move(Duration.ofSeconds(7));
     cluster.heartbeat();
-    log.await("Worker 1 at " + one.url() + " is down since");
+    log.await("Disk 1 at " + one.url() + " is down since");
     one.register(master.server());
-    log.await("Worker 1 is up again");
-    log.await("This problem has ended: Worker 1 at");
-    assertThat(log.count("WARN ProblemEvents - Worker 1 at")).isEqualTo(1);
+    log.await("Disk 1 is up again");
+    log.await("This problem has ended: Disk 1 at");
+    assertThat(log.count("WARN ProblemEvents - Disk 1 at")).isEqualTo(1);
   }
 
   @Test
   void aDrainIsARebalanceThatStartsAndEnds() {
     master.post("/workers/1/drain");
-    log.await("Worker 1 is being drained of 512 slots");
-    log.await("A rebalance of 512 slots started");
+    log.await("Disk 1 is being drained of 512 parts");
+    log.await("A rebalance of 512 parts of the store started");
     cluster.awaitBalance();
     cluster.heartbeat();
-    log.await("Worker 1 is drained: it owns no slot");
-    log.await("The rebalance ended: 512 of 512 slots moved, 0 bytes in");
+    log.await("Disk 1 is drained: it has no parts");
+    log.await("The rebalance ended: 512 of 512 parts moved, 0 bytes in");
     assertThat(master.delete("/workers/1").status()).isEqualTo(200);
-    log.await("Worker 1 was removed");
+    log.await("Disk 1 was removed");
     assertThat(log.text()).doesNotContain("with its data");
-    assertThat(log.count("A rebalance of 512 slots started")).isEqualTo(1);
+    assertThat(log.count("A rebalance of 512 parts of the store started")).isEqualTo(1);
     assertThat(log.count("The rebalance ended")).isEqualTo(1);
   }
 
   @Test
   void aDrainIsTakenBack() {
     master.post("/workers/1/drain");
-    log.await("Worker 1 is being drained");
+    log.await("Disk 1 is being drained");
     master.delete("/workers/1/drain");
-    log.await("Draining of worker 1 was cancelled; it has 512 slots");
+    log.await("Draining of disk 1 was cancelled; it has 512 parts");
   }
 
   @Test
@@ -105,14 +105,16 @@ class ClusterEventsTest {
     cluster.awaitOrders();
     master.delete("/rebalance");
     cluster.heartbeat(0);
-    log.await("The rebalance was stopped: 0 of 341 slots moved");
+    log.await("The rebalance was stopped: 0 of 341 parts moved");
   }
 
   @Test
   void aDiscardIsAWarningThatSaysWhatItCost() {
     master.delete("/workers/1?discard=true");
-    log.await("WARN ClusterEvents - Worker 1 was removed with its data: 512 slots and 512 keys");
-    log.await("512 slots were assigned to workers [0], which have not confirmed them yet");
+    log.await(
+        "WARN ClusterEvents - Disk 1 was removed with its data: 512 parts of the store and 512 keys");
+    log.await(
+        "512 parts of the store were assigned to disks [0], which have not confirmed them yet");
   }
 
   @Test
@@ -120,7 +122,7 @@ class ClusterEventsTest {
     one.lost = List.of(new SlotRange(1000, 1023, 1));
     one.owned.tailMap(1000).clear();
     one.register(master.server());
-    log.await("WARN ClusterEvents - No worker reports 24 slots, last owned by workers [1]");
+    log.await("WARN ClusterEvents - No disk reports 24 parts of the store, last seen on disks [1]");
   }
 
   @Test
@@ -133,11 +135,11 @@ class ClusterEventsTest {
   @Test
   void aDiskThatIsNearlyFullIsAWarningOnce() {
     tellOfDisk(3, true);
-    log.await("WARN ProblemEvents - The disk of worker 1 has 3 MiB left");
+    log.await("WARN ProblemEvents - Disk 1 has 3 MiB left");
     tellOfDisk(2, true);
     assertThat(master.get("/problems").body().toString()).contains("2 MiB left");
     tellOfDisk(9, false);
-    log.await("INFO ProblemEvents - This problem has ended: The disk of worker 1");
+    log.await("INFO ProblemEvents - This problem has ended: Disk 1 has");
     assertThat(master.get("/events").body().findValuesAsText("type"))
         .containsOnlyOnce("disk-nearly-full", "disk-has-space");
   }
@@ -150,27 +152,27 @@ class ClusterEventsTest {
   @Test
   void aClearedMasterLearnsAgain() {
     master.delete("/clear");
-    log.await("The master was cleared: it forgot 2 workers and the owners of 1024 slots");
+    log.await("The catalog was cleared: it forgot 2 disks and the places of 1024 parts");
     cluster.heartbeat(0);
-    log.await("and learned the owners of ");
-    assertThat(log.count("The master was cleared")).isEqualTo(1);
+    log.await("and learned the places of ");
+    assertThat(log.count("The catalog was cleared")).isEqualTo(1);
   }
 
   @Test
   void aMasterThatLostItsDiskLearnsFromWorkers() {
     master.restart(data.resolve("empty"));
-    log.await("Known workers: 0; slots with an owner: 0 of 1024");
+    log.await("Known disks: 0; parts of the store that have a disk: 0 of 1024");
     one.register(master.server());
-    log.await("Worker 1 at " + one.url() + " is back, with 512 slots");
-    log.await("and learned the owners of 1024 slots from the workers");
-    log.await("Worker 0 at " + cluster.workers.get(0).url() + " is known but has not reported yet");
+    log.await("Disk 1 at " + one.url() + " is back, with 512 parts");
+    log.await("and learned the places of 1024 parts of the store from the disks");
+    log.await("Disk 0 at " + cluster.workers.get(0).url() + " is known but has not reported yet");
     cluster.heartbeat(0);
-    log.await("Worker 0 is up, at " + cluster.workers.get(0).url());
+    log.await("Disk 0 is up, at " + cluster.workers.get(0).url());
   }
 
   @Test
   void aMasterStartsInOneLine() {
-    assertThat(log.text().lines().filter(line -> line.contains("KittenFS master")))
+    assertThat(log.text().lines().filter(line -> line.contains("KittenFS server")))
         .singleElement()
         .asString()
         .contains("on Java " + Runtime.version(), master.server().url(), "one", "fsync off")
@@ -199,10 +201,10 @@ class ClusterEventsTest {
     events.reportChanges(facts);
     events.reportChanges(facts);
     events.reportChanges(facts);
-    assertThat(log.count("Worker 2 joined")).isEqualTo(1);
-    assertThat(log.count("Worker 2 is being drained")).isEqualTo(1);
-    assertThat(log.count("Worker 2 is")).isEqualTo(1);
-    assertThat(log.count("4321 slots started")).isEqualTo(1);
-    assertThat(log.count("4321 of 4321 slots moved")).isEqualTo(1);
+    assertThat(log.count("Disk 2 joined")).isEqualTo(1);
+    assertThat(log.count("Disk 2 is being drained")).isEqualTo(1);
+    assertThat(log.count("Disk 2 is")).isEqualTo(1);
+    assertThat(log.count("4321 parts of the store started")).isEqualTo(1);
+    assertThat(log.count("4321 of 4321 parts moved")).isEqualTo(1);
   }
 }

@@ -54,8 +54,8 @@ class ClusterProblemsTest {
     cluster.heartbeat(0);
     assertThat(sentences("certificate-ends"))
         .containsExactly(
-            "The certificate of worker 1 ends at 2026-05-09T00:00:00Z. Then no node or client"
-                + " connects to it. Replace its files; a restart is not needed.");
+            "The certificate of disk 1 ends at 2026-05-09T00:00:00Z. Then no server or"
+                + " client connects to it. Replace its files; a restart is not needed.");
   }
 
   @Test
@@ -65,7 +65,7 @@ class ClusterProblemsTest {
     assertThat(sentences("worker-unreachable"))
         .singleElement()
         .asString()
-        .startsWith("Worker 1 runs, but other nodes cannot connect to http://127.0.0.1:")
+        .startsWith("Disk 1 runs, but other servers cannot connect to http://127.0.0.1:")
         .contains("--advertise");
     assertThat(sentences("worker-down")).isEmpty();
   }
@@ -76,13 +76,15 @@ class ClusterProblemsTest {
     cluster.heartbeat(0);
     assertThat(sentences("disk-failed"))
         .containsExactly(
-            "The disk of worker 1 failed, so the worker refuses writes. Its log shows the cause."
-                + " Repair the disk, then restart the worker. If the log names corruption, replace"
-                + " the disk.");
+            "Disk 1 failed, so it refuses writes. The server's log shows the cause. Repair"
+                + " the disk, then restart its server. If the log names corruption, replace the"
+                + " disk.");
     assertThat(sentences("not-ready"))
         .singleElement()
         .asString()
-        .startsWith("512 of 1024 slots take no writes: the disk failed where group 1 is led.");
+        .startsWith(
+            "512 of 1024 parts of the store take no writes: the disk that answers for disk"
+                + " set 1 failed.");
   }
 
   @Test
@@ -108,7 +110,7 @@ class ClusterProblemsTest {
     assertThat(sentences("disk-slow"))
         .singleElement()
         .asString()
-        .contains("disk of worker 1", "kittenfs cluster drain 1");
+        .contains("for disk 1", "kittenfs cluster drain 1");
   }
 
   @Test
@@ -120,8 +122,8 @@ class ClusterProblemsTest {
     cluster.heartbeat(0);
     assertThat(sentences("copies-stopped"))
         .containsExactly(
-            "Worker 1 has stopped its copies of these groups: 65536. Its log failed. It tries again"
-                + " within five minutes. If that fails, repair or replace its disk.");
+            "Disk 1 has stopped its copies in these disk sets: 65536. Its log failed. It"
+                + " tries again within five minutes. If that fails, repair or replace its disk.");
   }
 
   @Test
@@ -129,7 +131,7 @@ class ClusterProblemsTest {
     one.owned = null;
     cluster.heartbeat(0);
     assertThat(sentences("store-closed"))
-        .containsExactly("Worker 1 has closed its store. Restart the worker to open it.");
+        .containsExactly("Disk 1 has closed its database. Restart its server to open it.");
   }
 
   @Test
@@ -139,7 +141,7 @@ class ClusterProblemsTest {
     assertThat(sentences("versions-differ"))
         .singleElement()
         .asString()
-        .contains("worker 1 has another one", "Install the same version on all nodes");
+        .contains("disk 1 has another one", "Install the same version on all servers");
   }
 
   @Test
@@ -148,7 +150,7 @@ class ClusterProblemsTest {
     assertThat(sentences("master-closed"))
         .singleElement()
         .asString()
-        .endsWith("Restart the master to open it.");
+        .endsWith("Restart the server to open it.");
   }
 
   @Test
@@ -157,6 +159,6 @@ class ClusterProblemsTest {
     clock.move(Liveness.DOWN_AFTER);
     await().until(() -> sentences("not-ready").toString().contains("--join"));
     assertThat(sentences("worker-down"))
-        .anyMatch(text -> text.contains("runs, but sends no heartbeats"));
+        .anyMatch(text -> text.contains("runs, but sends no reports"));
   }
 }

@@ -67,7 +67,7 @@ class DiskEventsTest {
         .last()
         .asString()
         .startsWith(
-            "Worker 1 has erased 5 deleted or replaced objects (50 bytes) from 2026-03-01T12:00:00Z to 2026-03-01T12:00:05Z");
+            "Disk 1 has erased 5 deleted or replaced objects (50 bytes) from 2026-03-01T12:00:00Z to 2026-03-01T12:00:05Z");
   }
 
   @Test

@@ -70,7 +70,7 @@ class EventsTest {
         .startsWith("master-opened", "worker-joined")
         .contains("slots-given");
     JsonNode joined = events.path(1);
-    assertThat(joined.path("text").asText()).startsWith("Worker 0 joined at http://127.0.0.1:");
+    assertThat(joined.path("text").asText()).startsWith("Disk 0 joined at http://127.0.0.1:");
     assertThat(joined.path("level").asText()).isEqualTo("info");
     assertThat(joined.path("time").asText()).startsWith(clock.instant().toString().substring(0, 4));
     assertThat(events("Last-Event-ID: " + joined.path("id").asLong())).hasSize(events.size() - 2);
@@ -90,9 +90,9 @@ class EventsTest {
                 HttpClient.newHttpClient().send(request, BodyHandlers.ofInputStream()).body(),
                 StandardCharsets.UTF_8))) {
       assertThat(lines.readLine()).startsWith("id: ");
-      assertThat(lines.readLine()).startsWith("data: {").contains("Worker 0 joined");
+      assertThat(lines.readLine()).startsWith("data: {").contains("Disk 0 joined");
       cluster.join();
-      awaitLine(lines, "Worker 1 joined");
+      awaitLine(lines, "Disk 1 joined");
     }
   }
 

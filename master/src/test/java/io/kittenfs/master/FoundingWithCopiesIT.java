@@ -101,7 +101,7 @@ class FoundingWithCopiesIT {
     clock.move(Duration.ofSeconds(9));
     heartbeats();
     assertThat(cluster.counts()).containsExactly(0, 0);
-    assertThat(waitingFor()).contains("need 3 workers, and 2 can take part");
+    assertThat(waitingFor()).contains("need 3 disks, and 2 can take part");
     groups.awaitSlots(1);
     assertThat(groups.groups()).hasSize(3);
   }
@@ -145,8 +145,7 @@ class FoundingWithCopiesIT {
       workers.heartbeat(0);
 
       assertThat(single.get("/rebalance").body().path("waiting_for").asText())
-          .contains(
-              "2 workers can have copies so far", "The logs of the others", "cluster copies 1");
+          .contains("2 disks can have copies so far", "The logs of the others", "cluster copies 1");
       assertThat(single.client().send("PUT", "/replicas?n=1").status()).isEqualTo(200);
       assertThat(single.get("/rebalance").body().path("waiting_for").isNull()).isTrue();
     }
@@ -179,9 +178,9 @@ class FoundingWithCopiesIT {
       assertThat(cluster.counts()).containsExactly(512, 512);
       assertThat(groups.groups()).isEmpty();
       assertThat(rebalance().path("short").asText())
-          .contains("2 copies of each value are missing", "Start another worker");
-      log.await("2 copies of each value are missing");
-      assertThat(log.count("2 copies of each value are missing")).isEqualTo(1);
+          .contains("2 copies of each object are missing", "Add another disk");
+      log.await("2 copies of each object are missing");
+      assertThat(log.count("2 copies of each object are missing")).isEqualTo(1);
     }
   }
 
@@ -202,7 +201,7 @@ class FoundingWithCopiesIT {
     // The slots stay where they are until the groups that will take them have leaders.
     heartbeats();
     assertThat(cluster.counts()).containsExactly(512, 512, 0);
-    assertThat(rebalance().path("short").asText()).contains("moving to groups with 3");
+    assertThat(rebalance().path("short").asText()).contains("moving to disk sets with 3");
     groups.groups().forEach(group -> groups.elect(group.id(), group.preferred(), 1));
     await()
         .until(
@@ -273,7 +272,7 @@ class FoundingWithCopiesIT {
     heartbeats();
     assertThat(late.begun).isEmpty();
     assertThat(groups.groups()).hasSize(3);
-    assertThat(waitingFor()).contains("Workers [3] are not in a replicated group yet");
+    assertThat(waitingFor()).contains("Disks [3] hold no copies yet");
     pass(4);
     await()
         .until(
@@ -305,7 +304,7 @@ class FoundingWithCopiesIT {
             master.delete("/workers/0"),
             master.delete("/workers/0?discard=true"))) {
       assertThat(refused.status()).isEqualTo(409);
-      assertThat(refused.detail()).contains("copies of the replicated groups");
+      assertThat(refused.detail()).contains("copies in the disk sets");
     }
     assertThat(master.get("/workers/0").body().path("draining").asBoolean()).isFalse();
   }
@@ -317,7 +316,7 @@ class FoundingWithCopiesIT {
     groups.elect(FakeGroups.FIRST, 1, 2);
     cluster.lose(zero, clock);
     assertThat(rebalance().path("waiting_for").isNull()).isTrue();
-    assertThat(rebalance().path("short").asText()).contains("Worker 0 is down");
+    assertThat(rebalance().path("short").asText()).contains("Disk 0 is down");
     assertThat(master.get("/map").body().path("slots").path(0).asInt()).isEqualTo(1);
     assertThat(master.get("/workers/1").body().path("slots").asInt()).isEqualTo(683);
   }
@@ -331,10 +330,10 @@ class FoundingWithCopiesIT {
     cluster.heartbeat(0);
     clock.move(Duration.ofSeconds(11));
     cluster.heartbeat(0);
-    assertThat(waitingFor()).contains("342 slots", "[0]");
+    assertThat(waitingFor()).contains("342 parts", "[0]");
     Answer refused = master.post("/rebalance?accept_loss=true");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("Workers [1, 2] may still have the missing slots");
+    assertThat(refused.detail()).contains("Disks [1, 2] may still have the missing parts");
 
     groups.elect(FakeGroups.FIRST, 1, 2);
     groups.copy(1, FakeGroups.FIRST).owned = owned;
@@ -353,7 +352,7 @@ class FoundingWithCopiesIT {
     cluster.heartbeat(0);
     clock.move(Duration.ofSeconds(11));
     cluster.heartbeat(0);
-    assertThat(waitingFor()).contains("512 slots", "[1, 2]");
+    assertThat(waitingFor()).contains("512 parts", "[1, 2]");
 
     assertThat(master.post("/rebalance?accept_loss=true").status()).isEqualTo(200);
     await()
@@ -390,7 +389,7 @@ class FoundingWithCopiesIT {
       master.restart(data.resolve("one"));
       assertThat(log.count("is ignored")).isZero();
       master.keeping(1).restart(data.resolve("one"));
-      log.await("--replicas 1 is ignored: it is for new clusters, and this one keeps 3");
+      log.await("--replicas 1 is ignored: it is for new stores, and this one keeps 3");
       master.restart(data.resolve("two"));
       assertThat(log.count("is ignored")).isEqualTo(1);
       cluster.heartbeat(0);

@@ -80,7 +80,7 @@ class GroupRoutesTest {
     cluster.lose(fourth, clock);
     Answer refused = master.post("/workers/0/drain");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("need 3 other workers", "there are 2");
+    assertThat(refused.detail()).contains("need 3 other disks", "there are 2");
 
     cluster.workers.add(fourth);
     cluster.heartbeat(0);
@@ -164,7 +164,7 @@ class GroupRoutesTest {
     cluster.lose(cluster.workers.get(2), clock);
     Answer refused = master.post("/groups/" + GROUP + "/lead?worker=2");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("Worker 2 is down");
+    assertThat(refused.detail()).contains("Disk 2 is down");
     assertThat(group(0).path("preferred").asInt()).isZero();
   }
 }

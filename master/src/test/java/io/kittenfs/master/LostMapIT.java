@@ -111,10 +111,10 @@ class LostMapIT {
     assertThat(newcomer.owned).isEmpty();
     assertThat(slots()).isEqualTo(before);
     assertThat(cluster.moved).isZero();
-    assertThat(waitingFor()).contains("341 slots", "[1]", "accept_loss");
+    assertThat(waitingFor()).contains("341 parts", "[1]", "accept_loss");
     Answer refused = master.post("/rebalance");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("341 slots");
+    assertThat(refused.detail()).contains("341 parts");
     assertThat(master.post("/rebalance?dry_run=true").status()).isEqualTo(409);
 
     // The missing worker comes back, and the new one gets its share.
@@ -139,7 +139,7 @@ class LostMapIT {
 
     assertThat(newcomer.owned).isEmpty();
     assertThat(slots()).isEmpty();
-    assertThat(waitingFor()).contains("1024 slots");
+    assertThat(waitingFor()).contains("1024 parts");
   }
 
   @Test
@@ -233,7 +233,7 @@ class LostMapIT {
     one.lost = one.claims();
     one.owned = new TreeMap<>();
     heartbeats();
-    assertThat(waitingFor()).contains("341 slots", "[1]", "accept_loss");
+    assertThat(waitingFor()).contains("341 parts", "[1]", "accept_loss");
     assertThat(cluster.join().owned).isEmpty();
     heartbeats();
     assertThat(cluster.moved).isZero();

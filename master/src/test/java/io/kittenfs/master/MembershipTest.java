@@ -182,7 +182,7 @@ class MembershipTest {
 
     Answer refused = master.post("/workers/0/drain");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("No other worker");
+    assertThat(refused.detail()).contains("No other disk");
     assertThat(master.get("/workers/0").body().path("draining").asBoolean()).isFalse();
   }
 
@@ -194,7 +194,11 @@ class MembershipTest {
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.detail())
         .contains(
-            "down since", "Start it again", "cluster rm 1 --discard", "512 slots", "512 keys");
+            "down since",
+            "Start its server again",
+            "cluster rm 1 --discard",
+            "512 parts",
+            "512 keys");
     assertThat(master.get("/workers/1").body().path("draining").asBoolean()).isFalse();
 
     one.register(master.server());
@@ -232,7 +236,7 @@ class MembershipTest {
 
     Answer refused = master.post("/workers/1/drain");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("24 slots", "accept_loss");
+    assertThat(refused.detail()).contains("24 parts", "accept_loss");
   }
 
   @Test
@@ -242,8 +246,7 @@ class MembershipTest {
     cluster.lose(one, clock);
 
     assertThat(master.get("/rebalance").body().path("waiting_for").asText())
-        .contains(
-            "Worker 1", "being drained", "is down since", "--discard` removes it", "512 slots");
+        .contains("Disk 1", "being drained", "is down since", "--discard` removes it", "512 parts");
     one.register(master.server());
     assertThat(master.get("/rebalance").body().path("waiting_for").isNull()).isTrue();
   }
@@ -290,7 +293,7 @@ class MembershipTest {
     cluster.awaitOrders();
     Answer refused = master.delete("/workers/2");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("moving to worker", "drain");
+    assertThat(refused.detail()).contains("moving to disk", "drain");
     assertThat(master.delete("/workers/2?discard=true").status()).isEqualTo(409);
 
     master.post("/workers/2/drain");
@@ -317,7 +320,7 @@ class MembershipTest {
 
     Answer refused = master.delete("/workers/2");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("moving to worker", "[0]");
+    assertThat(refused.detail()).contains("moving to disk", "[0]");
 
     two.register(master.server());
     zero.gaveTo.clear();

@@ -65,7 +65,7 @@ class RebalanceTest {
   @Test
   void theFirstMapIsEven() {
     assertThat(master.get("/map").body().path("slots")).isEmpty();
-    assertThat(status().path("waiting_for").asText()).contains("no slots yet");
+    assertThat(status().path("waiting_for").asText()).contains("no place for objects yet");
     cluster.awaitFirstMap(clock, 3);
 
     assertThat(cluster.counts()).containsExactly(342, 341, 341);
@@ -88,7 +88,7 @@ class RebalanceTest {
     cluster.join();
     clock.move(Duration.ofMillis(900));
     cluster.heartbeat(0);
-    assertThat(status().path("waiting_for").asText()).contains("no slots yet");
+    assertThat(status().path("waiting_for").asText()).contains("no place for objects yet");
     clock.move(Duration.ofMillis(100));
     cluster.awaitOwners();
 
@@ -114,7 +114,7 @@ class RebalanceTest {
     cluster.workers.remove(closed);
     clock.move(Duration.ofSeconds(9));
     cluster.heartbeat(0);
-    assertThat(status().path("waiting_for").asText()).contains("no slots yet");
+    assertThat(status().path("waiting_for").asText()).contains("no place for objects yet");
     clock.move(Duration.ofSeconds(1));
     cluster.awaitOwners();
 
@@ -332,7 +332,7 @@ class RebalanceTest {
 
     assertThat(cluster.workers.get(0).orders).isEmpty();
     assertThat(status().path("state").asText()).isEqualTo("running");
-    assertThat(status().path("waiting_for").asText()).contains("Worker 1 is down since");
+    assertThat(status().path("waiting_for").asText()).contains("Disk 1 is down since");
 
     cluster.workers.add(joined);
     cluster.awaitBalance();

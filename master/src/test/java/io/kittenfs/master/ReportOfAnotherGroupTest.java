@@ -120,7 +120,7 @@ class ReportOfAnotherGroupTest {
     reportFor(0);
     Answer refused = master.post("/workers/1/drain");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("Worker 1 has closed its store");
+    assertThat(refused.detail()).contains("Disk 1 has closed its database");
 
     reportFor(1);
     assertThat(master.post("/workers/1/drain").status()).isEqualTo(200);
@@ -132,7 +132,7 @@ class ReportOfAnotherGroupTest {
     reportFor(0);
     Answer refused = master.delete("/workers/2");
     assertThat(refused.status()).isEqualTo(409);
-    assertThat(refused.detail()).contains("Slots may be moving to worker 2 from workers [1]");
+    assertThat(refused.detail()).contains("Parts may be moving to disk 2 from disks [1]");
 
     reportFor(1);
     assertThat(master.delete("/workers/2").status()).isEqualTo(200);

@@ -43,17 +43,17 @@ final class CatchUp implements Closeable {
 
   private void copy(SnapshotSource.Switchover switchover) {
     LOGGER.info(
-        "The leader of group {} no longer has the log entries that this copy lacks; transferring the"
-            + " whole copy",
+        "The disk that answers for disk set {} no longer has the log entries that this"
+            + " copy lacks; transferring the whole copy",
         group);
     try {
       source.copy(this::isClosed, switchover);
-      LOGGER.info("The copy of group {} is complete", group);
+      LOGGER.info("The copy in disk set {} is complete", group);
       retryPause = BACKOFF.first();
     } catch (IOException | RuntimeException | Error e) {
       if (!isClosed()) {
         LOGGER.warn(
-            "The copy of group {} could not be transferred; next attempt in {} s",
+            "The copy in disk set {} could not be transferred; next attempt in {} s",
             group,
             retryPause.toSeconds(),
             e);

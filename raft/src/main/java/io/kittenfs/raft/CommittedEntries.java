@@ -153,7 +153,7 @@ final class CommittedEntries implements Consensus.Events {
       throws IOException {
     requireNotBroken();
     if (divergence.isSet()) {
-      throw new IOException("this copy has changes that its group lacks");
+      throw new IOException("this copy has changes that the other copies lack");
     }
     if (copyPosition.index() < lastApplied.index()) {
       // The log has continued with another leader, or the copy came from a member that was behind.
@@ -181,10 +181,10 @@ final class CommittedEntries implements Consensus.Events {
 
   private KittenException stopAfterFailure(String failedAction, Throwable cause) {
     broken = true;
-    LOGGER.error("{} failed; the copy of group {} stops", failedAction, group, cause);
+    LOGGER.error("{} failed; the copy in disk set {} stops", failedAction, group, cause);
     proposer.stop();
     return new KittenException(
-        ErrorCode.INTERNAL, "This node's copy failed. See this node's log for the cause.", cause);
+        ErrorCode.INTERNAL, "This disk's copy failed. See the server's log for the cause.", cause);
   }
 
   @Override

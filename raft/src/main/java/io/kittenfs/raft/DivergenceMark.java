@@ -58,7 +58,7 @@ public final class DivergenceMark {
     }
     if (!isSet()) {
       LOGGER.error(
-          "The copy in {} has changes that its group lacks, and is kept. See kittenfs status.",
+          "The copy in {} has changes that the other copies lack, and is kept. See kittenfs status.",
           file.getParent());
     }
     endTerm = term;

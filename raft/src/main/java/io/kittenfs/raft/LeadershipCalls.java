@@ -103,7 +103,7 @@ final class LeadershipCalls {
     try {
       listener.following();
     } catch (RuntimeException | Error e) {
-      LOGGER.error("Ending the leadership of group {} failed", group, e);
+      LOGGER.error("This disk failed to stop answering for disk set {}", group, e);
     }
     synchronized (this) {
       announcedTerm = NO_TERM;
@@ -153,9 +153,7 @@ final class LeadershipCalls {
       LOGGER.debug("Beginning the leadership of group {} failed", group, failure);
     } else {
       LOGGER.error(
-          "Beginning the leadership of group {} failed and will be retried while it lasts",
-          group,
-          failure);
+          "This disk failed to begin answering for disk set {}, and tries again", group, failure);
     }
   }
 }

@@ -15,13 +15,13 @@ final class RaftFailures {
   static KittenException stopped() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
-        "This node's copy failed earlier; nothing was stored. Try again: another node takes over.");
+        "This disk's copy failed earlier; nothing was stored. Try again: another disk takes over.");
   }
 
   static KittenException tooManyWaiting() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
-        "Too many requests are waiting for this node. Nothing was stored; try again later.");
+        "Too many requests are waiting for this server. Nothing was stored; try again later.");
   }
 
   static KittenException tooLarge() {
@@ -36,7 +36,7 @@ final class RaftFailures {
   static KittenException entryLost() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
-        "Another node took over before this was stored, so nothing was stored. Try again.");
+        "Another disk took over before this was stored, so nothing was stored. Try again.");
   }
 
   static KittenException noMajority() {
@@ -58,6 +58,6 @@ final class RaftFailures {
   static KittenException copyFailedInFlight() {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,
-        "This node's copy failed; this write may or may not have been stored.");
+        "This disk's copy failed; this write may or may not have been stored.");
   }
 }

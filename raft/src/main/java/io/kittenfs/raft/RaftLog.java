@@ -104,7 +104,7 @@ public final class RaftLog implements CommandLog {
       log.start();
     } catch (IOException e) {
       throw new KittenException(
-          ErrorCode.INTERNAL, "The log of this group cannot be used. See this node's log.", e);
+          ErrorCode.INTERNAL, "The log of this disk set cannot be used. See the server's log.", e);
     }
     return log;
   }
@@ -287,7 +287,7 @@ public final class RaftLog implements CommandLog {
     try {
       consensus.close();
     } catch (IOException e) {
-      LOGGER.warn("The log of group {} did not end cleanly", group, e);
+      LOGGER.warn("The log of disk set {} did not end cleanly", group, e);
     }
     proposer.stop();
   }

@@ -76,7 +76,7 @@ final class TimedConsensus implements Consensus {
     boolean exists =
         node.disks().containsKey(group.uuid()) && Files.exists(node.directoryOf(group.uuid()));
     if (!create && !exists) {
-      throw new IOException("The log of group " + group.id() + " is missing.");
+      throw new IOException("The log of disk set " + group.id() + " is missing.");
     }
     if (node.open.putIfAbsent(group.uuid(), this) != null) {
       throw new IOException("The log " + group.uuid() + " is already open.");

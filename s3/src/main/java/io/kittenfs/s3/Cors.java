@@ -67,7 +67,7 @@ record Cors(AccessControl control, HostNames names) {
       }
     } else if (control.allowsAllRequests()) {
       throw S3Error.denied(
-          "Pages of other sites can use only a cluster with a secret, or a bucket with CORS rules.");
+          "Pages of other sites can use only a store with a secret, or a bucket with CORS rules.");
     } else {
       exchange.header(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, "*");
       // The wildcard does not cover the Authorization header.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A copy that cannot be opened is retried, and serves again by itself after a repair. */
 class CopiesOpenAgainIT {
-  private static final String CANNOT = "copy of group 65536 cannot be opened";
+  private static final String CANNOT = "copy in disk set 65536 cannot be opened";
 
   @TempDir private Path directory;
 
@@ -37,7 +37,7 @@ class CopiesOpenAgainIT {
 
           test.await("the end of the problem", () -> test.problems().isEmpty());
           assertThat(test.journal().count(CANNOT)).isEqualTo(1);
-          assertThat(test.journal().count("copy of group 65536 is open again")).isEqualTo(1);
+          assertThat(test.journal().count("copy in disk set 65536 is open again")).isEqualTo(1);
           test.awaitRest();
           test.kill(1);
           test.assertStoredOn(0);

@@ -85,7 +85,7 @@ class DamagedCopyIT {
         3,
         test -> {
           String error =
-              "the copy of worker 2 is wrong: it differs from the majority in 1 of its slots";
+              "the copy on disk 2 is wrong: it differs from the majority in 1 of its parts";
           test.journal().allowErrors(error, "is being replaced");
           test.fill("value");
           test.awaitRest();
@@ -99,7 +99,7 @@ class DamagedCopyIT {
 
           test.await(
               "equal copies",
-              () -> test.journal().count("the copies of workers [0, 1, 2] are equal") > 0);
+              () -> test.journal().count("the copies on disks [0, 1, 2] are equal") > 0);
           assertThat(test.journal().count(error)).isEqualTo(1);
           assertThat(disk.copy(GROUP).resolve("LIVE")).exists();
           test.awaitRest();

@@ -37,7 +37,7 @@ class DivergedCopyIT {
   @CanIgnoreReturnValue
   static int loseFiveObjects(Scenario test, Terms terms) {
     boolean reusesTerm = terms == Terms.SAME;
-    test.journal().allowErrors("has changes that its group lacks", "is wrong: it differs");
+    test.journal().allowErrors("has changes that the other copies lack", "is wrong: it differs");
     test.fill("before");
     test.awaitRest();
     int leader = test.groups().get(0).path("leader").asInt();
@@ -75,7 +75,10 @@ class DivergedCopyIT {
     if (terms == Terms.LATER) {
       test.await(
           "its remedy",
-          () -> test.ask("GET", "/problems").text().contains("Stop worker " + complete + " until"));
+          () ->
+              test.ask("GET", "/problems")
+                  .text()
+                  .contains("Stop the server of disk " + complete + " until"));
       test.stop(complete);
       test.awaitReady();
       test.await("the end of the problem", () -> !test.problems().contains(PROBLEM));

@@ -173,7 +173,7 @@ class HalfCutMachinesIT {
             assertThat(test.ask("GET", "/problems").text())
                 .containsOnlyOnce("link-down")
                 .contains(
-                    "on %s cannot connect to its Raft port, %d"
+                    "on %s cannot connect to its port for copies, %d"
                         .formatted(caller.url().host(), server.raftPort()));
 
             test.cluster().network().heal();

@@ -71,7 +71,7 @@ final class HealthOfFiles {
       int before = copies;
       copies = status == null ? copies : status.path("replicas").asInt();
       // A move from one copy to three is a write: it ends when a majority has the file.
-      boolean isMoving = reply.text().contains("Slots with a single copy are still moving");
+      boolean isMoving = reply.text().contains("Objects with a single copy are still moving");
       for (Map.Entry<Long, Long> value : completeAt.entrySet()) {
         if (files.count(value.getKey()) >= copies || copies != before || isMoving) {
           value.setValue(asked);

@@ -65,7 +65,7 @@ class NoActingMasterIT {
           lost.forEach(node -> cluster.crash(node, true));
           assertNoneActs(test, survivor, "kittenfs cluster recover 65536 2");
           assertThat(test.client().ask(cluster.workers().get(2), "GET", "/ready").text())
-              .contains("No master acts");
+              .contains("No server is in charge");
           for (Host node : lost) {
             node.replaceDisk(cluster.emptyDisk());
             node.start();

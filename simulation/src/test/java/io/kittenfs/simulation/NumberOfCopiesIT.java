@@ -22,7 +22,7 @@ class NumberOfCopiesIT {
         test -> {
           test.fill("first");
           assertThat(test.ask("PUT", "/replicas?n=3").text())
-              .contains("3 copies of each value need as many workers", "Start 1 more");
+              .contains("3 copies of each object need as many disks", "Add 1 more");
           test.addWorker();
 
           test.order("PUT", "/replicas?n=3");

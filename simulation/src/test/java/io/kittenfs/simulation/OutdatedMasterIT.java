@@ -58,7 +58,7 @@ class OutdatedMasterIT {
 
           Reply refusal = test.ask("PUT", OPEN);
           assertThat(refusal.status()).isEqualTo(503);
-          assertThat(refusal.text()).contains("workers [1]", "kittenfs cluster rm");
+          assertThat(refusal.text()).contains("disks [1]", "kittenfs cluster rm");
 
           test.order("DELETE", "/workers/1?discard=true");
           assertThat(test.ask("PUT", OPEN).status()).isEqualTo(204);

@@ -50,7 +50,7 @@ class PartitionsIT {
 
           Reply refused = test.ask(0, "GET", "/kv/" + key);
           assertThat(refused.status()).isEqualTo(503);
-          assertThat(refused.text()).contains("Worker 1 at " + test.worker(1).url());
+          assertThat(refused.text()).contains("Disk 1 at " + test.worker(1).url());
           assertThat(test.ask("GET", "/kv/" + key).text()).isEqualTo("before");
 
           test.cluster().network().heal();

@@ -174,7 +174,7 @@ final class ProblemCases {
           test.put("key", "value");
           test.stop(0);
           delete(test.worker(0).disk().data().resolve("cluster"));
-          test.journal().allowErrors("slots");
+          test.journal().allowErrors("parts");
           test.start(0);
         });
     add(

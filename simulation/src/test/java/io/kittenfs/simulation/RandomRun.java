@@ -125,7 +125,7 @@ final class RandomRun {
     cluster.awaitRest();
     isAtRest = true;
     cluster.test().join(watching);
-    assertThat(simulator.journal().count("the median of the workers' clocks"))
+    assertThat(simulator.journal().count("the median of the store's clocks"))
         .as("warnings about clocks that are right")
         .isZero();
     check(cluster, requests);

@@ -35,10 +35,10 @@ class ReadinessOfCopiesIT {
 
           Reply ready = test.ask("GET", "/ready");
           assertThat(ready.status()).isEqualTo(200);
-          assertThat(ready.json().path("short").asText()).startsWith("Worker 2 is down");
+          assertThat(ready.json().path("short").asText()).startsWith("Disk 2 is down");
           assertThat(sentence(test, "copies-missing"))
               .startsWith(
-                  "Worker 2 is down, so some values lack a copy. Start it again, or as many");
+                  "Disk 2 is down, so some objects lack a copy. Bring it back, or add as many");
           test.start(2);
           test.await("the end of all problems", () -> test.problems().isEmpty());
         });
@@ -58,10 +58,11 @@ class ReadinessOfCopiesIT {
 
           Reply ready = test.ask("GET", "/ready");
           assertThat(ready.status()).isEqualTo(503);
-          assertThat(ready.text()).contains("no worker answers for ");
+          assertThat(ready.text()).contains("no disk answers for ");
           assertThat(sentence(test, "not-ready"))
-              .startsWith("1024 of 1024 slots cannot be reached")
-              .contains("A group works while most of its workers run. Start worker 1 or 2 again.");
+              .startsWith("1024 of 1024 parts of the store cannot be reached")
+              .contains(
+                  "A disk set works while most of its disks run. Start the server of disk 1 or 2 again.");
           test.start(1);
           test.awaitReady();
         });
@@ -78,7 +79,7 @@ class ReadinessOfCopiesIT {
 
           Reply ready = test.ask(0, "GET", "/ready");
           assertThat(ready.status()).isEqualTo(503);
-          assertThat(ready.text()).contains("This worker's store is closed");
+          assertThat(ready.text()).contains("This disk's database is closed");
           assertThat(test.ask(0, "POST", "/worker/0").status()).isEqualTo(200);
           test.await("a ready worker", () -> test.ask(0, "GET", "/ready").status() == 200);
         });

@@ -47,7 +47,7 @@ class RefillIT {
               .anyMatch(
                   text ->
                       text.matches(
-                          ".*lacks \\d+ files of large values, and should have them in about \\d+ seconds.*"));
+                          ".*lacks \\d+ files of large objects, and should have them in about \\d+ seconds.*"));
         });
   }
 }

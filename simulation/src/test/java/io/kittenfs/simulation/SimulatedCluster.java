@@ -350,7 +350,7 @@ public final class SimulatedCluster {
         .allowErrors(
             worker + ": ERROR",
             "The database failed",
-            "could not write the value",
+            "could not write the object",
             "file cannot be read");
     worker.disk().cause(fault);
     if (fault == SimulatedDisk.Fault.FROZEN) {

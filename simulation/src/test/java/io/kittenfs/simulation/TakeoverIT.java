@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Another master takes over from one that fails, and no decision is undone. */
 class TakeoverIT {
-  private static final String ACTS = "ClusterEvents - The master at";
+  private static final String ACTS = "ClusterEvents - The server at";
 
   @TempDir private Path directory;
 

@@ -352,7 +352,7 @@ public final class QuotaGuard {
         quota.require(bucket, demand.credited(used), growth);
       }
       return unavailable(
-          "Some workers do not answer, and the others hold their share of the quota of the bucket "
+          "Some disks do not answer, and the others hold their share of the quota of the bucket "
               + bucket
               + ".");
     } catch (Refusal e) {

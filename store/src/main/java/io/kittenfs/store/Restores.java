@@ -225,7 +225,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
       return copy.finish(old.metadata().digest());
     } catch (IOException e) {
       throw new KittenException(
-          ErrorCode.INTERNAL, "This version cannot be read. See this node's log.", e);
+          ErrorCode.INTERNAL, "This version cannot be read. See the server's log.", e);
     }
   }
 }

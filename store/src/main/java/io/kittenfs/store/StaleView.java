@@ -67,7 +67,7 @@ public final class StaleView {
     if (now.compareTo(maxAge) > 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This worker's copy of the key may be "
+          "This disk's copy of the object may be "
               + now.toMillis()
               + " ms old, but the request accepts at most "
               + maxAge.toMillis()

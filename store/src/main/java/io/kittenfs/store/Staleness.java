@@ -70,7 +70,8 @@ final class Staleness {
     }
     if (log.role() == LogStatus.Role.STOPPED) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "This worker's copy of the key has stopped. Use another node.");
+          ErrorCode.UNAVAILABLE,
+          "This disk's copy of the object has stopped. Try again, or use another machine.");
     }
     askIfDue();
     OptionalLong since = caughtUpAsOf();
@@ -86,8 +87,8 @@ final class Staleness {
     if (newest == 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This worker's copy of the key is empty, and the leader has not confirmed that yet. Try"
-              + " again in a moment.");
+          "This disk's copy of the object is empty, and the other copies have not"
+              + " confirmed that yet. Try again in a moment.");
     }
     return () -> Duration.ofMillis(Math.max(0, clock.source().millis() - newest));
   }

@@ -116,7 +116,7 @@ final class StoreReader {
     }
     record.ifPresent(blobs::handleUnopenedFile);
     throw new KittenException(
-        ErrorCode.INTERNAL, "This value's file cannot be read. See this node's log.", failure);
+        ErrorCode.INTERNAL, "This object's file cannot be read. See the server's log.", failure);
   }
 
   /** As {@link Store#getHeld}. */
@@ -205,7 +205,7 @@ final class StoreReader {
   private KittenException damaged(StoredRecord record) {
     damage.recordDamagedValue(record);
     return new KittenException(
-        ErrorCode.INTERNAL, "This value is damaged on the disk. See this node's log.");
+        ErrorCode.INTERNAL, "This object is damaged on the disk. See the server's log.");
   }
 
   /**

@@ -66,7 +66,7 @@ class CountersCheckTest {
     assertThat(check())
         .singleElement()
         .asString()
-        .startsWith("slot 2, generation 0: 3 keys (4 bytes) counted, ");
+        .startsWith("part 2, generation 0: 3 keys (4 bytes) counted, ");
   }
 
   @Test
@@ -74,7 +74,7 @@ class CountersCheckTest {
     KeyHash hash = Key.of("key5").hash();
     int slot = hash.slot(OPTIONS.slots());
     change(writes -> writes.delete(RowKeys.record(slot, 0, hash)));
-    assertThat(check()).singleElement().asString().startsWith("slot " + slot + ", generation 0: ");
+    assertThat(check()).singleElement().asString().startsWith("part " + slot + ", generation 0: ");
   }
 
   @Test
@@ -84,7 +84,7 @@ class CountersCheckTest {
     assertThat(check())
         .singleElement()
         .asString()
-        .startsWith("slot " + key.hash().slot(OPTIONS.slots()) + ", generation 0: ");
+        .startsWith("part " + key.hash().slot(OPTIONS.slots()) + ", generation 0: ");
   }
 
   @Test
@@ -100,7 +100,7 @@ class CountersCheckTest {
     losePower();
     try (LogOutput log = new LogOutput();
         Store store = open()) {
-      log.await("the counters do not match the records: slot 1, generation 0: 0 keys");
+      log.await("the counters do not match the records: part 1, generation 0: 0 keys");
       assertThat(store.stats().keys()).isLessThan(KEYS - 1);
     }
   }

@@ -164,7 +164,7 @@ class VerificationTest {
     copies.leader().newCheckpoint(true);
     await().until(() -> copies.store(FOLLOWER).damage().isPresent());
     assertThat(copies.store(FOLLOWER).damage().orElseThrow())
-        .startsWith("slot " + slotOf("key5") + ", generation 0: ");
+        .startsWith("part " + slotOf("key5") + ", generation 0: ");
     assertThat(copies.leader().damage()).isEmpty();
   }
 

@@ -23,7 +23,7 @@ final class SlotEvents {
     BitSet now = new BitSet();
     owned.forEach(range -> now.set(range.from(), range.to() + 1));
     if (loggedSlots == null) {
-      LOGGER.info("This worker owns {} slots", now.cardinality());
+      LOGGER.info("This disk has {} parts of the store", now.cardinality());
       loggedSlots = now;
     } else if (now.equals(slotsAtLastHeartbeat) && !now.equals(loggedSlots)) {
       BitSet taken = (BitSet) now.clone();
@@ -31,7 +31,7 @@ final class SlotEvents {
       BitSet given = (BitSet) loggedSlots.clone();
       given.andNot(now);
       LOGGER.info(
-          "This worker received {} slots, gave {} away and owns {}",
+          "This disk received {} parts of the store, gave {} away and has {}",
           taken.cardinality(),
           given.cardinality(),
           now.cardinality());

@@ -59,7 +59,7 @@ public record TokenPurge(ClusterKeys keys) {
           item.isPresent();
           item = listing.next()) {
         if (isStopped.getAsBoolean()) {
-          throw new KittenException(ErrorCode.UNAVAILABLE, "The worker has stopped.");
+          throw new KittenException(ErrorCode.UNAVAILABLE, "The server has stopped.");
         }
         VersionEntry entry = item.get().entry().orElseThrow();
         VersionDetails details = item.get().details().orElse(VersionDetails.NONE);

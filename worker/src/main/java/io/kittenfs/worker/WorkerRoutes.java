@@ -129,25 +129,25 @@ final class WorkerRoutes {
 
   private String whyNotReady() {
     if (!nodeLocal.isOpen()) {
-      return "This worker's store is closed. Open it with POST /worker/INDEX on this worker.";
+      return "This disk's database is closed. Open it with POST /worker/INDEX at its port.";
     }
     if (cluster.storedData().hasFailed(nodeLocal) || facts.disk().hasFailed()) {
-      return "This worker's disk failed, so it refuses writes. See its log for the cause, repair"
-          + " the disk, then restart the worker.";
+      return "This disk failed, so it refuses writes. See the server's log for the cause,"
+          + " repair the disk, then restart its server.";
     }
     if (facts.master().isEmpty()) {
       return null;
     }
     if (identity.index().isEmpty()) {
-      return "This worker has no index from its master yet. GET /stats shows the state of its"
+      return "This disk has no number in the store yet. GET /stats shows the state of its"
           + " registration.";
     }
     if (cluster.replicas().solo().filter(Replica::isOpen).isEmpty()) {
-      return "This worker's store of cluster keys is not open. If this lasts, see the worker's log"
-          + " for the cause.";
+      return "This disk's database of objects is not open. If this lasts, see the server's"
+          + " log for the cause.";
     }
     if (identity.view().slots().slotCountOf(SlotTable.NO_OWNER) > 0) {
-      return "Some slots of the cluster have no owner yet.";
+      return "Some parts of the store have no disk yet.";
     }
     return whyReplicasNotReady();
   }
@@ -155,7 +155,7 @@ final class WorkerRoutes {
   private String whyReplicasNotReady() {
     List<Integer> closed = cluster.closedReplicas();
     if (!closed.isEmpty()) {
-      return "This worker's copies of groups "
+      return "This disk's copies in the disk sets "
           + closed
           + " are not open. "
           + (cluster.waitsForMaster()
@@ -168,9 +168,9 @@ final class WorkerRoutes {
     List<Integer> leaderless = hasMaster ? List.of() : cluster.leaderlessReplicas();
     return leaderless.isEmpty()
         ? null
-        : "No master acts, and the groups "
+        : "No server is in charge, and the disk sets "
             + leaderless
-            + " have no leader. "
+            + " do not answer. "
             + StartHistory.COPIES_CLOSED_MESSAGE;
   }
 

@@ -70,7 +70,7 @@ public final class WorkerServer implements Closeable {
     openedResources.register(cluster::handOverAllLeaderships);
     LoggerFactory.getLogger(WorkerServer.class)
         .info(
-            "KittenFS worker {} listens on {}, {}, data in {}, {} LevelDB, fsync {}",
+            "KittenFS {} for one disk listens on {}, {}, data in {}, {} LevelDB, fsync {}",
             NodeVersion.withJava(),
             parts.url.lastFoundUrl(),
             parts.identity.index().map(index -> "index " + index).orElse("no index yet"),

@@ -198,7 +198,7 @@ public final class WorkerSupervisor implements Closeable {
             .map(it -> " Its objects can be read, with the help of " + it.path() + ".")
             .orElse(
                 hasLastedLongerThan(stoppingSinceNanos, CLOSE_TIMEOUT)
-                    ? " Its worker does not stop, so restart KittenFS afterwards."
+                    ? " It cannot be closed, so restart KittenFS afterwards."
                     : "");
     return health
         .fault()
@@ -417,7 +417,7 @@ public final class WorkerSupervisor implements Closeable {
         worker.deregister();
       }
     } catch (IOException | RuntimeException e) {
-      LOGGER.info("The worker of {} did not stop cleanly: {}", dataDirectory, e.toString());
+      LOGGER.info("The disk {} did not stop cleanly: {}", dataDirectory, e.toString());
     } finally {
       stoppingSinceNanos = OptionalLong.empty();
     }

@@ -112,7 +112,7 @@ class BulkDeletionIT {
       others.second.close();
       Reply refused = others.first.client().send("DELETE", "/kv?prefix=photos/");
       assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.detail()).contains("Worker 1 at");
+      assertThat(refused.detail()).contains("Disk 1 at");
     }
   }
 }

@@ -203,12 +203,12 @@ class ClusterKeysTest {
     CompletableFuture<Reply> list = CompletableFuture.supplyAsync(() -> client.send("GET", "/kv"));
     assertThat(put(HERE, "x").status()).isEqualTo(201);
     assertThat(client.send("GET", "/explain/" + THERE).json().path("problem").asText())
-        .contains("Worker 1 at");
+        .contains("Disk 1 at");
     Reply refused = write.join();
     assertThat(refused.status()).isEqualTo(503);
     assertThat(refused.header("Retry-After")).isEqualTo("1");
-    assertThat(refused.detail()).contains("Worker 1 at " + url);
-    assertThat(list.join().detail()).contains("Worker 1 at");
+    assertThat(refused.detail()).contains("Disk 1 at " + url);
+    assertThat(list.join().detail()).contains("Disk 1 at");
   }
 
   @Test
@@ -216,7 +216,7 @@ class ClusterKeysTest {
     workers.second.post("/close");
     Reply refused = put(THERE, "y");
     assertThat(refused.status()).isEqualTo(503);
-    assertThat(refused.detail()).contains("Worker 1 at", "POST /worker/INDEX");
+    assertThat(refused.detail()).contains("Disk 1 at", "POST /worker/INDEX");
     workers.second.post("/worker/1");
     assertThat(put(THERE, "y").status()).isEqualTo(201);
     workers.first.post("/close");
@@ -229,7 +229,7 @@ class ClusterKeysTest {
       pretendSecondIsAt(lost);
       Reply unknown = put(THERE, "x");
       assertThat(unknown.status()).isEqualTo(504);
-      assertThat(unknown.detail()).contains("Worker 1 at " + lost.url());
+      assertThat(unknown.detail()).contains("Disk 1 at " + lost.url());
       assertThat(lost.requests()).hasValue(1);
     }
   }

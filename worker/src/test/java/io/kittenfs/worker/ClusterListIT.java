@@ -78,7 +78,7 @@ class ClusterListIT {
                       .equals(other.url()));
       Reply list = workers.first.get("/kv");
       assertThat(list.status()).isEqualTo(503);
-      assertThat(list.detail()).contains("Worker 1");
+      assertThat(list.detail()).contains("Disk 1");
     }
   }
 
@@ -227,7 +227,7 @@ class ClusterListIT {
     for (String path : List.of("/local/kv?group=", "/local/explain/" + mine + "?group=")) {
       assertThat(workers.first.get(path + "0").status()).isEqualTo(200);
       assertThat(workers.first.get(path + "1").status()).isEqualTo(503);
-      assertThat(workers.first.get(path + "65536").detail()).contains("no copy of group 65536");
+      assertThat(workers.first.get(path + "65536").detail()).contains("no copy in disk set 65536");
       assertThat(workers.first.get(path + "131072").status()).isEqualTo(400);
       assertThat(workers.first.get(path + "x").status()).isEqualTo(400);
     }

@@ -68,7 +68,7 @@ final class GroupMember implements AutoCloseable {
                                 () ->
                                     new KittenException(
                                         ErrorCode.NOT_FOUND,
-                                        "This worker has no copy of group " + group + ".")),
+                                        "This disk has no copy in disk set " + group + ".")),
                     new LocalWorkers())
                 ::addTo);
   }

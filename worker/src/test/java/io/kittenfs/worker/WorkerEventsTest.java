@@ -31,7 +31,7 @@ class WorkerEventsTest {
   void theStartIsOneLineWithAllThatIsAskedFirst() {
     String start = line("listens on " + workers.first.url() + ",");
     assertThat(start)
-        .contains("INFO", "KittenFS worker", " on Java " + Runtime.version().feature())
+        .contains("INFO", "for one disk", " on Java " + Runtime.version().feature())
         .contains(", no index yet, data in " + directory.resolve("first") + ", ")
         .contains(" LevelDB, fsync off");
     assertThat(start).matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z .*");

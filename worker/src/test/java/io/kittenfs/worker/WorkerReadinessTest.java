@@ -26,7 +26,7 @@ class WorkerReadinessTest {
           .untilAsserted(
               () ->
                   assertThat(worker.get("/ready").detail())
-                      .contains("store of cluster keys is not open"));
+                      .contains("database of objects is not open"));
       assertThat(worker.get("/ready").status()).isEqualTo(503);
 
       Files.delete(obstacle);

@@ -39,7 +39,7 @@ public final class ConfirmTime implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIR",
       defaultValue = "kittenfs-data",
-      description = "A directory of serve, or that of a worker; kittenfs-data by default.")
+      description = "A directory of serve or of kittenfs worker; kittenfs-data by default.")
   private Path directory;
 
   @Spec private CommandSpec command;
@@ -72,7 +72,7 @@ public final class ConfirmTime implements Callable<Integer> {
         .commandLine()
         .getOut()
         .printf(
-            "Confirmed %s. A running worker takes it within seconds, any other at its start.%n",
+            "Confirmed %s. A running server takes it within seconds, a stopped one at its start.%n",
             now.truncatedTo(ChronoUnit.SECONDS));
     return ExitCode.OK;
   }

@@ -112,7 +112,7 @@ record DiskChoice(
       requireDifferent(
           found,
           disk -> Optional.of(true).filter(any -> disk.hasMaster()),
-          "both have a master. Move the directory master of the one that has joined the other away.");
+          "both have a catalog. Move master/ away from the one that has joined the other.");
     }
   }
 

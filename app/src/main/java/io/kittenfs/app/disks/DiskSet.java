@@ -150,7 +150,7 @@ public final class DiskSet implements FailoverDatabase.DiskLocations {
         writtenListGeneration = 0;
         wasMounted = true;
       } else if (found.matches(entry) && found.isEmpty() && entry.worker() != null) {
-        throw new IOException("Its folder worker is missing or empty");
+        throw new IOException("Its folder worker/ is missing or empty");
       } else {
         wasMounted =
             found.matches(entry)
@@ -266,7 +266,7 @@ public final class DiskSet implements FailoverDatabase.DiskLocations {
         }
       } catch (IOException | RuntimeException e) {
         setHome(before);
-        LOGGER.warn("The master's data cannot move to {}: {}", disk.path(), e.toString());
+        LOGGER.warn("The store's catalog cannot move to {}: {}", disk.path(), e.toString());
       }
     }
     return false;

@@ -49,7 +49,7 @@ public final class PurgeToken implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIR",
       defaultValue = "kittenfs-data",
-      description = "A directory of serve, or that of a worker; kittenfs-data by default.")
+      description = "A directory of serve or of kittenfs worker; kittenfs-data by default.")
   private Path directory;
 
   @Option(
@@ -131,14 +131,14 @@ public final class PurgeToken implements Callable<Integer> {
     Path answer = workerDirectory.resolve(PurgeOrders.RESULT_FILE);
     if (Files.exists(running)) {
       throw CommandFailure.unavailable(
-          "Another purge is running, or its worker has crashed. Wait, or start the worker.");
+          "Another purge is running, or the server has crashed. Wait, or start the server.");
     }
     Files.deleteIfExists(answer);
     WorkerFiles.write(waiting, WireJson.text(order));
     for (long polls = 0; Files.exists(waiting) || Files.exists(running); polls++) {
       if (polls == START_TIMEOUT.dividedBy(POLL_INTERVAL) && Files.deleteIfExists(waiting)) {
         throw CommandFailure.unavailable(
-            "No worker runs in "
+            "No server runs in "
                 + workerDirectory
                 + ". Start it, and repeat this. Nothing was deleted.");
       }
@@ -148,7 +148,7 @@ public final class PurgeToken implements Callable<Integer> {
     Files.deleteIfExists(answer);
     TokenPurge.Result result =
         WireJson.read(
-            json.orElseThrow(() -> purgeFailure("The worker has stopped.", order)),
+            json.orElseThrow(() -> purgeFailure("The server has stopped.", order)),
             TokenPurge.Result.class);
     if (result.failure() != null) {
       throw purgeFailure(result.failure(), order);

@@ -42,7 +42,7 @@ public final class ReplaceDisk implements Callable<Integer> {
       throw new ParameterException(
           command.commandLine(),
           directory
-              + " has the data of a worker, so nothing was changed. kittenfs serve uses them.");
+              + " has the data of a store, so nothing was changed. kittenfs serve uses them.");
     }
     SyncedFile.write(
         directory.resolve(MARKER), "kittenfs serve may use this directory as a new disk.\n");

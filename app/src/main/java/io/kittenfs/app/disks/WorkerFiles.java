@@ -36,7 +36,8 @@ final class WorkerFiles {
       throw new CommandLine.ParameterException(
           command,
           directory
-              + " has no worker, or this user may not read it. Name the directory of kittenfs serve.");
+              + " has no data of KittenFS, or this user may not read it. Name the directory of"
+              + " kittenfs serve.");
     }
     return workers;
   }

@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
     name = "certificate",
     description = {
       "Writes cert.pem, key.pem and ca.pem for --tls-cert, --tls-key and --tls-ca.",
-      "The certificate is signed by the authority in KITTEN_HOME/tls/authority.p12, or by one that"
-          + " is derived from the secret of the cluster."
+      "The certificate is signed by the authority in KITTEN_HOME/tls/authority.p12,"
+          + " or by one that is derived from the secret of the store."
     },
     mixinStandardHelpOptions = true)
 public final class Certificate implements Callable<Integer> {
@@ -37,7 +37,7 @@ public final class Certificate implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "NAME",
-      description = "Host names and IP addresses of the node; those of this machine by default.")
+      description = "Host names and IP addresses of the server; those of this machine by default.")
   private List<String> names = List.of();
 
   @Spec private CommandSpec command;

@@ -103,7 +103,7 @@ public final class KittenServer implements Closeable {
     try {
       server.startNodes();
       if (!server.awaitReady()) {
-        throw new IOException("This worker must stop: " + refusal.join());
+        throw new IOException("This server must stop: " + refusal.join());
       }
       return server;
     } catch (IOException | RuntimeException e) {
@@ -218,7 +218,7 @@ public final class KittenServer implements Closeable {
   private Optional<String> whyClusterIsUnknown() {
     return master
         .filter(running -> running.view().cluster() == null)
-        .map(running -> "New disks wait until a disk with data has reported to the master.");
+        .map(running -> "New disks wait until a disk with data has reported.");
   }
 
   /**

@@ -116,8 +116,8 @@ final class ServeProtection {
             && !protection.trustsNetwork();
     if (joinsUnencrypted) {
       warn(
-          "without TLS, three copies need KITTEN_INSECURE=true, and a firewall that opens the Raft"
-              + " port only to these machines.");
+          "without TLS, three copies need KITTEN_INSECURE=true, and a firewall that"
+              + " opens the port for copies only to these machines.");
     }
     boolean hasAddress =
         placement.joinsSeveralMachines()
@@ -175,7 +175,7 @@ final class ServeProtection {
       throw KittenException.invalid(
           "All machines need the same secret in "
               + SECRET_VARIABLE
-              + ". For a new cluster, make one with: openssl rand -hex 32");
+              + ". For a new store, make one with: openssl rand -hex 32");
     }
     Protection.addSecret(home);
   }

@@ -42,7 +42,7 @@ public record ServerSettings(
   public ServerSettings {
     workers = List.copyOf(workers);
     if (workers.isEmpty() || (master.isEmpty() && order != StartOrder.WORKERS_FIRST)) {
-      throw new IllegalArgumentException("A server needs a worker, and a master unless it joins.");
+      throw new IllegalArgumentException("A server needs a disk, and a catalog unless it joins.");
     }
   }
 

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ServerWorkers implements Closeable {
   private static final String REMOVED_MESSAGE =
-      "Its worker was removed from the cluster, so you can take the disk out of the command.";
+      "It was removed from the store, so you can take the disk out of the command.";
 
   /** The longest time for which the start of a worker delays the others. */
   private static final Duration WORKER_START_WAIT = Duration.ofSeconds(10);

@@ -109,8 +109,7 @@ final class StartReport implements KittenServer.Listener {
     server
         .workerAddresses()
         .forEach(
-            worker ->
-                out.printf("A worker at %s joins %s.%n", flags.url(worker.port()), masterUrl));
+            worker -> out.printf("A disk at %s joins %s.%n", flags.url(worker.port()), masterUrl));
     Optional<String> standby = server.role().map(role -> flags.url(server.address().port()));
     standby.ifPresent(url -> out.printf("This machine answers everything at %s/%n", url));
     out.println();
@@ -147,7 +146,7 @@ final class StartReport implements KittenServer.Listener {
 
   @Override
   public void mustStop(String reason) {
-    errors.println("This worker must stop: " + reason);
+    errors.println("This server must stop: " + reason);
     exitCodeOnStop.complete(ExitCode.USAGE);
   }
 

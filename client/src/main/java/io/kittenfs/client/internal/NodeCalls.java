@@ -196,12 +196,12 @@ final class NodeCalls {
     return failure.getMessage()
         + (node.isHttps() || hasHadAnswer
             ? ". Check the logs of the server, and of a proxy in front of it."
-            : ". If the cluster uses TLS, set " + names.url() + " to a URL with https://.");
+            : ". If the store uses TLS, set " + names.url() + " to a URL with https://.");
   }
 
   private String whyUnreachable(IOException failure) {
     if (failure instanceof ConnectException) {
-      return "nothing runs there. Start a cluster with kittenfs serve, or set "
+      return "nothing runs there. Start a store with kittenfs serve, or set "
           + names.url()
           + " to the URL of one.";
     }
@@ -213,7 +213,7 @@ final class NodeCalls {
   /** What the refusal of a node means, and what to do. The answer to a HEAD has no detail. */
   private String refusalMessage(Response answer, Optional<String> detail) {
     if (answer.code() == 401 && authorization.isEmpty()) {
-      return "This cluster requires a token. Set " + names.token() + ".";
+      return "This store requires a token. Set " + names.token() + ".";
     }
     return detail
         .map(this::withoutCredentials)
@@ -229,7 +229,7 @@ final class NodeCalls {
    */
   private String foreignAnswerMessage(HttpUrl node, Response answer, String body) {
     if (answer.isRedirect()) {
-      return "%s redirects to %s. Set %s to the new address of the cluster."
+      return "%s redirects to %s. Set %s to the new address of the store."
           .formatted(node, answer.header("Location"), names.url());
     }
     String text =

@@ -44,7 +44,7 @@ final class ArchiveWriter {
         .map(value::header)
         .anyMatch(Optional::isEmpty)) {
       throw new CommandFailure(
-          "a proxy has removed its length, ETag or digest. Set KITTEN_URL to a node.");
+          "a proxy has removed its length, ETag or digest. Set KITTEN_URL to the server itself.");
     }
     StoredFields.requireTagsNotWithheld(name -> value.header(name).orElse(null));
     long size = value.size();

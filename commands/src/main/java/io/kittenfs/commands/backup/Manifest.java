@@ -111,6 +111,6 @@ record Manifest(
     return "Not included: "
         + String.join("; ", Stream.concat(omissions.stream(), extraOmissions.stream()).toList())
         + (omissions.isEmpty() && extraOmissions.isEmpty() ? "" : "; ")
-        + "the store's secret and certificates; node-local keys; what undo keeps without holding it.";
+        + "the store's secret and certificates; what was stored with /put; what undo keeps without holding it.";
   }
 }

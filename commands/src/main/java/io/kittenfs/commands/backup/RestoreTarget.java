@@ -284,7 +284,8 @@ final class RestoreTarget {
         return Optional.of(Outcome.THERE);
       }
       if (present.header("ETag").isEmpty()) {
-        throw new CommandFailure("a proxy has removed its ETag. Set KITTEN_URL to a node.");
+        throw new CommandFailure(
+            "a proxy has removed its ETag. Set KITTEN_URL to the server itself.");
       }
       condition = Map.of("If-Match", present.etag());
       loss = isSame ? lossByRepair(value.key()) : lossByReplacement(present);
@@ -346,7 +347,7 @@ final class RestoreTarget {
     return isUndoOff.orElseThrow(
         () ->
             CommandFailure.unavailable(
-                "the node does not tell now whether undo is on. Try again."));
+                "the server does not tell now whether undo is on. Try again."));
   }
 
   /**

@@ -46,7 +46,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
     return refusal.hasStatusOf(ErrorCode.UNAUTHENTICATED)
             || refusal.hasStatusOf(ErrorCode.FORBIDDEN)
         ? "they need a token with the admin right"
-        : "KITTEN_URL must name a master of this release";
+        : "KITTEN_URL must name the main port of a server of this release";
   }
 
   Optional<SettingsDocument> save() throws IOException {

@@ -43,7 +43,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     List<String> sentences = new ArrayList<>();
     if (isRunning(rebalance)) {
       sentences.add(
-          "%d of %d slots have moved%s."
+          "%d of %d parts of the store have moved%s."
               .formatted(
                   rebalance.slotsDone(),
                   rebalance.slotsTotal(),
@@ -54,14 +54,14 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     for (RebalanceStatus.MemberChange change : rebalance.members()) {
       sentences.add(
           change.add() != null
-              ? "Worker %s is getting a copy of group %s%s."
+              ? "Disk %s is getting a copy in disk set %s%s."
                   .formatted(
                       change.add(),
                       change.group(),
                       change.missingBlobs() != null && change.missingBlobs() > 1
                           ? ", and lacks " + change.missingBlobs() + " large objects"
                           : "")
-              : "Worker %s is leaving group %s.".formatted(change.remove(), change.group()));
+              : "Disk %s is leaving disk set %s.".formatted(change.remove(), change.group()));
     }
     if (rebalance.waitingFor() != null) {
       sentences.add(rebalance.waitingFor());
@@ -147,7 +147,7 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
           }
           if (!read("/workers/" + workerIndex, WorkerStatus.class).draining()) {
             throw new CommandFailure(
-                "Somebody has cancelled the draining of worker " + workerIndex + ".");
+                "Somebody has cancelled the draining of disk " + workerIndex + ".");
           }
           return false;
         });

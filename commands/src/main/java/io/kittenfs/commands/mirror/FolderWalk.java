@@ -44,7 +44,7 @@ record FolderWalk(Visitor visitor, Consumer<String> skipped) {
   private void visit(Path entry, String name) throws IOException {
     try {
       if (NodeDirectories.isOfNode(entry)) {
-        skipped.accept(entry + " belongs to a KittenFS node; skipped");
+        skipped.accept(entry + " belongs to a KittenFS server; skipped");
       } else if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
         visitor.visit(entry, name);
       } else if (walk(entry, name + "/") && !name.equals("lost+found")) {

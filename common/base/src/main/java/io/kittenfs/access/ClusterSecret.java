@@ -55,12 +55,12 @@ public final class ClusterSecret {
    */
   public static ClusterSecret of(String text) {
     if (text.length() < MIN_LENGTH) {
-      throw invalid("A cluster secret must have at least " + MIN_LENGTH + " characters.");
+      throw invalid("The store's secret must have at least " + MIN_LENGTH + " characters.");
     }
     if (!text.chars().allMatch(letter -> letter > ' ' && letter < 0x7f)) {
       throw invalid(
-          "A cluster secret must be one line of ASCII letters, digits and symbols, without"
-              + " spaces.");
+          "The store's secret must be one line of ASCII letters, digits and symbols,"
+              + " without spaces.");
     }
     return new ClusterSecret(text);
   }

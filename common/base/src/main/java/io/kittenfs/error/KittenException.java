@@ -10,7 +10,7 @@ public class KittenException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** The detail that users see for any internal error; the log has the cause. */
-  public static final String INTERNAL_ERROR_DETAIL = "Internal error of this node. See its log.";
+  public static final String INTERNAL_ERROR_DETAIL = "Internal error of this server. See its log.";
 
   private final ErrorCode code;
 

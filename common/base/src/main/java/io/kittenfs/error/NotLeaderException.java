@@ -23,9 +23,9 @@ public final class NotLeaderException extends KittenException {
   public NotLeaderException(int group, long term, OptionalInt leader) {
     super(
         ErrorCode.NOT_LEADER,
-        "This worker does not lead group "
+        "This disk does not answer for disk set "
             + group
-            + (leader.isPresent() ? "; worker " + leader.getAsInt() + " does" : "")
+            + (leader.isPresent() ? "; disk " + leader.getAsInt() + " does" : "")
             + ". Nothing was stored.");
     this.group = group;
     this.term = term;

@@ -21,11 +21,11 @@ public final class NotOwnerException extends Refusal {
   public NotOwnerException(int slot, long epoch, OptionalInt successor) {
     super(
         ErrorCode.NOT_OWNER,
-        "Slot "
+        "Part "
             + slot
-            + " is not on this worker"
-            + (successor.isPresent() ? "; group " + successor.getAsInt() + " took it" : "")
-            + ". Ask its owner; nothing was stored.");
+            + " is not on this disk"
+            + (successor.isPresent() ? "; disk set " + successor.getAsInt() + " took it" : "")
+            + ". Ask the disk that has it; nothing was stored.");
     this.slot = slot;
     this.epoch = epoch;
     this.successor = successor.orElse(UNKNOWN);

@@ -15,7 +15,7 @@ public final class SlotFrozenException extends Refusal {
   public SlotFrozenException(int slot) {
     super(
         ErrorCode.SLOT_FROZEN,
-        "Slot " + slot + " is moving to another worker. Try again; nothing was stored.");
+        "Part " + slot + " is moving to another disk. Try again; nothing was stored.");
     this.slot = slot;
   }
 

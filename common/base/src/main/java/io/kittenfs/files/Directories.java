@@ -65,8 +65,8 @@ public final class Directories {
             + " cannot be used: "
             + describeFailure(cause)
             + where
-            + ". The user of this node must be able to create and change files there: change its"
-            + " owner or mode, or choose another directory with "
+            + ". The user that runs this server must be able to create and change files"
+            + " there: change its owner or mode, or choose another directory with "
             + flag
             + ".",
         cause);

@@ -46,8 +46,8 @@ public final class DirectoryLock implements Closeable {
         ErrorCode.CONFLICT,
         "The data directory "
             + directory
-            + " is in use by another running node. Stop that node, or give this one another"
-            + " directory.");
+            + " is in use by another running server. Stop that server, or give this one"
+            + " another directory.");
   }
 
   /**

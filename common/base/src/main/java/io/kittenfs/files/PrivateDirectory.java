@@ -49,8 +49,9 @@ public final class PrivateDirectory {
       LOGGER.debug("The mode of {} cannot be changed", directory, e);
     }
     LOGGER.warn(
-        "Other users of this machine may read the tokens and values in {}, and this node cannot"
-            + " change that. Run chmod o-rwx on it as its owner, or mount it without permissions for others",
+        "Other users of this machine may read the tokens and objects in {}, and this"
+            + " server cannot change that. Run chmod o-rwx on it as its owner, or mount it"
+            + " without permissions for others",
         directory);
   }
 

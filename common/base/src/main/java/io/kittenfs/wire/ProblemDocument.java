@@ -40,7 +40,8 @@ public record ProblemDocument(
 
   /** Adds a detail if the document has none. */
   public ProblemDocument {
-    detail = detail == null ? "Another node refused the request without giving a reason." : detail;
+    detail =
+        detail == null ? "Another server refused the request without giving a reason." : detail;
   }
 
   /** Reads a document; {@link #EMPTY} if the bytes are none. */

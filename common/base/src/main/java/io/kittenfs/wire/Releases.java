@@ -62,13 +62,13 @@ public final class Releases {
   public static Refusal notUpgraded(List<Member> workers) {
     return new Refusal(
         ErrorCode.CONFLICT,
-        ("This needs a release after %s on all machines, and the master has not seen one on %s."
-                + " Upgrade and start each, or remove one that is gone for good with `kittenfs"
-                + " cluster rm INDEX`. Nothing was changed.")
+        ("This needs a release after %s on all machines, and the store has not seen one"
+                + " on %s. Upgrade and start each, or remove one that is gone for good with"
+                + " `kittenfs cluster rm INDEX`. Nothing was changed.")
             .formatted(
                 PREVIOUS_VERSION,
                 workers.stream()
-                    .map(worker -> "worker " + worker.index() + " at " + worker.url())
+                    .map(worker -> "disk " + worker.index() + " at " + worker.url())
                     .collect(Collectors.joining(", "))));
   }
 }

@@ -95,7 +95,7 @@ public record UsagePage(
     if (counted && missingSlots() > 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "Some workers do not answer, so the usage of buckets is unknown. kittenfs status names them.");
+          "Some disks do not answer, so the usage of buckets is unknown. kittenfs status names them.");
     }
     return this;
   }

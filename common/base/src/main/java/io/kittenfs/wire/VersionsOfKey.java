@@ -28,7 +28,7 @@ public record VersionsOfKey(
       return WireJson.read(listed.json().getBytes(StandardCharsets.UTF_8), VersionsOfKey.class);
     } catch (IOException e) {
       throw new KittenException(
-          ErrorCode.BAD_GATEWAY, "A worker sent a malformed list of versions.", e);
+          ErrorCode.BAD_GATEWAY, "A disk sent a malformed list of versions.", e);
     }
   }
 

@@ -55,7 +55,7 @@ public final class S3Options {
       paramLabel = "TIME",
       converter = TimeSpan.class,
       description =
-          "The longest time for which a version can be locked; 400d by default. Give all nodes the same. [KITTEN_MAX_RETENTION]")
+          "The longest time for which a version can be locked; 400d by default. Give all servers the same. [KITTEN_MAX_RETENTION]")
   private Duration maxRetention;
 
   @Option(
@@ -64,7 +64,7 @@ public final class S3Options {
       fallbackValue = "true",
       paramLabel = "true|false",
       description =
-          "States that the data directory is on an encrypted file system. If all workers say so, S3 accepts and returns AES256. [KITTEN_ENCRYPTED_DISK]")
+          "States that the data directory is on an encrypted file system. If all servers say so, S3 accepts and returns AES256. [KITTEN_ENCRYPTED_DISK]")
   private Boolean encryptedDisk;
 
   @Mixin private OpenIdOptions openId = new OpenIdOptions();

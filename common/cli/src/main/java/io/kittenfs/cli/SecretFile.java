@@ -35,7 +35,7 @@ final class SecretFile {
         // whole text as its secret.
         LoggerFactory.getLogger(SecretFile.class)
             .warn(
-                "All of {} is the secret, with its quotes or the name of the variable. Nodes and clients that lack those are refused",
+                "All of {} is the secret, with its quotes or the name of the variable. Servers and clients that lack those are refused",
                 file);
       }
       return ClusterSecret.of(text);

@@ -43,7 +43,7 @@ record AllGroups(NodeHttp http, KnownCluster known, RetryPolicy retries) {
     if (countMissingSlots(pages, GapsPage::slots) > 0) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "Some workers do not answer, so it is unknown how far the history reaches. kittenfs status names them.");
+          "Some disks do not answer, so it is unknown how far the history reaches. kittenfs status names them.");
     }
     return pages.stream()
         .filter(page -> !page.slots().isEmpty())

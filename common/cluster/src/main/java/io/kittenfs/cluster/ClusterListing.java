@@ -147,7 +147,7 @@ public final class ClusterListing implements KeyListing {
         throw missing;
       }
       if (deadline.isOver()) {
-        throw missing == null ? incompleteListError("Slots are moving between workers") : missing;
+        throw missing == null ? incompleteListError("Objects are moving between disks") : missing;
       }
       source.refresh();
       deadline.pause();

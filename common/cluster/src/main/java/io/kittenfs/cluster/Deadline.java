@@ -66,7 +66,7 @@ final class Deadline {
       pause.await(Duration.ofNanos(Math.max(0, endNanos - scheduler.nanoTime())));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new KittenException(ErrorCode.UNAVAILABLE, "This node is stopping. Try another.", e);
+      throw new KittenException(ErrorCode.UNAVAILABLE, "This server is stopping. Try another.", e);
     }
   }
 

@@ -74,7 +74,7 @@ final class GroupPages implements PageSource {
               group, members.stream().map(GroupMember::worker).sorted().toList());
       return Ascii.toUpperCase(text.charAt(0)) + text.substring(1);
     }
-    return members.stream().findFirst().map(GroupMember::text).orElse("Worker " + group);
+    return members.stream().findFirst().map(GroupMember::text).orElse("Disk " + group);
   }
 
   @Override

@@ -281,7 +281,9 @@ public final class KeyCallsJson {
       return Stream.of(WireJson.read(body, Call[].class)).map(KeyCallsJson::call).toList();
     } catch (IOException | RuntimeException e) {
       throw new KittenException(
-          ErrorCode.INVALID_REQUEST, "Only nodes use this route. See POST /kv:batch.", e);
+          ErrorCode.INVALID_REQUEST,
+          "Only KittenFS servers use this route. See POST /kv:batch.",
+          e);
     }
   }
 

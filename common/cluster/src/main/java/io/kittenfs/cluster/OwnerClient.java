@@ -152,12 +152,12 @@ public final class OwnerClient {
       response.close();
       return new AttemptResult.Failed(
           NodeHttp.SendProgress.NOTHING,
-          "rejected this node's credentials: both need the same --cluster-secret-file");
+          "rejected this server's credentials: both need the same --cluster-secret-file");
     }
     if (!isFromWorker(status, response.header(NodeIdentity.CLUSTER_HEADER) != null)) {
       response.close();
       return new AttemptResult.Failed(
-          NodeHttp.SendProgress.ALL, "does not answer like a worker of this cluster");
+          NodeHttp.SendProgress.ALL, "does not answer like a disk of this store");
     }
     return new AttemptResult.Answered(response);
   }
@@ -182,7 +182,7 @@ public final class OwnerClient {
       case MISDIRECTED ->
           new AttemptResult.Failed(
               NodeHttp.SendProgress.NOTHING,
-              "cannot be reached: another worker answers at that address");
+              "cannot be reached: another disk answers at that address");
       case SLOT_FROZEN -> new AttemptResult.Frozen();
       case NOT_OWNER -> AttemptResult.NotOwner.of(problem);
       case NOT_LEADER -> AttemptResult.NotLeader.of(problem);

@@ -34,7 +34,7 @@ public final class RemoteRules implements RuleChanges {
   /** Changes users or their credentials. */
   public static final Endpoint<AccountChange, Void> ACCOUNTS =
       Endpoint.of("POST /local/accounts")
-          .taking(AccountChange.class, MAX_BODY_BYTES, "Only nodes use this route.");
+          .taking(AccountChange.class, MAX_BODY_BYTES, "Only KittenFS servers use this route.");
 
   /**
    * How long to wait for the master's answer: long enough for a standby master to take over, and
@@ -75,7 +75,8 @@ public final class RemoteRules implements RuleChanges {
 
   /** Sends a change to {@link #SETTINGS} or {@link #ACCOUNTS} on the master. */
   public <B> void send(Endpoint<B, Void> endpoint, B change) {
-    NodeUrl url = master.get().orElseThrow(() -> unavailable("This node has no master."));
+    NodeUrl url =
+        master.get().orElseThrow(() -> unavailable("This server is not part of a store."));
     try {
       sender.accept(http.request(NodeAddress.ofMaster(url), endpoint.sending(change)), DEADLINE);
     } catch (NodeUnreachableException e) {
@@ -83,7 +84,7 @@ public final class RemoteRules implements RuleChanges {
           ? unavailable(e.getMessage())
           : new KittenException(
               ErrorCode.OUTCOME_UNKNOWN,
-              "The master stopped answering. The change may or may not have been made.",
+              "The server stopped answering. The change may or may not have been made.",
               e);
     }
   }

@@ -146,7 +146,7 @@ final class ReplicaSelector {
       return "none of them leads it now.";
     }
     String who =
-        (silentMembers.size() == 1 ? "worker " : "workers ")
+        (silentMembers.size() == 1 ? "disk " : "disks ")
             + silentMembers.stream().map(String::valueOf).collect(Collectors.joining(" and "))
             + (silentMembers.size() == 1 ? " is down, " : " are down, ");
     return who
@@ -157,9 +157,9 @@ final class ReplicaSelector {
 
   /** The name of a group in messages. */
   static String describeGroup(int group, List<Integer> workers) {
-    return "group "
+    return "disk set "
         + group
-        + " on workers "
+        + " on disks "
         + workers.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 }

@@ -190,7 +190,7 @@ final class RoutedCall {
       afterNotLeader(member, refusal);
     } else if (attempt instanceof AttemptResult.Frozen) {
       requireReplayable();
-      pauseForRetryOrFail(member.text() + " accepts no writes to slot " + slot + " for a moment.");
+      pauseForRetryOrFail(member.text() + " accepts no writes to part " + slot + " for a moment.");
     } else if (attempt instanceof AttemptResult.Closed refusal) {
       afterClosed(member, refusal);
     } else if (attempt instanceof AttemptResult.Crowded) {
@@ -207,7 +207,7 @@ final class RoutedCall {
     if (refusal.successor().filter(next -> cluster.maps().learnOwner(slot, next)).isPresent()) {
       return;
     }
-    String text = member.text() + " does not own slot " + slot + " now: the slot is moving.";
+    String text = member.text() + " does not have part " + slot + " now: the part is moving.";
     if (member.isAlone()) {
       pauseForRetryOrFail(text);
     } else if (member.leads()
@@ -296,7 +296,7 @@ final class RoutedCall {
     if (!tryTakeWaitingPlace(member)) {
       afterTooManyWaiting(member, failed.why());
     }
-    pauseForRetryOrFail(what + ". Keys of other workers are not affected.");
+    pauseForRetryOrFail(what + ". Objects on other disks are not affected.");
     cluster.refresh();
   }
 
@@ -327,9 +327,9 @@ final class RoutedCall {
   private void afterNobodyAnswered() {
     if (cluster.maps().members(cluster.maps().group(slot)).isEmpty()) {
       pauseForRetryOrFail(
-          "The owner of this key is unknown (slot "
+          "The disk of this object is unknown (part "
               + slot
-              + "). Check that the workers are running and were started with --master.");
+              + "). Check with kittenfs status that all disks have joined the store.");
       return;
     }
     if (request.allowsStaleRead() && lastRefusalReason != null && members.isWithoutMajority()) {
@@ -363,7 +363,7 @@ final class RoutedCall {
   }
 
   private String noLeaderMessage() {
-    return "Slot "
+    return "Part "
         + slot
         + " is in "
         + members.describeGroup()

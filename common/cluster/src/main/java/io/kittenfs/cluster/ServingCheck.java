@@ -52,10 +52,10 @@ public final class ServingCheck {
     Optional<String> problem =
         scheduler.awaitUninterruptibly(check, TIMEOUT)
             ? check.join()
-            : Optional.of("This node gets no answer from the leaders of some keys.");
+            : Optional.of("This server gets no answer from the disks of some objects.");
     if (problem.isPresent()) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, problem.get() + " Use another node; kittenfs status shows why.");
+          ErrorCode.UNAVAILABLE, problem.get() + " kittenfs status shows why.");
     }
   }
 
@@ -73,7 +73,7 @@ public final class ServingCheck {
   private Optional<String> problem() {
     MapCache maps = cluster.maps();
     if (IntStream.range(0, SlotTable.SLOTS).anyMatch(it -> maps.group(it) == SlotTable.NO_OWNER)) {
-      return Optional.of("This node knows no owner of some keys.");
+      return Optional.of("This server does not know the disks of some objects.");
     }
     PageSource source = pages.get();
     Map<Integer, CompletableFuture<?>> asked = new TreeMap<>();
@@ -83,12 +83,12 @@ public final class ServingCheck {
     if (asked.isEmpty()) {
       return likelyOwners().stream().anyMatch(it -> answers(source.page(it, Optional.empty(), 1)))
           ? Optional.empty()
-          : Optional.of("This node reaches no worker that has keys.");
+          : Optional.of("This server reaches no disk that has objects.");
     }
     return asked.keySet().stream()
         .filter(group -> !answers(asked.get(group)))
         .findFirst()
-        .map(group -> "This node reaches no leader of group " + group + ".");
+        .map(group -> "This server reaches no disk that answers for disk set " + group + ".");
   }
 
   private List<Integer> likelyOwners() {

@@ -26,7 +26,10 @@ public final class TokenUses implements Closeable {
   /** Sends a report to a master. */
   public static final Endpoint<Report, Void> REPORT =
       Endpoint.of("POST /local/token-uses")
-          .taking(Report.class, 1 << 20, "The body is not a report. Only nodes use this route.");
+          .taking(
+              Report.class,
+              1 << 20,
+              "The body is not a report. Only KittenFS servers use this route.");
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenUses.class);
   private static final Duration DEADLINE = Duration.ofSeconds(10);

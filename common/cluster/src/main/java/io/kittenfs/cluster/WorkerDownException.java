@@ -20,7 +20,7 @@ final class WorkerDownException extends KittenException {
         worker
             + " has been down since "
             + since
-            + ". Keys of other workers are not affected. Try again when it runs.");
+            + ". Objects on other disks are not affected. Try again when it runs.");
     this.since = since;
   }
 

@@ -96,7 +96,8 @@ public final class FeedReader {
             .orElseThrow(
                 () ->
                     new KittenException(
-                        ErrorCode.UNAVAILABLE, "This node is in no cluster yet. Try again."));
+                        ErrorCode.UNAVAILABLE,
+                        "This server is not part of a store yet. Try again."));
     this.cursorPrefix = digest(cluster.toString()) + "." + digest(isDurable + prefix) + ".";
     if (since.equals("start") && !isDurable) {
       throw KittenException.invalid("since=start and durable=false exclude each other.");
@@ -123,7 +124,7 @@ public final class FeedReader {
         FeedCursor.parse(
             cursorText.substring(Math.min(cursorText.length(), cursorPrefix.length())));
     if (!cursorText.startsWith(digest(cluster.toString()))) {
-      throw cursorGoneError("This cursor is of another cluster.");
+      throw cursorGoneError("This cursor is of another store.");
     }
     if (!cursorText.startsWith(cursorPrefix)) {
       throw KittenException.invalid("This cursor is for another ?prefix= or ?durable=.");
@@ -179,11 +180,12 @@ public final class FeedReader {
                     returnsObjectChanges,
                     hiddenUntilByBucket));
       } catch (KittenException e) {
-        failure = Optional.of("Group " + group + " does not report its changes: " + e.getMessage());
+        failure =
+            Optional.of("Disk set " + group + " does not report its changes: " + e.getMessage());
         continue;
       }
       if (page.gone()) {
-        throw cursorGoneError("This cursor is too old, or the cluster has lost data since.");
+        throw cursorGoneError("This cursor is too old, or the store has lost data since.");
       }
       cursor = page.cursor();
       changes.addAll(page.changes());
@@ -207,6 +209,6 @@ public final class FeedReader {
         cursorPrefix + cursor.text(),
         cluster,
         hasMore,
-        isDelayed ? failure.orElse("Slots are moving between workers.") : null);
+        isDelayed ? failure.orElse("Objects are moving between disks.") : null);
   }
 }

@@ -84,7 +84,7 @@ public final class Subscriptions {
                     ErrorCode.UNAVAILABLE,
                     isAnonymous
                         ? "Too many requests wait for changes. Retry, or send a token."
-                        : "Too many requests wait for changes. Retry, or use another node."));
+                        : "Too many requests wait for changes. Try again later."));
   }
 
   /** Serves a request, and completes at its end. */

@@ -72,8 +72,7 @@ public abstract class ReplayableBody {
     if (isConsumed()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "The key's slot moved to another worker during the upload. Nothing was stored; send it"
-              + " again.");
+          "The object moved to another disk during the upload. Nothing was stored; send it again.");
     }
   }
 

@@ -61,7 +61,7 @@ class ClusterClientTest extends ClusterClientFixture {
     try (StandInWorker owner = new StandInWorker(StandInWorker.notOwner())) {
       maps.learn(map(1, owner.address()));
       assertRefused(
-          () -> send(impatient, put("x")), ErrorCode.UNAVAILABLE, "Worker 0 at " + owner.address());
+          () -> send(impatient, put("x")), ErrorCode.UNAVAILABLE, "Disk 0 at " + owner.address());
     }
   }
 
@@ -70,7 +70,7 @@ class ClusterClientTest extends ClusterClientFixture {
     try (StandInWorker somebodyElse = new StandInWorker(StandInWorker.owner())) {
       NodeAddress away = somebodyAt(somebodyElse.address().url());
       maps.learn(map(1, away));
-      String why = "Worker 0 at " + away + " cannot be reached: another worker answers";
+      String why = "Disk 0 at " + away + " cannot be reached: another disk answers";
       assertRefused(() -> send(impatient, put("x")), ErrorCode.UNAVAILABLE, why);
       assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, why);
       assertThat(somebodyElse.requests).isEmpty();
@@ -79,15 +79,15 @@ class ClusterClientTest extends ClusterClientFixture {
 
   @Test
   void aSlotWithoutOwnerIsUnavailable() {
-    assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, "slot " + get().slot());
+    assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, "part " + get().slot());
   }
 
   @Test
   void aWorkerThatIsDownIsNamed() {
     NodeAddress nobody = nobody();
     maps.learn(map(1, nobody));
-    assertRefused(() -> send(impatient, put("x")), ErrorCode.UNAVAILABLE, "Worker 0 at " + nobody);
-    assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, "Worker 0 at " + nobody);
+    assertRefused(() -> send(impatient, put("x")), ErrorCode.UNAVAILABLE, "Disk 0 at " + nobody);
+    assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, "Disk 0 at " + nobody);
   }
 
   @Test
@@ -106,7 +106,7 @@ class ClusterClientTest extends ClusterClientFixture {
   void aWriteWhoseAnswerIsLostIsSentOnce() throws IOException {
     try (LostAnswers server = new LostAnswers()) {
       maps.learn(map(1, somebodyAt(server.url())));
-      assertRefused(() -> send(put("x")), ErrorCode.OUTCOME_UNKNOWN, "Worker 0 at " + server.url());
+      assertRefused(() -> send(put("x")), ErrorCode.OUTCOME_UNKNOWN, "Disk 0 at " + server.url());
       assertRefused(() -> send(KvRequest.of("DELETE", KEY)), ErrorCode.OUTCOME_UNKNOWN, "may not");
       assertThat(server.requests()).hasValue(2);
     }
@@ -116,7 +116,7 @@ class ClusterClientTest extends ClusterClientFixture {
   void aReadWhoseAnswerIsLostIsSentAgain() throws IOException {
     try (LostAnswers server = new LostAnswers()) {
       maps.learn(map(1, somebodyAt(server.url())));
-      assertRefused(() -> send(lessPatient, get()), ErrorCode.UNAVAILABLE, "Worker 0");
+      assertRefused(() -> send(lessPatient, get()), ErrorCode.UNAVAILABLE, "Disk 0");
       assertThat(server.requests()).hasValueGreaterThan(1);
     }
   }
@@ -127,8 +127,8 @@ class ClusterClientTest extends ClusterClientFixture {
         exchange -> Problem.of(ErrorCode.NOT_FOUND, "No such page.").write(exchange);
     try (StandInWorker node = new StandInWorker(stranger)) {
       maps.learn(map(1, node.address()));
-      assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, "Worker 0");
-      assertRefused(() -> send(impatient, put("x")), ErrorCode.OUTCOME_UNKNOWN, "Worker 0");
+      assertRefused(() -> send(impatient, get()), ErrorCode.UNAVAILABLE, "Disk 0");
+      assertRefused(() -> send(impatient, put("x")), ErrorCode.OUTCOME_UNKNOWN, "Disk 0");
     }
   }
 
@@ -139,7 +139,7 @@ class ClusterClientTest extends ClusterClientFixture {
             Problem.of(ErrorCode.UNAVAILABLE, "Not now.").with("reason", "later").write(exchange);
     try (StandInWorker node = new StandInWorker(later)) {
       maps.learn(map(1, node.address()));
-      assertRefused(() -> send(put("x")), ErrorCode.UNAVAILABLE, "Worker 0", "Not now.");
+      assertRefused(() -> send(put("x")), ErrorCode.UNAVAILABLE, "Disk 0", "Not now.");
       assertThat(node.requests).hasSize(1);
     }
   }
@@ -150,7 +150,7 @@ class ClusterClientTest extends ClusterClientFixture {
         exchange -> Problem.of(ErrorCode.UNAVAILABLE, "Closed for now.").write(exchange);
     try (StandInWorker node = new StandInWorker(closed)) {
       maps.learn(map(1, node.address()));
-      assertRefused(() -> send(put("x")), ErrorCode.UNAVAILABLE, "Worker 0", "Closed for now.");
+      assertRefused(() -> send(put("x")), ErrorCode.UNAVAILABLE, "Disk 0", "Closed for now.");
       assertThat(node.requests).hasSize(1);
     }
   }

@@ -84,7 +84,7 @@ class ClusterListingTest {
 
     @Override
     public String name(int worker) {
-      return "Worker " + worker;
+      return "Disk " + worker;
     }
 
     @Override
@@ -247,18 +247,18 @@ class ClusterListingTest {
     assertThatThrownBy(() -> listing(source).next())
         .isInstanceOfSatisfying(
             KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
-        .hasMessageContaining("Worker 2");
+        .hasMessageContaining("Disk 2");
   }
 
   @Test
   void aWorkerThatIsKnownToBeDownIsNotWaitedFor() {
     MovingSlots source = new MovingSlots(new Random(1), 3, 4, 50, 0);
     source.silent = 2;
-    source.failure = new WorkerDownException("Worker 2 at there", Instant.EPOCH);
+    source.failure = new WorkerDownException("Disk 2 at there", Instant.EPOCH);
     assertThatThrownBy(() -> listing(source).next())
         .isInstanceOfSatisfying(
             KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
-        .hasMessageContaining("Worker 2 at there has been down since 1970-01-01T00:00:00Z");
+        .hasMessageContaining("Disk 2 at there has been down since 1970-01-01T00:00:00Z");
     assertThat(source.refreshed).isZero();
   }
 
@@ -268,7 +268,7 @@ class ClusterListingTest {
     source.silent = 2;
     source.failure = new KittenException(ErrorCode.UNAVAILABLE, "Closed for now.");
     assertThatThrownBy(() -> listing(source).next())
-        .hasMessageContaining("Worker 2 cannot list its keys now (Closed for now.)");
+        .hasMessageContaining("Disk 2 cannot list its keys now (Closed for now.)");
   }
 
   @Test

@@ -25,10 +25,10 @@ class DeadWorkersAreNotAwaitedTest extends ClusterClientFixture {
       assertRefused(
           () -> send(request),
           ErrorCode.UNAVAILABLE,
-          "Worker 0 at " + dead + " has been down since 2026-11-25T11:42:03Z");
+          "Disk 0 at " + dead + " has been down since 2026-11-25T11:42:03Z");
     }
     assertThatThrownBy(() -> client.list(ListScope.of(""), Optional.empty(), 10).next())
-        .hasMessageContaining("Worker 0 at " + dead + " has been down since 2026-11-25T11:42:03Z");
+        .hasMessageContaining("Disk 0 at " + dead + " has been down since 2026-11-25T11:42:03Z");
   }
 
   @Test

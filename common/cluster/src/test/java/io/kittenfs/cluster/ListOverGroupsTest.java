@@ -114,6 +114,6 @@ class ListOverGroupsTest extends ClusterClientFixture {
     learnMap(first.address());
     assertThatThrownBy(this::listed)
         .hasMessageContaining(
-            " on workers 0, 1, 2; workers 0 and 2 are down, so there is no majority.");
+            " on disks 0, 1, 2; disks 0 and 2 are down, so there is no majority.");
   }
 }

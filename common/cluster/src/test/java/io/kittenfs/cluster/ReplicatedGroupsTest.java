@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A request finds the leader of a replicated group, or fails soon when there is none. */
 class ReplicatedGroupsTest extends ClusterClientFixture {
   private static final String WHERE =
-      "Slot " + get().slot() + " is in group " + GROUP + " on workers 0, 1, 2; ";
+      "Part " + get().slot() + " is in disk set " + GROUP + " on disks 0, 1, 2; ";
 
   /** The slots of a node that is worker 0, a follower. */
   private static final LocalWorker FIRST =
@@ -268,7 +268,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
     assertThat(send(stale())).isEqualTo("200 ");
 
     second.answerFrom(closed());
-    assertRefused(() -> send(stale()), ErrorCode.UNAVAILABLE, "Worker 1 at ", "Closed for now.");
+    assertRefused(() -> send(stale()), ErrorCode.UNAVAILABLE, "Disk 1 at ", "Closed for now.");
     // Without a majority there is nothing to wait for: it was asked only once more.
     assertThat(second.requests).hasSize(2);
   }
@@ -319,7 +319,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
   void aWriteThatMayHaveArrivedIsSentToNobodyElse() throws IOException {
     try (LostAnswers first = new LostAnswers()) {
       learn(somebodyAt(first.url()), 0);
-      assertRefused(() -> send(put("x")), ErrorCode.OUTCOME_UNKNOWN, "Worker 0 at " + first.url());
+      assertRefused(() -> send(put("x")), ErrorCode.OUTCOME_UNKNOWN, "Disk 0 at " + first.url());
       assertThat(second.requests).isEmpty();
       assertThat(third.requests).isEmpty();
     }
@@ -352,7 +352,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
       assertRefused(
           () -> send(put("x")),
           ErrorCode.UNAVAILABLE,
-          "Worker 0 at " + first.address() + ": Closed for now.");
+          "Disk 0 at " + first.address() + ": Closed for now.");
     }
   }
 
@@ -394,7 +394,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
         assertRefused(
             () -> send(request),
             ErrorCode.UNAVAILABLE,
-            WHERE + "workers 1 and 2 are down, so there is no majority. Nothing was stored.");
+            WHERE + "disks 1 and 2 are down, so there is no majority. Nothing was stored.");
       }
       assertThat(first.requests).hasSize(2);
     }
@@ -415,8 +415,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
     assertRefused(
         () -> send(impatient, get()),
         ErrorCode.UNAVAILABLE,
-        WHERE
-            + "worker 0 is down, and no other member leads it now. Nothing was stored. Try again.");
+        WHERE + "disk 0 is down, and no other member leads it now. Nothing was stored. Try again.");
   }
 
   @ParameterizedTest

@@ -62,7 +62,7 @@ class TokenUsesTest {
 
   private void take(TokenUses.Report report) {
     if (isMasterAway) {
-      throw new KittenException(ErrorCode.UNAVAILABLE, "No master acts.");
+      throw new KittenException(ErrorCode.UNAVAILABLE, "No server is in charge.");
     }
     reports.add(report.days());
   }

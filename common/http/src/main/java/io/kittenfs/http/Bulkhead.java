@@ -54,8 +54,7 @@ public final class Bulkhead {
   /** Creates the limit for requests that this node forwards to other nodes. */
   public static Bulkhead forForwarding() {
     return new Bulkhead(
-        ThreadBudget.THREADS_FOR_FORWARDING,
-        "Too many forwarded requests. Retry, or use another node.");
+        ThreadBudget.THREADS_FOR_FORWARDING, "Too many forwarded requests. Try again later.");
   }
 
   /**
@@ -73,7 +72,7 @@ public final class Bulkhead {
         turn -> {
           boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
         },
-        "Too many lists at once. Retry, or use another node.");
+        "Too many lists at once. Try again later.");
   }
 
   /**
@@ -85,7 +84,7 @@ public final class Bulkhead {
   public static Bulkhead forBatches(long heapBytes) {
     int max =
         (int) Math.max(1, Math.min(ThreadBudget.THREADS_FOR_LISTS / 2, heapBytes / HEAP_PER_BATCH));
-    return new Bulkhead(max, "Too many batches at once. Retry, or use another node.");
+    return new Bulkhead(max, "Too many batches at once. Try again later.");
   }
 
   /**
@@ -143,14 +142,14 @@ public final class Bulkhead {
   public static Bulkhead forRequestsToWorkers() {
     return new Bulkhead(
         ThreadBudget.THREADS_PER_UNREACHABLE_WORKER,
-        "Too many requests to workers at once. Retry, or ask the worker itself.");
+        "Too many requests to single disks at once. Retry, or use the port of the disk itself.");
   }
 
   /** Creates the limit for requests that a standby sends to the acting master. */
   public static Bulkhead forActingMaster() {
     return new Bulkhead(
         ThreadBudget.THREADS_FOR_ACTING_MASTER,
-        "Too many requests wait for the acting master. Retry.");
+        "Too many requests wait for the server in charge. Retry.");
   }
 
   /**

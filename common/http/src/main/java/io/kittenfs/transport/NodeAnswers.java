@@ -19,7 +19,7 @@ final class NodeAnswers {
 
   /** The end of the error message for a 401 response from another node. */
   private static final String CREDENTIALS_REJECTED =
-      "rejected this node's credentials, and did nothing. Start both with the same"
+      "rejected this server's credentials, and did nothing. Start both with the same"
           + " --cluster-secret-file.";
 
   private NodeAnswers() {}
@@ -38,7 +38,7 @@ final class NodeAnswers {
     }
     if (!isProblem(response)) {
       throw unusableResponse(
-          response.getRequest(), "is not a KittenFS node: it answered " + status + ".");
+          response.getRequest(), "is not a KittenFS server: it answered " + status + ".");
     }
     if (status == ErrorCode.UNAUTHENTICATED.status()) {
       throw unusableResponse(response.getRequest(), CREDENTIALS_REJECTED);
@@ -56,7 +56,7 @@ final class NodeAnswers {
       return WireJson.read(answer, type);
     } catch (IOException e) {
       throw unusableResponse(
-          request, "sent an unexpected response: it may be another kind of node.");
+          request, "sent an unexpected response: it may be another kind of server.");
     }
   }
 

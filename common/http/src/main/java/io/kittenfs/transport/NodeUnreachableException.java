@@ -23,7 +23,7 @@ public final class NodeUnreachableException extends KittenException {
 
   /** No response came from this node, for this cause. */
   public NodeUnreachableException(String node, IOException cause) {
-    super(ErrorCode.BAD_GATEWAY, "The node at " + node + advice(cause), cause);
+    super(ErrorCode.BAD_GATEWAY, "The server at " + node + advice(cause), cause);
     this.neverSent =
         isUntrusted(cause)
             || cause instanceof ConnectException
@@ -38,9 +38,10 @@ public final class NodeUnreachableException extends KittenException {
       return " has a certificate that " + dates.get() + ". " + CertificateDates.remedy();
     }
     return isUntrusted(cause)
-        ? " has no trusted certificate for that name. With kittenfs serve, both machines need the"
-            + " same KITTEN_CLUSTER_SECRET, and the address must be that of its --host. Otherwise check"
-            + " its --tls-cert, and --tls-ca of the node that connects to it."
+        ? " has no trusted certificate for that name. With kittenfs serve, both machines"
+            + " need the same KITTEN_CLUSTER_SECRET, and the address must be that of its"
+            + " --host. Otherwise check its --tls-cert, and --tls-ca of the server that"
+            + " connects to it."
         : " cannot be reached. Check that it is running, then try again.";
   }
 
@@ -58,7 +59,7 @@ public final class NodeUnreachableException extends KittenException {
   }
 
   private NodeUnreachableException(String node, String what, boolean reachedWrongNode) {
-    super(ErrorCode.BAD_GATEWAY, "The node at " + node + " " + what);
+    super(ErrorCode.BAD_GATEWAY, "The server at " + node + " " + what);
     this.neverSent = false;
     this.reachedWrongNode = reachedWrongNode;
   }

@@ -124,7 +124,7 @@ public final class StreamedBody extends OutputStreamRequestContent {
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
       if (isRefused) {
-        throw new IOException("the node has refused the body");
+        throw new IOException("the server has refused the body");
       }
       out.write(bytes, offset, count);
     }
@@ -135,11 +135,11 @@ public final class StreamedBody extends OutputStreamRequestContent {
     try {
       if (!scheduler.await(
           acceptedOrAnswered, acceptTimeout.isZero() ? Scheduler.FOREVER : acceptTimeout)) {
-        throw new SocketTimeoutException("the node did not accept the body in time");
+        throw new SocketTimeoutException("the server did not accept the body in time");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while the node decides about the body");
+      throw new InterruptedIOException("interrupted while the server decides about the body");
     }
   }
 }

@@ -39,7 +39,7 @@ public final class Cursor implements Closeable {
     try {
       if (wasClosedByDatabase) {
         throw new KittenException(
-            ErrorCode.UNAVAILABLE, "This node's copy was replaced during the read. Try again.");
+            ErrorCode.UNAVAILABLE, "This disk's copy was replaced during the read. Try again.");
       }
       Preconditions.checkState(!closed, "the cursor is closed");
       try {

@@ -425,6 +425,6 @@ public final class Database implements Closeable {
 
   static KittenException databaseError(RuntimeException cause) {
     return new KittenException(
-        ErrorCode.INTERNAL, "The database failed. See this node's log for the cause.", cause);
+        ErrorCode.INTERNAL, "The database failed. See the server's log for the cause.", cause);
   }
 }

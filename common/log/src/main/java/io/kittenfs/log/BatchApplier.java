@@ -187,7 +187,7 @@ public final class BatchApplier {
           null,
           new KittenException(
               ErrorCode.INTERNAL,
-              "This write failed and changed nothing. See this node's log.",
+              "This write failed and changed nothing. See the server's log.",
               e));
     }
   }

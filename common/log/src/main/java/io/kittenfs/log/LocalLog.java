@@ -96,7 +96,7 @@ public final class LocalLog implements CommandLog {
         pending.future.completeExceptionally(
             new KittenException(
                 ErrorCode.UNAVAILABLE,
-                "Too many writes are waiting for this node's disk. Nothing was stored; try again later."));
+                "Too many writes are waiting for this disk. Nothing was stored; try again later."));
       } else {
         waiting.add(pending);
         waitingBytes += pending.weight;
@@ -161,7 +161,7 @@ public final class LocalLog implements CommandLog {
       database.sync();
     } catch (IOException e) {
       throw new KittenException(
-          ErrorCode.INTERNAL, "The disk failed. See this node's log for the cause.", e);
+          ErrorCode.INTERNAL, "The disk failed. See the server's log for the cause.", e);
     }
   }
 
@@ -312,7 +312,7 @@ public final class LocalLog implements CommandLog {
     return new KittenException(
         code,
         code == ErrorCode.UNAVAILABLE
-            ? "The disk failed earlier; nothing was stored. Restart the node."
-            : "The disk failed; this write may or may not have been stored. Restart the node.");
+            ? "The disk failed earlier; nothing was stored. Restart the server."
+            : "The disk failed; this write may or may not have been stored. Restart the server.");
   }
 }

@@ -93,7 +93,7 @@ class AnotherNodeAtTheAddressIT {
                   node.send("DELETE", "/kv/" + keyOfTheDead),
                   node.send("GET", "/kv"))) {
             assertThat(refused.status()).isEqualTo(503);
-            assertThat(refused.detail()).contains("Worker 0").doesNotContain("is moving");
+            assertThat(refused.detail()).contains("Disk 0").doesNotContain("is moving");
           }
         });
     assertTheStrangerIsUntouched();

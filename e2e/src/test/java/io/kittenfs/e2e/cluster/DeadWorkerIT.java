@@ -120,7 +120,7 @@ class DeadWorkerIT {
   }
 
   private void assertNamesTheVictim(HttpResponse<String> answer) {
-    assertThat(answer.body()).contains("Worker " + VICTIM + " at " + victim.url(""));
+    assertThat(answer.body()).contains("Disk " + VICTIM + " at " + victim.url(""));
     assertThat(answer.headers().firstValue("Retry-After")).isPresent();
     assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
   }

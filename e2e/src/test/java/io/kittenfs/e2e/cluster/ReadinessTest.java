@@ -35,7 +35,7 @@ class ReadinessTest {
   @Test
   void aClusterIsWhileEachSlotHasAnOwnerThatAnswers() {
     try (DevCluster cluster = DevCluster.start(directory, 0)) {
-      awaitProblem(cluster.master(), "1024 of 1024 slots have no owner yet");
+      awaitProblem(cluster.master(), "1024 of 1024 parts of the store have no disk yet");
       cluster.addWorker();
       cluster.addWorker();
       cluster.awaitSpread(2);
@@ -44,7 +44,7 @@ class ReadinessTest {
       assertThat(ready(cluster.master()).text()).isEqualTo("{\"ready\":true}\n");
 
       cluster.worker(0).stop();
-      awaitProblem(cluster.master(), "no worker answers for group 0");
+      awaitProblem(cluster.master(), "no disk answers for disk set 0");
       assertThat(ready(cluster.worker(1)).status()).isEqualTo(200);
     }
   }

@@ -37,7 +37,7 @@ class ShippedSettingsIT {
               () ->
                   assertThat(directory.resolve("data.log"))
                       .content()
-                      .contains("PUT /kv:public?prefix=photos/ by token", "Worker 0 joined"));
+                      .contains("PUT /kv:public?prefix=photos/ by token", "Disk 0 joined"));
     }
   }
 

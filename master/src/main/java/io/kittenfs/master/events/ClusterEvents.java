@@ -56,7 +56,7 @@ public final class ClusterEvents {
     previousOverview = opened;
     info(
         "master-opened",
-        "The master's store is open. Known workers: {}; slots with an owner: {} of {}",
+        "The catalog is open. Known disks: {}; parts of the store that have a disk: {} of {}",
         opened.workers().size(),
         opened.ownedSlotCount(),
         SlotTable.SLOTS);
@@ -83,8 +83,8 @@ public final class ClusterEvents {
     if (!overview.facts().session().equals(previousOverview.facts().session())) {
       warn(
           "master-cleared",
-          "The master was cleared: it forgot {} workers and the owners of {} slots, and learns them"
-              + " again from heartbeats",
+          "The catalog was cleared: it forgot {} disks and the places of {} parts of the"
+              + " store, and learns them again from the disks",
           previousOverview.workers().size(),
           previousOverview.ownedSlotCount());
       previousOverview = overview.withoutWorkersAndOwners();
@@ -111,11 +111,11 @@ public final class ClusterEvents {
   /** Reports a new role of this master. */
   public void reportNewRole(String ownUrl, Role role) {
     switch (role.kind()) {
-      case ACTING -> info("master-acts", "The master at {} acts", ownUrl);
-      case WAITING -> info("master-waits", "No master acts. {}", role.reason());
+      case ACTING -> info("master-acts", "The server at {} is in charge", ownUrl);
+      case WAITING -> info("master-waits", "No server is in charge. {}", role.reason());
       default ->
           LOGGER.info(
-              "This master is {}: {}",
+              "This server is {}: {}",
               WireName.of(role.kind()),
               role.target() == null ? role.reason() : "it forwards to " + role.target());
     }
@@ -142,9 +142,9 @@ public final class ClusterEvents {
         || (previousOverview.facts().snapshot().isReplaced(index)
             && worker.slots() == 0
             && worker.keys() == 0)) {
-      info("worker-removed", "Worker {} was removed", index);
+      info("worker-removed", "Disk {} was removed", index);
     } else {
-      warn("worker-removed", "Worker {} was removed with its data: {}", index, LostData.of(worker));
+      warn("worker-removed", "Disk {} was removed with its data: {}", index, LostData.of(worker));
     }
   }
 
@@ -158,7 +158,7 @@ public final class ClusterEvents {
       if (!worker.url().equals(earlier.url())) {
         info(
             "worker-moved",
-            "Worker {} has the new address {}; the old one was {}",
+            "Disk {} has the new address {}; the old one was {}",
             index,
             worker.url(),
             earlier.url());
@@ -177,8 +177,8 @@ public final class ClusterEvents {
     for (EarlyRemovals due : reports.totalsToReport(totals, history.now())) {
       warn(
           "undo-given-up",
-          "Worker {} has erased {} deleted or replaced objects ({} bytes) from {} to {}, to make"
-              + " room on a nearly full disk. Undo cannot bring them back",
+          "Disk {} has erased {} deleted or replaced objects ({} bytes) from {} to {},"
+              + " to make room on a nearly full disk. Undo cannot bring them back",
           index,
           due.objects(),
           due.bytes(),
@@ -189,19 +189,18 @@ public final class ClusterEvents {
 
   private void reportNewWorker(int index, WorkerStatus worker, ClusterOverview overview) {
     if (overview.facts().members().get(index).isPending()) {
-      info(
-          "worker-known", "Worker {} at {} is known but has not reported yet", index, worker.url());
+      info("worker-known", "Disk {} at {} is known but has not reported yet", index, worker.url());
     } else if (previousOverview.ownedSlotCount() == 0
         && !overview.hasUnclaimedAssignments()
         && worker.slots() > 0) {
       info(
           "worker-back",
-          "Worker {} at {} is back, with {} slots",
+          "Disk {} at {} is back, with {} parts",
           index,
           worker.url(),
           worker.slots());
     } else {
-      info("worker-joined", "Worker {} joined at {}", index, worker.url());
+      info("worker-joined", "Disk {} joined at {}", index, worker.url());
     }
   }
 
@@ -213,13 +212,13 @@ public final class ClusterEvents {
     String since =
         Optional.ofNullable(worker.lastKnown().lastSeen())
             .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
-            .orElse("this master started");
+            .orElse("this server started");
     if (worker.state() == MemberState.SUSPECT) {
-      warn("worker-suspect", "Worker {} is suspect: no heartbeat since {}", index, since);
+      warn("worker-suspect", "Disk {} is suspect: no report since {}", index, since);
     } else if (worker.state() != MemberState.DOWN) {
       info(
           "worker-up",
-          "Worker {} is up{}, at {}",
+          "Disk {} is up{}, at {}",
           index,
           earlier.isPending() ? "" : " again",
           worker.member().url());
@@ -231,13 +230,13 @@ public final class ClusterEvents {
     boolean drained = earlier != null && earlier.draining();
     int slots = worker.slots();
     if (worker.draining() && !drained) {
-      info("drain-started", "Worker {} is being drained of {} slots", index, slots);
+      info("drain-started", "Disk {} is being drained of {} parts", index, slots);
     } else if (drained && !worker.draining()) {
-      info("drain-stopped", "Draining of worker {} was cancelled; it has {} slots", index, slots);
+      info("drain-stopped", "Draining of disk {} was cancelled; it has {} parts", index, slots);
     }
     boolean hadSlots = earlier != null && (!drained || earlier.slots() > 0);
     if (worker.draining() && slots == 0 && hadSlots && overview.ownedSlotCount() > 0) {
-      info("drain-ended", "Worker {} is drained: it owns no slots", index);
+      info("drain-ended", "Disk {} is drained: it has no parts of the store", index);
     }
   }
 
@@ -246,20 +245,20 @@ public final class ClusterEvents {
       if (overview.hasUnclaimedAssignments()) {
         info(
             "slots-given",
-            "{} slots were assigned to workers ({})",
+            "{} parts of the store were assigned to disks ({})",
             overview.ownedSlotCount(),
             describeSlotsPerWorker(overview));
       } else {
         warn(
             "slots-learned",
-            "The master had no slot map, and learned the owners of {} slots from the workers",
+            "The catalog was empty, and learned the places of {} parts of the store from the disks",
             overview.ownedSlotCount());
       }
     }
     if (overview.areAllSlotsClaimed() && !previousOverview.areAllSlotsClaimed()) {
       info(
           "slots-claimed",
-          "All {} slots are claimed by their owners ({})",
+          "All {} parts of the store are on their disks ({})",
           SlotTable.SLOTS,
           describeSlotsPerWorker(overview));
     } else if (previousOverview.areAllSlotsClaimed() && !overview.areAllSlotsClaimed()) {
@@ -295,7 +294,8 @@ public final class ClusterEvents {
     group
         .leader()
         .filter(leader -> !earlier.equals(Optional.of(leader)))
-        .ifPresent(leader -> info("group-leader", "Group {}: worker {} is the leader", id, leader));
+        .ifPresent(
+            leader -> info("group-leader", "Disk set {}: disk {} answers for it", id, leader));
   }
 
   private static Set<PeerId> toSet(Optional<PeerId> peer) {
@@ -307,7 +307,7 @@ public final class ClusterEvents {
         peer ->
             info(
                 "group-members",
-                "Group {}: worker {} {}",
+                "Disk set {}: disk {} {}",
                 group,
                 peer.worker(),
                 changeDescription));
@@ -316,7 +316,7 @@ public final class ClusterEvents {
   /** How many slots each worker has, such as "worker 0: 512, worker 1: 512". */
   private static String describeSlotsPerWorker(ClusterOverview overview) {
     return overview.workers().entrySet().stream()
-        .map(it -> "worker " + it.getKey() + ": " + it.getValue().slots())
+        .map(it -> "disk " + it.getKey() + ": " + it.getValue().slots())
         .collect(Collectors.joining(", "));
   }
 
@@ -328,13 +328,16 @@ public final class ClusterEvents {
     Rebalance rebalance = overview.facts().snapshot().rebalance();
     boolean isNew = !start.equals(previousOverview.rebalanceStart());
     if (isNew) {
-      info("rebalance-started", "A rebalance of {} slots started", rebalance.plannedMoveCount());
+      info(
+          "rebalance-started",
+          "A rebalance of {} parts of the store started",
+          rebalance.plannedMoveCount());
     }
     Instant end = overview.rebalanceEnd();
     if (end != null && (isNew || !end.equals(previousOverview.rebalanceEnd()))) {
       info(
           "rebalance-ended",
-          "The rebalance {}: {} of {} slots moved, {} bytes in {} s",
+          "The rebalance {}: {} of {} parts moved, {} bytes in {} s",
           rebalance.state() == RebalanceStatus.State.STOPPED ? "was stopped" : "ended",
           rebalance.doneMoveCount(overview.facts().table()),
           rebalance.plannedMoveCount(),

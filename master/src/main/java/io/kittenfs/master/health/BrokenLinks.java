@@ -39,9 +39,9 @@ record BrokenLinks(ClusterFacts facts) {
         .findFirst()
         .map(
             group ->
-                "The keys of group %d cannot be read or written through %s, for lack of a"
+                "The objects of disk set %d cannot be read or written through %s, for lack of a"
                         .formatted(group.id(), names(workersCutOffFromLeader(group)))
-                    + " connection to its leader.");
+                    + " connection to the disk that answers for it.");
   }
 
   /** The problem that other workers cannot call this one; empty if all can. */
@@ -60,7 +60,9 @@ record BrokenLinks(ClusterFacts facts) {
         .member()
         .voting()
         .flatMap(
-            vote -> linkDownProblem(worker, callers, "its Raft port, " + vote.port(), vote.port()));
+            vote ->
+                linkDownProblem(
+                    worker, callers, "its port for copies, " + vote.port(), vote.port()));
   }
 
   private static Optional<FoundProblem> linkDownProblem(
@@ -73,7 +75,7 @@ record BrokenLinks(ClusterFacts facts) {
         new FoundProblem(
             ProblemType.LINK_DOWN,
             ClusterProblems.subject(worker.index()) + " port " + port,
-            "Worker %d runs at %s, but %s cannot connect to %s."
+            "Disk %d runs at %s, but %s cannot connect to %s."
                 .formatted(worker.index(), url, names(blockedCallers), targetDescription),
             "Check the network between these machines, and that their firewalls let them reach port"
                 + " %d of %s.".formatted(port, url.host())));
@@ -89,7 +91,7 @@ record BrokenLinks(ClusterFacts facts) {
 
   private static String names(List<MemberFacts> workers) {
     return workers.stream()
-        .map(it -> "worker " + it.index() + " on " + it.member().address().url().host())
+        .map(it -> "disk " + it.index() + " on " + it.member().address().url().host())
         .collect(Collectors.joining(" and "));
   }
 }

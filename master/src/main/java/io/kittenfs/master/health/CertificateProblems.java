@@ -30,18 +30,18 @@ public final class CertificateProblems {
       MasterPeers peers,
       ClusterFacts facts) {
     SetMultimap<CertificateEnd, String> nodes = LinkedHashMultimap.create();
-    ownEndingCertificates.forEach(end -> nodes.put(end, "the master"));
+    ownEndingCertificates.forEach(end -> nodes.put(end, "the server"));
     for (MasterPeers.Peer peer : peers.livePeers()) {
       peer.report()
           .details()
           .endingCertificates()
-          .forEach(end -> nodes.put(end, "the master at " + peer.report().url()));
+          .forEach(end -> nodes.put(end, "the server at " + peer.report().url()));
     }
     facts
         .members()
         .forEach(
             (index, worker) ->
-                worker.endingCertificates().forEach(end -> nodes.put(end, "worker " + index)));
+                worker.endingCertificates().forEach(end -> nodes.put(end, "disk " + index)));
     nodes.asMap().forEach((end, names) -> list.add(describe(end, Joiner.on(" and ").join(names))));
   }
 
@@ -50,10 +50,10 @@ public final class CertificateProblems {
     String text =
         switch (end.place()) {
           case OWN ->
-              "The certificate of %s ends at %s. Then no node or client connects to it."
+              "The certificate of %s ends at %s. Then no server or client connects to it."
                   .formatted(nodeNames, time);
           case CHAIN ->
-              "The certificate %s ends at %s. It is in the chain in --tls-cert of %s, to which no node or client connects then."
+              "The certificate %s ends at %s. It is in the chain in --tls-cert of %s, to which no server or client connects then."
                   .formatted(end.name(), time, nodeNames);
           case AUTHORITIES ->
               "The authority %s in --tls-ca ends at %s. Then clients refuse the certificate of %s."
@@ -66,7 +66,7 @@ public final class CertificateProblems {
           case OWN -> "Replace its files; a restart is not needed.";
           case CHAIN -> "Replace those files by ones with a newer chain; a restart is not needed.";
           case AUTHORITIES ->
-              "Give all nodes and clients a renewed or a new authority. With a new one, then replace the nodes' certificates.";
+              "Give all servers and clients a renewed or a new authority. With a new one, then replace the servers' certificates.";
           case UNUSABLE_FILES ->
               "Mend those files. Until then, their earlier content stays in use.";
         };

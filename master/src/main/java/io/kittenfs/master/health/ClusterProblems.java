@@ -38,7 +38,8 @@ public final class ClusterProblems {
       "If the master has a new address, restart the workers with that in --join or --master."
           + " Otherwise a firewall may keep them from its port; their logs name the cause.";
 
-  private static final String MASTER_DISK_REMEDY = "Solve the problem of the master's disk first.";
+  private static final String MASTER_DISK_REMEDY =
+      "Solve the problem of the disk with the catalog first.";
 
   /** The types of problems that a master learns of only from the heartbeats of a worker. */
   private static final ImmutableSet<ProblemType> TYPES_KNOWN_FROM_HEARTBEATS =
@@ -130,7 +131,7 @@ public final class ClusterProblems {
 
   /** Returns the text, such as "worker 3", that identifies a worker as the subject of a problem. */
   static String subject(int worker) {
-    return "worker " + worker;
+    return "disk " + worker;
   }
 
   private void add(ProblemType type, String text, String remedy) {
@@ -157,7 +158,7 @@ public final class ClusterProblems {
     if (workersMayOnlySeemDown) {
       add(
           ProblemType.NOT_READY,
-          "The master cannot tell whether all keys can be reached.",
+          "The server cannot tell whether all objects can be reached.",
           MASTER_DISK_REMEDY);
     } else {
       add(ProblemType.NOT_READY, why, remedyForNotReady());
@@ -168,7 +169,7 @@ public final class ClusterProblems {
     if (workersMayOnlySeemDown) {
       add(
           ProblemType.COPIES_MISSING,
-          "The master cannot tell whether all copies are there.",
+          "The server cannot tell whether all copies are there.",
           MASTER_DISK_REMEDY);
       return;
     }
@@ -186,7 +187,7 @@ public final class ClusterProblems {
             FoundProblem.NO_SUBJECT,
             text,
             isAnyDown
-                ? "A lost worker is replaced after the time in --replace-after, or at once if you drain it."
+                ? "A lost disk is replaced after the time in --replace-after, or at once if you drain it."
                 : "`kittenfs status --watch` shows the progress.",
             isPlanned,
             Optional.empty()));
@@ -194,14 +195,14 @@ public final class ClusterProblems {
 
   private String remedyForNotReady() {
     if (facts.members().isEmpty()) {
-      return "Start a worker with --master.";
+      return "Add a disk: run kittenfs serve, or kittenfs worker with --master.";
     }
     if (!faults.isEmpty()
         || facts.members().keySet().stream().anyMatch(worker -> facts.lostSlotCount(worker) > 0)) {
       return "Solve the problems of the disks first.";
     }
     if (facts.members().values().stream().anyMatch(this::runsWithoutReporting)) {
-      return "Workers run, and may serve these keys, but do not report to this master. "
+      return "Disks run, and may serve these objects, but do not report to this server. "
           + MASTER_ADDRESS_REMEDY;
     }
     List<Group> broken =
@@ -209,34 +210,34 @@ public final class ClusterProblems {
             .filter(group -> group.isReplicated() && !facts.hasMajority(group))
             .toList();
     if (!broken.isEmpty()) {
-      return "A group works while most of its workers run. Start "
+      return "A disk set works while most of its disks run. Start the server of "
           + namesOfDownWorkers(
               worker -> broken.stream().anyMatch(it -> it.involves(worker.index())), " or ")
           + " again."
           + recoveryAdvice(broken);
     }
     if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
-      return "Start the workers that are down.";
+      return "Start the servers of the disks that are down.";
     }
     if (facts.snapshot().view().copies() > 1
         && facts.members().values().stream()
             .anyMatch(
                 worker -> worker.peerId().isEmpty() && worker.member().url().startsWith("http:"))) {
-      return "Wait a few seconds. If it lasts: without TLS, workers on several machines keep copies"
-          + " only with KITTEN_INSECURE=true, and a firewall for their Raft ports. Their logs name"
-          + " other causes.";
+      return "Wait a few seconds. If it lasts: without TLS, disks on several machines keep"
+          + " copies only with KITTEN_INSECURE=true, and a firewall for their ports for"
+          + " copies. Their logs name other causes.";
     }
     List<DiskReport> disks =
         facts.members().values().stream()
             .flatMap(worker -> Optional.ofNullable(worker.disk()).stream())
             .toList();
     if (disks.stream().anyMatch(DiskReport::failed)) {
-      return "Restart the workers whose disks failed.";
+      return "Restart the servers whose disks failed.";
     }
     return disks.stream().anyMatch(DiskReport::full)
         ? "Make room on the disks that are full."
-        : "Wait a few seconds, while a worker restarts or a group elects its leader. If it lasts,"
-            + " solve the other problems first.";
+        : "Wait a few seconds, while a disk restarts or another one takes over. If it"
+            + " lasts, solve the other problems first.";
   }
 
   /**
@@ -253,16 +254,17 @@ public final class ClusterProblems {
         .findFirst()
         .map(
             target ->
-                " If their disks are lost, "
+                " If they are lost, "
                     + target
-                    + " shows what is left, and continues with it if you add --accept-loss."
-                    + " Repeat that for each group.")
+                    + " shows what is left, and continues with it if you add --accept-loss. Repeat"
+                    + " that for each disk set.")
         .orElse("");
   }
 
   private String remedyOfLoss(int worker) {
-    return "start a new worker, and %s with `kittenfs cluster rm %d --discard`."
-        .formatted(facts.groupsWith(worker).isEmpty() ? "give up its keys" : "replace it", worker);
+    return "add a new disk, and %s with `kittenfs cluster rm %d --discard`."
+        .formatted(
+            facts.groupsWith(worker).isEmpty() ? "give up its objects" : "replace it", worker);
   }
 
   private boolean runsWithoutReporting(MemberFacts worker) {
@@ -277,7 +279,7 @@ public final class ClusterProblems {
 
   /** The workers that are down and meet a condition, such as "worker 1 or 2". */
   private String namesOfDownWorkers(Predicate<MemberFacts> condition, String separator) {
-    return "worker "
+    return "disk "
         + Joiner.on(separator)
             .join(
                 facts.members().values().stream()
@@ -301,7 +303,7 @@ public final class ClusterProblems {
         add(
             index,
             ProblemType.WORKER_DOWN,
-            "Worker %d is down because of its disk.".formatted(index),
+            "Disk %d is down because of a fault.".formatted(index),
             "Solve that problem.");
       }
       return;
@@ -310,38 +312,37 @@ public final class ClusterProblems {
       add(
           index,
           ProblemType.WORKER_DOWN,
-          "A new worker has taken the place of worker %d at %s.".formatted(index, worker.url()),
+          "A new disk has taken the place of disk %d at %s.".formatted(index, worker.url()),
           facts.groupsWith(index).stream().allMatch(facts::hasMajority)
               ? "It gets the copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
                   .formatted(index)
-              : "It gets the copies only after their groups have a majority again, or were recovered.");
+              : "It gets the copies only after their disk sets have a majority again, or were recovered.");
     } else if (workersMayOnlySeemDown && isDown(known)) {
       add(
           index,
           ProblemType.WORKER_DOWN,
-          "Worker %d at %s is down, or the master cannot save what it reports."
+          "Disk %d at %s is down, or the server cannot save what it reports."
               .formatted(index, worker.url()),
           MASTER_DISK_REMEDY);
     } else if (runsWithoutReporting(known)) {
       add(
           index,
           ProblemType.WORKER_DOWN,
-          "Worker %d at %s runs, but sends no heartbeats to this master."
-              .formatted(index, worker.url()),
+          "Disk %d at %s runs, but sends no reports to this server.".formatted(index, worker.url()),
           MASTER_ADDRESS_REMEDY);
     } else if (isDown(known)) {
       addWithDirectory(
           index,
           ProblemType.WORKER_DOWN,
-          "Worker %d at %s is down%s."
+          "Disk %d at %s is down%s."
               .formatted(
                   index,
                   worker.url(),
                   worker.lastSeen() == null
                       ? ""
                       : " since " + truncateToSeconds(worker.lastSeen())),
-          "Start it again. If it runs, check that it has this master's address. If its disk is"
-              + " lost, "
+          "Start its server again. If that runs, check that it has this server's"
+              + " address. If the disk is lost, "
               + remedyOfLoss(index));
     } else {
       checkRunningWorker(worker, known);
@@ -371,23 +372,24 @@ public final class ClusterProblems {
       addWithDirectory(
           index,
           ProblemType.SLOTS_LOST,
-          "Worker %d lacks %d of its slots.".formatted(index, facts.lostSlotCount(index)),
-          "Stop it, and put the folder cluster/%d back. To give up their keys instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
+          "Disk %d lacks %d of its parts of the store."
+              .formatted(index, facts.lostSlotCount(index)),
+          "Stop its server, and put the folder cluster/%d back. To give up their objects instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
               .formatted(index));
     }
     if (!memberFacts.isPending() && !memberFacts.takesSlots() && !faults.hasFaultFor(index)) {
       add(
           index,
           ProblemType.STORE_CLOSED,
-          "Worker " + index + " has closed its store.",
-          "Restart the worker to open it.");
+          "Disk " + index + " has closed its database.",
+          "Restart its server to open it.");
     }
     List<GroupReport> stopped = memberFacts.stoppedCopies();
     if (!stopped.isEmpty() && !faults.hasFaultFor(index)) {
       addWithDirectory(
           index,
           ProblemType.COPIES_STOPPED,
-          "Worker %d has stopped its copies of these groups: %s. %s"
+          "Disk %d has stopped its copies in these disk sets: %s. %s"
               .formatted(
                   index,
                   Joiner.on(", ").join(stopped.stream().map(GroupReport::group).toList()),
@@ -398,9 +400,9 @@ public final class ClusterProblems {
       add(
           index,
           ProblemType.COPIES_STALLED,
-          "Worker %d runs, but its copies of these groups make no progress: %s."
+          "Disk %d runs, but its copies in these disk sets make no progress: %s."
               .formatted(index, Joiner.on(", ").join(memberFacts.stalledCopies())),
-          "Check that the other workers reach its Raft port"
+          "Check that the other disks reach its port for copies"
               + memberFacts.member().voting().map(vote -> ", " + vote.port()).orElse("")
               + ". If they do, wait: the copies are replaced after --replace-after.");
     }
@@ -416,7 +418,7 @@ public final class ClusterProblems {
       add(
           worker,
           ProblemType.CLOCK_APART,
-          "The clock of worker %d is %s the median of the workers' clocks."
+          "The clock of the machine with disk %d is %s the median of the store's clocks."
               .formatted(worker, skew.get()),
           "Set it, for example with NTP.");
     }
@@ -428,7 +430,7 @@ public final class ClusterProblems {
       add(
           worker.index(),
           ProblemType.WORKER_UNREACHABLE,
-          "The master cannot connect to worker %d at %s, whose certificate %s."
+          "The server cannot connect to disk %d at %s, whose certificate %s."
               .formatted(worker.index(), worker.url(), dates.get()),
           CertificateDates.remedy());
       return;
@@ -439,7 +441,7 @@ public final class ClusterProblems {
     add(
         worker.index(),
         ProblemType.WORKER_UNREACHABLE,
-        "Worker %d runs, but other nodes cannot connect to %s%s."
+        "Disk %d runs, but other servers cannot connect to %s%s."
             .formatted(
                 worker.index(),
                 worker.url(),
@@ -454,7 +456,7 @@ public final class ClusterProblems {
       addWithDirectory(
           index,
           ProblemType.DISK_SLOW,
-          "A write has waited more than five seconds for the disk of worker " + index + ".",
+          "A write has waited more than five seconds for disk " + index + ".",
           "Check the load and the health of that disk. If it stays slow, run `kittenfs cluster drain %d`."
               .formatted(index));
     }
@@ -465,7 +467,7 @@ public final class ClusterProblems {
       addWithDirectory(
           index,
           ProblemType.DISK_NEARLY_FULL,
-          "The disk of worker "
+          "Disk "
               + index
               + " has "
               + disk.free() / MEBIBYTE
@@ -478,7 +480,7 @@ public final class ClusterProblems {
                       + " MiB of deleted values are being freed. If that is not enough: ")
               + "Add a disk: data moves to disks with room. To give this disk up, run `kittenfs cluster drain "
               + index
-              + "`. Or delete keys or other files until three times --min-free is free. In a bucket with versions, that frees nothing."
+              + "`. Or delete objects or other files until three times --min-free is free. In a bucket with versions, that frees nothing."
               + Remedies.removeOldVersions("BUCKET"));
     }
     if (Math.abs(disk.cautiousLagMs()) > MAX_CAUTIOUS_CLOCK_LAG.toMillis()
@@ -486,7 +488,7 @@ public final class ClusterProblems {
       add(
           index,
           ProblemType.TIME_UNCONFIRMED,
-          "The clock of worker %d is %,d hours %s the time for which the worker has run, so locks and held values end later than they say."
+          "The clock of the machine with disk %d is %,d hours %s the time for which its server has run, so locks and held objects end later than they say."
               .formatted(
                   index,
                   Duration.ofMillis(Math.abs(disk.cautiousLagMs())).toHours(),
@@ -497,12 +499,10 @@ public final class ClusterProblems {
       addWithDirectory(
           index,
           ProblemType.VALUES_DAMAGED,
-          disk.corrupt()
-              + " values on the disk of worker "
-              + index
-              + " are damaged, and have no other copy.",
-          "Its log names their keys. Delete them and store them again, or restore a backup. If"
-              + " that fails, replace the disk. A locked version stays until its lock ends.");
+          disk.corrupt() + " objects on disk " + index + " are damaged, and have no other copy.",
+          "The server's log names them. Delete them and store them again, or restore a"
+              + " backup. If that fails, replace the disk. A locked version stays until its"
+              + " lock ends.");
     }
   }
 
@@ -517,7 +517,7 @@ public final class ClusterProblems {
   }
 
   private void checkCopiesAgree(Group group) {
-    String subject = "group " + group.id();
+    String subject = "disk set " + group.id();
     Optional<Integer> slots = facts.reportOfLeader(group).map(GroupReport::divergentSlots);
     Optional<FoundProblem> diverged = DivergedCopies.of(facts, group);
     diverged.ifPresent(found::add);
@@ -528,7 +528,11 @@ public final class ClusterProblems {
           new FoundProblem(
               ProblemType.COPIES_DIFFER,
               subject,
-              "The copies of group " + group.id() + " differ in " + slots.get() + " slots.",
+              "The copies in disk set "
+                  + group.id()
+                  + " differ in "
+                  + slots.get()
+                  + " parts of the store.",
               "A copy that differs from the majority is replaced automatically."));
     }
   }
@@ -548,8 +552,8 @@ public final class ClusterProblems {
     if (!groups.isEmpty() && now.zones(facts.members().keySet()).size() > 1) {
       add(
           ProblemType.COPIES_SHARE_ZONE,
-          "The groups " + groups + " have two copies in one zone, and stop if it fails.",
-          "Run workers on three machines, or in three zones with --zone. The copies then spread out.");
+          "The disk sets " + groups + " have two copies in one zone, and stop if it fails.",
+          "Use disks on three machines, or in three zones with --zone. The copies then spread out.");
     }
   }
 
@@ -564,13 +568,13 @@ public final class ClusterProblems {
     if (!others.isEmpty()) {
       add(
           ProblemType.VERSIONS_DIFFER,
-          "The master has version %s, and %s another one."
+          "The server has version %s, and %s another one."
               .formatted(
                   NodeVersion.text(),
                   others.size() == 1
-                      ? "worker " + others.get(0) + " has"
-                      : "the workers " + Joiner.on(", ").join(others) + " have"),
-          "Install the same version on all nodes. Until then, use no new features.");
+                      ? "disk " + others.get(0) + " has"
+                      : "the disks " + Joiner.on(", ").join(others) + " have"),
+          "Install the same version on all servers. Until then, use no new features.");
     }
   }
 }

@@ -103,12 +103,9 @@ final class DiskProblems {
                 new FoundProblem(
                     ProblemType.DISK_FAILED,
                     ClusterProblems.subject(index),
-                    "The disk of worker "
-                        + index
-                        + " failed, so the worker refuses writes."
-                        + directorySentence(worker),
-                    "Its log shows the cause. Repair the disk, then restart the worker. If the log names"
-                        + " corruption, replace the disk."));
+                    "Disk " + index + " failed, so it refuses writes." + directorySentence(worker),
+                    "The server's log shows the cause. Repair the disk, then restart its server."
+                        + " If the log names corruption, replace the disk."));
   }
 
   /** A further sentence that names the directory of a worker; empty if that is unknown. */
@@ -124,7 +121,7 @@ final class DiskProblems {
     boolean hasOnlyCopy = facts.table().slotCountOf(worker) > 0 || !facts.isReplicated();
     if (fault.cause() == Cause.REPLACED) {
       return hasOnlyCopy
-          ? "To give up its keys, run `kittenfs cluster rm %d --discard`. Then bring them back with `kittenfs restore --missing BACKUP`."
+          ? "To give up its objects, run `kittenfs cluster rm %d --discard`. Then bring them back with `kittenfs restore --missing BACKUP`."
               .formatted(worker)
           : "The new one gets its copies by itself; with --auto-rebalance=false, run `kittenfs cluster drain %d`."
               .formatted(worker);

@@ -31,14 +31,17 @@ final class DivergedCopies {
     return Optional.of(
         new FoundProblem(
             ProblemType.COPY_DIVERGED,
-            "group " + group.id(),
-            "Group %d has lost changes that the copy of worker %s still has, as after a snapshot of a machine was put back. That copy is kept."
+            "disk set " + group.id(),
+            "Disk set %d has lost changes that the copy on disk %s still has, as after a snapshot of a machine was put back. That copy is kept."
                 .formatted(group.id(), Joiner.on(" and ").join(workers)),
             areMost
-                ? "Stop worker %s until the group works again, and then start it. `kittenfs status` then names the next step."
+                ? "Stop the server of disk %s until the disk set works again, and then start it. `kittenfs status` then names the next step."
                     .formatted(Joiner.on(" and ").join(others))
-                : ("To get them back, stop all writes, and run `kittenfs backup FILE` and `kittenfs cluster recover %1$d %2$d --accept-loss`. Once `kittenfs status --check` passes, run `kittenfs restore --missing FILE`."
-                        + " To give them up, stop worker %2$d, remove its folder cluster/%1$d, and start it.")
+                : ("To get them back, stop all writes, and run `kittenfs backup FILE` and"
+                        + " `kittenfs cluster recover %1$d %2$d --accept-loss`. Once `kittenfs status"
+                        + " --check` passes, run `kittenfs restore --missing FILE`. To give them up,"
+                        + " stop the server of disk %2$d, remove the folder cluster/%1$d from that disk,"
+                        + " and start the server.")
                     .formatted(group.id(), workers.get(0))));
   }
 }

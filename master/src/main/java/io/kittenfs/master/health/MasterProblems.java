@@ -33,10 +33,10 @@ public final class MasterProblems {
           new FoundProblem(
               ProblemType.NO_MASTER,
               FoundProblem.NO_SUBJECT,
-              "No master acts, so tokens, workers and groups cannot change. "
+              "No server is in charge, so users, tokens and the list of disks cannot change. "
                   + Objects.requireNonNullElse(election.role().reason(), "One is taking over."),
               now.registryGroup().isPresent()
-                  ? "One takes over as soon as most of that group's workers run."
+                  ? "One takes over as soon as most of the disks of that disk set run."
                   : "Start it again. If it is gone for good, run `kittenfs cluster takeover --accept-loss`."));
       found.markUnchecked(ProblemType.STANDBY_DOWN);
       found.markUnchecked(ProblemType.FLAGS_DIFFER);

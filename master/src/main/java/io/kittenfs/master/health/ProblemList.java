@@ -37,8 +37,8 @@ public record ProblemList(
               new FoundProblem(
                   ProblemType.MASTER_CLOSED,
                   FoundProblem.NO_SUBJECT,
-                  "The master's store is closed.",
-                  "Restart the master to open it.")),
+                  "The server's catalog is closed.",
+                  "Restart the server to open it.")),
           Stream.of(ProblemType.values())
               .collect(ImmutableSetMultimap.toImmutableSetMultimap(it -> it, it -> ALL_SUBJECTS)));
 

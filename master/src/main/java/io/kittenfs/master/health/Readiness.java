@@ -35,18 +35,18 @@ public final class Readiness {
                     .map(MemberFacts::disk)
                     .filter(DiskReport::stalled)
                     .isPresent(),
-            "have writes that may time out: the disk is very slow where %s is led.");
+            "have writes that may time out: the disk that answers for %s is very slow.");
   }
 
   private Optional<String> problem() {
     int unowned = table.slotCountOf(SlotTable.NO_OWNER);
     if (unowned > 0) {
       return Optional.of(
-          (facts.snapshot().mayBootstrapMap() ? "The cluster is starting: " : "")
+          (facts.snapshot().mayBootstrapMap() ? "The store is starting: " : "")
               + unowned
               + " of "
               + SlotTable.SLOTS
-              + " slots have no owner yet. The master assigns them once enough workers are ready.");
+              + " parts of the store have no disk yet. They are assigned once enough disks are ready.");
     }
     int lost = facts.members().keySet().stream().mapToInt(facts::lostSlotCount).sum();
     if (lost > 0) {
@@ -54,16 +54,16 @@ public final class Readiness {
           lost
               + " of "
               + SlotTable.SLOTS
-              + " slots are missing from the disks of their workers, and so are their keys.");
+              + " parts of the store are missing from their disks, and so are their objects.");
     }
     return describeGroupsWhere(
             group -> !facts.isReachable(group),
-            "cannot be reached, nor can their keys: no worker answers for %s.")
+            "cannot be reached, nor can their objects: no disk answers for %s.")
         .or(
             () ->
                 describeGroupsWhere(
                     new BrokenLinks(facts)::isLeaderCutOff,
-                    "cannot be reached: most members cannot connect to the leader of %s."))
+                    "cannot be reached: most disks cannot connect to the one that answers for %s."))
         .or(
             () ->
                 describeGroupsWhere(
@@ -73,12 +73,12 @@ public final class Readiness {
             () ->
                 describeGroupsWhere(
                     facts::hasFailedDisk,
-                    "take no writes: the disk failed where %s is led. Reads still work."));
+                    "take no writes: the disk that answers for %s failed. Reads still work."));
   }
 
   private static String names(List<Integer> groups) {
     String ids = Joiner.on(", ").join(groups);
-    return (groups.size() == 1 ? "group " : "the groups ") + ids;
+    return (groups.size() == 1 ? "disk set " : "the disk sets ") + ids;
   }
 
   /** The problem of all groups that own slots and meet the condition; empty when there are none. */
@@ -93,6 +93,10 @@ public final class Readiness {
     return groups.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            slots + " of " + SlotTable.SLOTS + " slots " + problem.formatted(names(groups)));
+            slots
+                + " of "
+                + SlotTable.SLOTS
+                + " parts of the store "
+                + problem.formatted(names(groups)));
   }
 }

@@ -78,7 +78,7 @@ public record ClusterFacts(
             () ->
                 new KittenException(
                     ErrorCode.NOT_FOUND,
-                    "No worker has index " + index + ". `kittenfs cluster ls` lists all."));
+                    "No disk has the number " + index + ". `kittenfs cluster ls` lists all."));
   }
 
   /** How many slots each worker answers for, by its index. Workers without slots are left out. */

@@ -35,7 +35,7 @@ public record LostData(int slots, Long keys, Long bytes) {
   @Override
   public String toString() {
     return slots
-        + " slots and "
+        + " parts of the store and "
         + (keys == null ? "an unknown number of keys" : keys + " keys (" + bytes + " bytes)");
   }
 }

@@ -154,10 +154,10 @@ public final class Registrar {
   private static RegistrationRefusedException duplicateWorkerError(String url) {
     return new RegistrationRefusedException(
         RejectionReason.DUPLICATE_PROCESS,
-        "A worker with this identity already runs at "
+        "A disk with this identity already runs at "
             + url
-            + ", so this data directory is a copy. Stop one of the two; to get another worker with"
-            + " the same keys, start one on an empty data directory and clone the first.");
+            + ", so this data directory is a copy. Stop one of the two; to get another disk"
+            + " with the same keys, start one with an empty data directory and clone the first.");
   }
 
   /**
@@ -170,7 +170,7 @@ public final class Registrar {
     if (hasLostCluster.test(registry.snapshot())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This master has lost its registry. Start a worker of its cluster first.");
+          "This server has lost its catalog. Start it with a disk of its store first.");
     }
     if (!isGraceOver()) {
       return Optional.empty();

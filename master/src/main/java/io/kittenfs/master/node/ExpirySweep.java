@@ -123,8 +123,8 @@ public final class ExpirySweep implements Closeable {
   private Duration awaitClock() {
     if (++consecutiveClockWaits == CLOCK_WAITS_BEFORE_WARNING) {
       String text =
-          "Lifecycle rules wait until most workers confirm the clock of the acting master. Set the"
-              + " clocks, for example with NTP, and start the workers that are down";
+          "Lifecycle rules wait until most disks confirm the clock of the server in"
+              + " charge. Set the clocks, for example with NTP, and start the disks that are down";
       LOGGER.warn("{}", text);
       history.add("lifecycle-waits", EventHistory.Level.WARN, text);
     }

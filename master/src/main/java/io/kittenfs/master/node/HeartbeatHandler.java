@@ -109,7 +109,7 @@ final class HeartbeatHandler {
 
   private static void requireSupportedRelease(Heartbeat heartbeat) {
     if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.PREVIOUS_FORMAT) {
-      throw Releases.tooOldError("The worker at " + heartbeat.url());
+      throw Releases.tooOldError("The disk at " + heartbeat.url());
     }
   }
 
@@ -121,7 +121,7 @@ final class HeartbeatHandler {
     if (waitsToVote && !election.canDetectRestoreOf(heartbeat.url())) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "No other machine of the cluster answers. " + StartHistory.COPIES_CLOSED_MESSAGE);
+          "No other machine of the store answers. " + StartHistory.COPIES_CLOSED_MESSAGE);
     }
   }
 

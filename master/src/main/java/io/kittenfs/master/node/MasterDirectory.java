@@ -53,8 +53,7 @@ final class MasterDirectory {
       isMarked = true;
       try {
         SyncedFile.write(
-            markerFile,
-            "Without its registry, this master waits for the workers of its cluster.\n");
+            markerFile, "Without its catalog, this server waits for the disks of its store.\n");
       } catch (IOException e) {
         LOGGER.warn("{} cannot be written: {}", markerFile, e.toString());
       }
@@ -69,19 +68,19 @@ final class MasterDirectory {
               FoundProblem.NO_SUBJECT,
               "The disk of "
                   + path.toAbsolutePath()
-                  + " is full or has failed, so tokens, workers and groups cannot change.",
-              "Make room on that disk, or repair it. The master then goes on by itself."));
+                  + " is full or has failed, so users, tokens and the list of disks cannot change.",
+              "Make room on that disk, or repair it. The server then goes on by itself."));
     }
     return Optional.of(
             new FoundProblem(
                 ProblemType.REGISTRY_LOST,
                 FoundProblem.NO_SUBJECT,
-                "The master has lost its registry in "
+                "The server has lost its catalog in "
                     + path.toAbsolutePath()
-                    + ", and takes no new workers.",
-                "Start a worker of its cluster, from which it learns everything. To found a new cluster without the old keys, delete "
+                    + ", and takes no new disks.",
+                "Start it with a disk of its store, from which it learns everything. To found a new store without the old objects, delete "
                     + markerFile.toAbsolutePath()
-                    + ", and restart the master."))
+                    + ", and restart the server."))
         .filter(any -> hasLostCluster(registry));
   }
 }

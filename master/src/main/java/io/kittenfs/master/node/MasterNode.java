@@ -61,7 +61,7 @@ public final class MasterNode implements Closeable {
             () ->
                 new KittenException(
                     ErrorCode.UNAVAILABLE,
-                    "The master's store is closed. Restart the master to open it. POST / does that, too."));
+                    "The server's catalog is closed. Restart the server to open it. POST / does that, too."));
   }
 
   /**
@@ -154,13 +154,14 @@ public final class MasterNode implements Closeable {
     if ((!store.isOpen() || lastRegistry.hasFailed()) && !lastElection.isActing()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This master's store is closed or has failed, so it may not know the latest tokens."
-              + " Use another machine. Restart this one, or send it POST / with the secret.");
+          "This server's catalog is closed or has failed, so it may not know the latest"
+              + " tokens. Use another machine. Restart this one, or send it POST / with the"
+              + " secret.");
     }
     if (!lastElection.hasRegistry()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This machine is still joining its cluster. Try again, or use another one.");
+          "This machine is still joining its store. Try again, or use another one.");
     }
   }
 
@@ -200,7 +201,7 @@ public final class MasterNode implements Closeable {
       throw behind.isEmpty()
           ? new KittenException(
               ErrorCode.UNAVAILABLE,
-              "This master waits for a worker to report. Start one, and try again. Nothing was changed.")
+              "This server waits for a disk to report. Start one, and try again. Nothing was changed.")
           : Releases.notUpgraded(behind);
     }
   }

@@ -291,7 +291,7 @@ public final class MasterStore implements Closeable {
       throw new IOException(
           "Move "
               + directory
-              + " away, and start again: the master then learns its cluster from the workers. "
+              + " away, and start again: the server then rebuilds its catalog from the disks. "
               + e.getMessage(),
           e);
     }
@@ -377,8 +377,8 @@ public final class MasterStore implements Closeable {
     if (differs && view.cluster() != null && !hasWarnedOfReplicasFlag) {
       hasWarnedOfReplicasFlag = true;
       LOGGER.warn(
-          "--replicas {} is ignored: it is for new clusters, and this one keeps {} of each value."
-              + " Change that with PUT /replicas?n={}",
+          "--replicas {} is ignored: it is for new stores, and this one keeps {} of each"
+              + " object. Change that with PUT /replicas?n={}",
           requestedCopyCount.getAsInt(),
           view.copies() == 1 ? "one copy" : view.copies() + " copies",
           requestedCopyCount.getAsInt());
@@ -390,7 +390,7 @@ public final class MasterStore implements Closeable {
       persister.save(false);
     } catch (RuntimeException | Error e) {
       // Errors too: the rest of the step must run anyway.
-      LOGGER.warn("The workers' figures could not be saved; trying again", e);
+      LOGGER.warn("The disks' figures could not be saved; trying again", e);
     }
   }
 
@@ -450,7 +450,7 @@ public final class MasterStore implements Closeable {
       if (!isLeaseLost) {
         throw e;
       }
-      LOGGER.info("A step is left to the next acting master: {}", e.getMessage());
+      LOGGER.info("A step is left to the next server in charge: {}", e.getMessage());
     }
   }
 
@@ -479,7 +479,7 @@ public final class MasterStore implements Closeable {
       reportClusterEvents();
       persister.save(true);
     } catch (RuntimeException e) {
-      LOGGER.warn("The workers' last figures could not be saved", e);
+      LOGGER.warn("The disks' last figures could not be saved", e);
     }
   }
 }

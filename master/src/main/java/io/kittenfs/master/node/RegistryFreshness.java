@@ -33,16 +33,17 @@ record RegistryFreshness(
   Optional<String> whyOutdated() {
     RegistrySnapshot now = registry.snapshot();
     if (files.hasLostCluster(now)) {
-      return Optional.of("This master has lost its registry. Start a worker of its cluster first.");
+      return Optional.of(
+          "This server has lost its catalog. Start it with a disk of its store first.");
     }
     List<Integer> silent = now.unreportedWorkers();
     return isActingWithoutRegistryGroup(now)
             && !silent.isEmpty()
             && 2 * silent.size() >= now.workers().size()
         ? Optional.of(
-            ("This master has learned its cluster from too few workers, so it may lack the latest"
-                    + " tokens and settings. Start the workers %s, or remove those that are gone for"
-                    + " good with `kittenfs cluster rm INDEX`.")
+            ("This server has rebuilt its catalog from too few disks, so it may lack the"
+                    + " latest tokens and settings. Start the disks %s, or remove those that are"
+                    + " gone for good with `kittenfs cluster rm INDEX`.")
                 .formatted(silent))
         : Optional.empty();
   }

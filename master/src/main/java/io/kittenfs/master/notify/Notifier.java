@@ -338,7 +338,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
       String bucket, Optional<String> webhookName, boolean keepsEvents) {
     if (!node.isActing()) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "No master acts now. Nothing was changed; try again.");
+          ErrorCode.UNAVAILABLE, "No server is in charge now. Nothing was changed; try again.");
     }
     node.requireFormat7();
     Predicate<EventQueue> isMeant =

@@ -66,7 +66,11 @@ final class LeaderPlacement {
   static Optional<String> whyCannotLead(ClusterFacts facts, int group, int worker) {
     if (facts.isDown(worker)) {
       return Optional.of(
-          "Worker " + worker + " is down, so it cannot lead group " + group + ". Start it first.");
+          "Disk "
+              + worker
+              + " is down, so it cannot answer for disk set "
+              + group
+              + ". Start it first.");
     }
     boolean leads = facts.leader(group).filter(leader -> leader.index() == worker).isPresent();
     return facts.clocks().mayLead(worker, leads)
@@ -76,11 +80,11 @@ final class LeaderPlacement {
             .skew(worker)
             .map(
                 skew ->
-                    "The clock of worker "
+                    "The clock of the machine with disk "
                         + worker
                         + " is "
                         + skew
-                        + " the median of the workers' clocks, which is too far off to lead group "
+                        + " the median of the store's clocks, which is too far off to answer for disk set "
                         + group
                         + ". Set it, for example with NTP.");
   }

@@ -72,7 +72,7 @@ public final class MissingReplicas {
     }
     return String.format(
         Locale.ROOT,
-        "Worker %d lacks %,d files of large values, and %s.",
+        "Disk %d lacks %,d files of large objects, and %s.",
         worker.index(),
         files,
         backlogs.stream()
@@ -83,7 +83,7 @@ public final class MissingReplicas {
   }
 
   private static String notCaughtUpSentence(MemberFacts worker) {
-    return "Worker " + worker.index() + " has not caught up with the other copies.";
+    return "Disk " + worker.index() + " has not caught up with the other copies.";
   }
 
   private static String formatRoughly(Duration time) {
@@ -105,7 +105,7 @@ public final class MissingReplicas {
         .findFirst()
         .map(
             worker ->
-                "Worker " + worker.index() + " has not reported its copies to this master yet.");
+                "Disk " + worker.index() + " has not reported its copies to this server yet.");
   }
 
   /**
@@ -129,14 +129,12 @@ public final class MissingReplicas {
     int more = copies - facts.presentWorkerCount();
     return Optional.of(
         (copies - 1)
-            + " copies of each value are missing: the cluster should keep "
+            + " copies of each object are missing: the store should keep "
             + copies
             + ", and has one. It works meanwhile. "
             + (more > 0
-                ? (more == 1 ? "Start another worker." : "Start " + more + " more workers.")
-                : "Replicated groups with "
-                    + copies
-                    + " members start as soon as the workers can vote."));
+                ? (more == 1 ? "Add another disk." : "Add " + more + " more disks.")
+                : "Disk sets with " + copies + " members start as soon as the disks are ready."));
   }
 
   private static Optional<String> ofSlotsWithOneCopy(ClusterFacts facts) {
@@ -146,7 +144,7 @@ public final class MissingReplicas {
     return isDone
         ? Optional.empty()
         : Optional.of(
-            "Slots with a single copy are still moving to groups with "
+            "Objects with a single copy are still moving to disk sets with "
                 + facts.snapshot().view().copies()
                 + ".");
   }
@@ -168,12 +166,12 @@ public final class MissingReplicas {
     return down.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            (down.size() == 1 ? "Worker " : "The workers ")
+            (down.size() == 1 ? "Disk " : "The disks ")
                 + Joiner.on(", ").join(down)
                 + (down.size() == 1 ? " is" : " are")
-                + " down, so some values lack a copy. Start "
+                + " down, so some objects lack a copy. Bring "
                 + (down.size() == 1 ? "it" : "them")
-                + " again, or as many new workers.");
+                + " back, or add as many new disks.");
   }
 
   private static Optional<String> ofGroupsThatAreShort(ClusterFacts facts) {
@@ -181,9 +179,9 @@ public final class MissingReplicas {
     return groups.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The groups "
+            "The disk sets "
                 + groups
-                + " lack a member each. A new one joins as soon as another worker is available.");
+                + " lack a disk each. A new one joins as soon as another disk is available.");
   }
 
   private static List<Integer> groups(ClusterFacts facts, Predicate<Group> condition) {

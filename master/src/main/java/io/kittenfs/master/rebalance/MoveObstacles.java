@@ -32,29 +32,31 @@ public final class MoveObstacles {
     if (now.mayBootstrapMap()) {
       return Optional.of(
           pending.isEmpty()
-              ? "The cluster has no slots yet. They are assigned when workers are up; start one."
-              : "The cluster has no slots yet: waiting for workers " + pending + " to report.");
+              ? "The store has no place for objects yet. Add a disk."
+              : "The store has no place for objects yet: waiting for disks "
+                  + pending
+                  + " to report.");
     }
     if (!now.slots().isComplete()
         && now.slots().unclaimedSlots().allMatch(now.slots()::isAssigned)) {
       return Optional.of(
           now.slots().unclaimedSlots().count()
-              + " slots were assigned"
-              + describeLeadersOfUnclaimedSlots(now, " to workers ")
+              + " parts of the store were assigned"
+              + describeLeadersOfUnclaimedSlots(now, " to disks ")
               + ", which have not confirmed them yet. That takes a second when they are up.");
     }
     if (!now.slots().isComplete()) {
       return Optional.of(
-          "No worker reports "
+          "No disk reports "
               + now.slots().unclaimedSlots().count()
-              + " slots"
-              + describeLeadersOfUnclaimedSlots(now, ", last owned by workers ")
-              + ". Start the workers that have them. If those are lost for good, POST"
-              + " /rebalance?accept_loss=true assigns the slots, empty, to others.");
+              + " parts of the store"
+              + describeLeadersOfUnclaimedSlots(now, ", last seen on disks ")
+              + ". Bring back the disks that have them. If those are lost for good, POST"
+              + " /rebalance?accept_loss=true assigns the parts, empty, to others.");
     }
     return pending.isEmpty()
         ? Optional.empty()
-        : Optional.of("Workers " + pending + " have not reported yet.");
+        : Optional.of("Disks " + pending + " have not reported yet.");
   }
 
   private static String whyNoFirstMapWithCopies(ClusterFacts facts) {
@@ -64,26 +66,23 @@ public final class MoveObstacles {
             .map(Group::id)
             .toList();
     if (facts.isReplicated()) {
-      return "The cluster has no slots yet. They are assigned when every replicated group has a"
-          + " leader; waiting for the groups "
-          + silent
-          + ".";
+      return "The store has no place for objects yet: waiting for the disk sets " + silent + ".";
     }
     int copies = facts.snapshot().view().copies();
-    return "The cluster has no slots yet: "
+    return "The store has no place for objects yet: "
         + copies
-        + " copies of each value need "
+        + " copies of each object need "
         + copies
-        + " workers, and "
+        + " disks, and "
         + facts.workersEligibleForNewGroups().size()
         + " can take part so far. "
         + (facts.presentWorkerCount() < copies
-            ? "If no other worker joins within "
+            ? "If no other disk joins within "
                 + NextStep.WAIT_FOR_MORE_WORKERS.toSeconds()
                 + " seconds, it starts with one copy."
             : facts.workersEligibleForNewGroups().size() < copies
                 ? "The logs of the others show why they cannot."
-                : "They are assigned in a moment.");
+                : "It is ready in a moment.");
   }
 
   /** Why the cluster cannot keep this number of copies of each value; empty when it can. */
@@ -94,15 +93,15 @@ public final class MoveObstacles {
     }
     if (now.mayBootstrapMap()) {
       return Optional.of(
-          "The cluster has no slots yet. They are assigned when workers are up; repeat this then.");
+          "The store has no place for objects yet. Repeat this when its disks are up.");
     }
     return facts.presentWorkerCount() >= copies
         ? Optional.empty()
         : Optional.of(
             copies
-                + " copies of each value need as many workers that are up and not being drained; there"
+                + " copies of each object need as many disks that are up and not being drained; there"
                 + (facts.presentWorkerCount() == 1 ? " is 1" : " are " + facts.presentWorkerCount())
-                + ". Start "
+                + ". Add "
                 + (copies - facts.presentWorkerCount())
                 + " more, then repeat this.");
   }
@@ -113,10 +112,10 @@ public final class MoveObstacles {
         ? Optional.of(
             "Only "
                 + facts.workersEligibleForNewGroups().size()
-                + " workers can have copies so far, and "
+                + " disks can have copies so far, and "
                 + facts.snapshot().view().copies()
-                + " are needed. The logs of the others show why they cannot; `kittenfs cluster copies 1`"
-                + " cancels the change. No slot moves meanwhile.")
+                + " are needed. The logs of the others show why they cannot; `kittenfs cluster"
+                + " copies 1` cancels the change. No data moves meanwhile.")
         : Optional.empty();
   }
 
@@ -142,9 +141,9 @@ public final class MoveObstacles {
         .findFirst()
         .map(
             worker ->
-                "The size of the disk of worker "
+                "The size of disk "
                     + worker.index()
-                    + " is unknown. Start it, or drain it.");
+                    + " is unknown. Start its server, or drain it.");
   }
 
   /** Why workers have no slots although they are up; empty when all have slots, or can get some. */
@@ -168,13 +167,12 @@ public final class MoveObstacles {
     return outside.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Workers "
+            "Disks "
                 + outside
-                + " are not in a replicated group yet, and only forward requests. "
+                + " hold no copies yet, and only forward requests. "
                 + (facts.members().keySet().stream().anyMatch(facts::isDown)
-                    ? "They replace a worker that is down after --replace-after, or at once if"
-                        + " you drain it."
-                    : "They join one within seconds when they can vote; with"
+                    ? "They replace a disk that is down after --replace-after, or at once if you drain it."
+                    : "They get copies within seconds once they are ready; with"
                         + " --auto-rebalance=false, run `kittenfs cluster rebalance`."));
   }
 
@@ -246,7 +244,7 @@ public final class MoveObstacles {
     return missing <= 0
         ? Optional.empty()
         : Optional.of(
-            "The other disks lack at least %d MiB for the data of worker %d. Add a disk, or delete objects. Nothing was moved."
+            "The other disks lack at least %d MiB for the data of disk %d. Add a disk, or delete objects. Nothing was moved."
                 .formatted(1 + (missing >> 20), workerIndex));
   }
 
@@ -264,15 +262,15 @@ public final class MoveObstacles {
     return others >= copies
         ? Optional.empty()
         : Optional.of(
-            "Worker "
+            "Disk "
                 + workerIndex
-                + " has copies of the replicated groups "
+                + " has copies in the disk sets "
                 + facts.groupsWith(workerIndex).stream().map(Group::id).toList()
                 + ", which need "
                 + copies
-                + " other workers that are up and not being drained; there are "
+                + " other disks that are up and not being drained; there are "
                 + others
-                + ". Start another worker first.");
+                + ". Add another disk first.");
   }
 
   /** Why no slot can move from or to a worker; empty when slots can. */
@@ -282,13 +280,13 @@ public final class MoveObstacles {
     }
     int index = member.index();
     WorkerStatus worker = facts.status(index);
-    String who = "Worker " + index + (worker.draining() ? ", which is being drained," : "");
+    String who = "Disk " + index + (worker.draining() ? ", which is being drained," : "");
     if (worker.state() != MemberState.DOWN) {
       return Optional.of(
           member.isPending()
               ? who + " has not reported yet."
               : who
-                  + " has closed its store. POST "
+                  + " has closed its database. POST "
                   + worker.url()
                   + "/worker/"
                   + index
@@ -296,13 +294,13 @@ public final class MoveObstacles {
     }
     String since =
         worker.lastSeen() == null
-            ? ", and has not reported to this master"
+            ? ", and has not reported to this server"
             : " since " + worker.lastSeen().truncatedTo(ChronoUnit.SECONDS);
     return Optional.of(
         who
             + " is down"
             + since
-            + ", so its slots cannot move. Start it again; if it is lost for good, `kittenfs cluster rm "
+            + ", so its objects cannot move. Start its server again; if the disk is lost for good, `kittenfs cluster rm "
             + index
             + " --discard` removes it with what only it has: "
             + LostData.of(worker)

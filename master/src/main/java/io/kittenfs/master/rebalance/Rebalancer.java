@@ -255,10 +255,10 @@ public final class Rebalancer {
     if (!loss.holders().isEmpty()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "Workers "
+          "Disks "
               + loss.holders()
-              + " may still have the missing slots. Wait until they have reported or are down, or"
-              + " open their stores with POST /worker/INDEX, then repeat this.");
+              + " may still have the missing parts. Wait until they have reported or are down,"
+              + " or open their databases with POST /worker/INDEX, then repeat this.");
     }
     int unused = registry.change(new AcceptLoss(loss.lost(), facts.availableGroups()));
   }

@@ -77,8 +77,8 @@ public final class StalledGroups {
     }
     stalls.remove(group.id());
     LOGGER.warn(
-        "Group {} holds an election, because a change of its members has stalled for {} s."
-            + " Planned: {}. Known: {}. Reported: {}",
+        "Disk set {} holds an election, because a change of its members has stalled"
+            + " for {} s. Planned: {}. Known: {}. Reported: {}",
         group.id(),
         TIMEOUT.toSeconds(),
         group.change(),

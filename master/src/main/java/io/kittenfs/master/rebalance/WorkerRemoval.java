@@ -47,7 +47,7 @@ final class WorkerRemoval {
               && registry.snapshot().view().settings().haveLocks()) {
             throw new KittenException(
                 ErrorCode.CONFLICT,
-                "Worker %d runs, and may have locked versions. Drain it instead. Nothing was changed."
+                "Disk %d runs, and may have locked versions. Drain it instead. Nothing was changed."
                     .formatted(index));
           }
           if (!discardsData || worker.state() != MemberState.DOWN) {
@@ -90,9 +90,9 @@ final class WorkerRemoval {
     if (!senders.isEmpty() && now.worker(workerIndex).isPresent()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "Slots may be moving to worker "
+          "Parts may be moving to disk "
               + workerIndex
-              + " from workers "
+              + " from disks "
               + senders
               + ". POST /workers/"
               + workerIndex

@@ -76,8 +76,9 @@ final class Decisions {
               : SavedRegistry.MAX_BYTES)) {
         throw new KittenException(
             ErrorCode.CONFLICT,
-            "The registry is full, so nothing was changed. Reuse tokens instead of creating one for"
-                + " each use; deleted ones take space for three months. Or remove settings of buckets.");
+            "The catalog of tokens and settings is full, so nothing was changed. Reuse"
+                + " tokens instead of creating one for each use; deleted ones take space for"
+                + " three months. Or remove settings of buckets.");
       }
       shared.replace(
           before, expectedVersion, new SavedRegistry(after.lastDecisionVersion(), content));

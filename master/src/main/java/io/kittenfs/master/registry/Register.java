@@ -92,7 +92,7 @@ public record Register(
     if (heartbeat.format() != null && heartbeat.format() < cluster.reachedFormat()) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "The worker at %s reads only format %d, but this cluster writes a newer one. Upgrade it. Nothing was changed."
+          "The disk at %s reads only format %d, but this store writes a newer one. Upgrade it. Nothing was changed."
               .formatted(heartbeat.url(), heartbeat.format()));
     }
   }
@@ -178,18 +178,18 @@ public record Register(
     }
     String holder =
         member.isReservation()
-            ? "is reserved for the worker at " + member.url()
+            ? "is reserved for the disk at " + member.url()
             : member.removed()
-                ? "belonged to a worker that was removed"
-                : "belongs to the worker at " + member.url();
+                ? "belonged to a disk that was removed"
+                : "belongs to the disk at " + member.url();
     throw new RegistrationRefusedException(
         RejectionReason.INDEX_TAKEN,
         "Index "
             + member.index()
             + " "
             + holder
-            + ", so this worker cannot register; it keeps serving and trying. To let it join as a"
-            + " new worker, start it on an empty data directory, and clone its old keys.");
+            + ", so this disk cannot register; it keeps serving and trying. To let it join"
+            + " as a new disk, start it with an empty data directory, and clone its old keys.");
   }
 
   /**
@@ -236,11 +236,11 @@ public record Register(
     if (member != null && member.removed() && heartbeat.uuid().equals(member.uuid())) {
       throw new RegistrationRefusedException(
           RejectionReason.REMOVED,
-          "Worker "
+          "Disk "
               + member.index()
-              + " was removed from the cluster, so it must stop. To let this machine join again,"
-              + " start a worker on an empty data directory; to read the old keys, start the"
-              + " old one without a master.");
+              + " was removed from the store, so it must stop. To let this machine join again,"
+              + " give it an empty data directory; to read the old keys, run kittenfs worker"
+              + " on the old one without --master.");
     }
   }
 
@@ -249,9 +249,9 @@ public record Register(
     if (cluster.settled() && theirs != null && !theirs.equals(cluster.cluster())) {
       throw new RegistrationRefusedException(
           RejectionReason.OTHER_CLUSTER,
-          "This worker belongs to cluster "
+          "This disk belongs to store "
               + theirs
-              + ", this master to "
+              + ", this server to "
               + cluster.cluster()
               + ". "
               + NodeIdentity.HOW_TO_JOIN);
@@ -261,13 +261,13 @@ public record Register(
   private static RegistrationRefusedException supersededError(MemberRecord registeredMember) {
     return new RegistrationRefusedException(
         RejectionReason.SUPERSEDED,
-        "A later start of this worker's data directory has registered as index "
+        "A later start of this disk's data directory has registered as index "
             + registeredMember.index()
             + " at "
             + registeredMember.url()
-            + ". This one is an old process, or uses a copy or a backup of the directory, and must"
-            + " stop. With three copies, start it on an empty directory, which gets the data from the"
-            + " others. If the other is lost for good and this is the only copy, DELETE /clear on"
-            + " the master and start this one again.");
+            + ". This one is an old process, or uses a copy or a backup of the directory,"
+            + " and must stop. With three copies, start it on an empty directory, which gets"
+            + " the data from the others. If the other is lost for good and this is the only"
+            + " copy, DELETE /clear on the server in charge and start this one again.");
   }
 }

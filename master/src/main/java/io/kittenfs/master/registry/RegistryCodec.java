@@ -67,7 +67,7 @@ public final class RegistryCodec {
           Objects.requireNonNullElse(read.rules(), ClusterSettings.NONE));
     } catch (IOException e) {
       throw new KittenException(
-          ErrorCode.BAD_GATEWAY, "The registry of another node is damaged.", e);
+          ErrorCode.BAD_GATEWAY, "The catalog of another server is damaged.", e);
     }
   }
 }

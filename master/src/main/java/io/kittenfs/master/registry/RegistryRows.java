@@ -83,8 +83,7 @@ public final class RegistryRows {
     try {
       return WireJson.read(row, type);
     } catch (IOException e) {
-      throw new KittenException(
-          ErrorCode.INTERNAL, "The registry on this node's disk is damaged.", e);
+      throw new KittenException(ErrorCode.INTERNAL, "The catalog on this disk is damaged.", e);
     }
   }
 

@@ -400,7 +400,7 @@ public final class RegistrySnapshot {
             () ->
                 new Refusal(
                     ErrorCode.NOT_FOUND,
-                    "No worker has index " + index + ". `kittenfs cluster ls` lists all."));
+                    "No disk has the number " + index + ". `kittenfs cluster ls` lists all."));
   }
 
   /** The zone of a worker that is or was known: the one that it reported, or else its host. */

@@ -23,7 +23,7 @@ public record ReserveIndex(String url) implements RegistryCommand<Integer> {
     if (next > Member.MAX_INDEX) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "Every index up to " + Member.MAX_INDEX + " has been used. Start a new cluster.");
+          "Every index up to " + Member.MAX_INDEX + " has been used. Start a new store.");
     }
     return next;
   }

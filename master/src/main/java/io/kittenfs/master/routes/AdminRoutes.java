@@ -205,11 +205,11 @@ public final class AdminRoutes {
     try {
       node.open();
     } catch (IOException e) {
-      LOGGER.error("The master's store could not be opened", e);
+      LOGGER.error("The server's catalog could not be opened", e);
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "The master's store cannot be opened. Fix the error that the master's log shows, then"
-              + " POST / again.",
+          "The server's catalog cannot be opened. Fix the error that the server's log"
+              + " shows, then POST / again.",
           e);
     }
     status(exchange);

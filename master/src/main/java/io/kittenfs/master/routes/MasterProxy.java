@@ -122,13 +122,13 @@ public final class MasterProxy implements Closeable {
           return;
         }
         if (role.target() == null) {
-          throw unavailable("This master cannot answer now. " + role.reason());
+          throw unavailable("This server cannot answer now. " + role.reason());
         }
         if (tryForward(exchange, election, role.target())) {
           return;
         }
         if (isLast) {
-          throw unavailable("The master at " + role.target() + " does not answer. Try again.");
+          throw unavailable("The server at " + role.target() + " does not answer. Try again.");
         }
       }
       http.scheduler().sleepUninterruptibly(RETRY_PAUSE);
@@ -176,7 +176,7 @@ public final class MasterProxy implements Closeable {
   private Request request(BufferedExchange exchange, String masterUrl) {
     Optional<String> hops = exchange.header(HOPS_HEADER);
     if (hops.filter(count -> !count.equals("1")).isPresent()) {
-      throw unavailable("Another master is taking over. Nothing was changed; try again.");
+      throw unavailable("Another server is taking over. Nothing was changed; try again.");
     }
     String query = exchange.query().raw();
     Request request =
@@ -223,7 +223,7 @@ public final class MasterProxy implements Closeable {
   }
 
   private static KittenException connectionLostError(Exchange exchange, String masterUrl) {
-    String what = "The master at " + masterUrl + " stopped answering.";
+    String what = "The server at " + masterUrl + " stopped answering.";
     return isRepeatable(exchange)
         ? unavailable(what + " Try again.")
         : new KittenException(
@@ -242,7 +242,7 @@ public final class MasterProxy implements Closeable {
   public Object fetchJson(String path) {
     String target = node.withStore(MasterStore::election).role().target();
     if (target == null) {
-      throw unavailable("No other master answers.");
+      throw unavailable("No other server answers.");
     }
     return http.call(
         http.request(NodeAddress.ofMaster(NodeUrl.parse(target)), "GET", RequestTarget.of(path)),
@@ -262,7 +262,7 @@ public final class MasterProxy implements Closeable {
           forwardedRequests.add(request);
           try {
             if (!masterUrl.equals(node.withStore(MasterStore::election).role().target())) {
-              throw unavailable("Another master is taking over. Nothing was changed; try again.");
+              throw unavailable("Another server is taking over. Nothing was changed; try again.");
             }
             byte[] unused = http.call(request, deadline);
           } finally {
@@ -277,7 +277,7 @@ public final class MasterProxy implements Closeable {
   }
 
   private static void abort(Request request) {
-    Future<?> unused = request.abort(new IOException("the role of this master has changed"));
+    Future<?> unused = request.abort(new IOException("the role of this server has changed"));
   }
 
   @Override

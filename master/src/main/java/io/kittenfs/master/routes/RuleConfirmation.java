@@ -39,7 +39,7 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
             ErrorCode.OUTCOME_UNKNOWN,
             "The change is saved, but some writes may not obey it yet: "
                 + (isCounted
-                    ? "not all workers have confirmed it. It applies when they are back; kittenfs status names them."
+                    ? "not all disks have confirmed it. It applies when they are back; kittenfs status names them."
                     : "the store is still counting its buckets. It applies when kittenfs bucket ls shows their usage."));
       }
       scheduler.sleepUninterruptibly(POLL_INTERVAL);

@@ -128,7 +128,7 @@ public record SettingsRoutes(
       confirmation.await(saved.hasQuotas());
     }
     if (saved.hasTokens() && master.http().secret().isEmpty()) {
-      report = report.leavingOut("tokens (this cluster has no secret, and lets everybody in)");
+      report = report.leavingOut("tokens (this store has no secret, and lets everybody in)");
     }
     Json.write(exchange, 200, report.with(failures, command.mayChange()));
   }
@@ -185,8 +185,8 @@ public record SettingsRoutes(
       failures.add(
           new Failure(
               "tokens",
-              "They are sealed with another secret than this cluster has. Restart it with the secret"
-                  + " of the time of the backup."));
+              "They are sealed with another secret than this store has. Restart it with the"
+                  + " secret of the time of the backup."));
       return none;
     }
     return usable(WireJson.read(plain.get(), SavedTokens.class), failures);

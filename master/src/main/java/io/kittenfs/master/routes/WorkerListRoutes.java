@@ -156,7 +156,7 @@ public final class WorkerListRoutes {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "The master is stopping. Repeat this when it runs again.", e);
+          ErrorCode.UNAVAILABLE, "The server is stopping. Repeat this when it runs again.", e);
     }
   }
 

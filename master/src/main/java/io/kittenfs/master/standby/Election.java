@@ -89,7 +89,7 @@ public final class Election implements AutoCloseable {
     this.role =
         peers.areAllAsked() && group.mayAct(registry.snapshot())
             ? Role.ACTING
-            : new Role(Role.Kind.STARTING, null, "Looking for the other masters.");
+            : new Role(Role.Kind.STARTING, null, "Looking for the other servers.");
   }
 
   /** Begins to ask the other masters. */
@@ -178,7 +178,7 @@ public final class Election implements AutoCloseable {
         () -> {
           if (!role.answersItself()) {
             throw new KittenException(
-                ErrorCode.CONFLICT, "Another master has taken over meanwhile. Repeat the request.");
+                ErrorCode.CONFLICT, "Another server has taken over meanwhile. Repeat the request.");
           }
           registry
               .snapshot()
@@ -302,7 +302,7 @@ public final class Election implements AutoCloseable {
   private Role roleWithRegistryGroup(RegistrySnapshot snapshot) {
     if (!registry.isWritable()) {
       group.markLeaseLost();
-      String reason = "The disk of the master at " + ownUrl() + " is full, or has failed.";
+      String reason = "The disk of the server at " + ownUrl() + " is full, or has failed.";
       // With a full or failed disk, this master cannot record that workers have started. So it
       // leaves their heartbeats to another waiting master, if there is one.
       return peers.livePeers().stream().anyMatch(peer -> peer.report().role() == Role.Kind.WAITING)
@@ -314,7 +314,7 @@ public final class Election implements AutoCloseable {
       return new Role(
           Role.Kind.DETACHED,
           null,
-          "The other masters cannot connect to " + ownUrl() + ". Open that port in the firewall.");
+          "The other servers cannot connect to " + ownUrl() + ". Open that port in the firewall.");
     }
     if (role.kind() != Role.Kind.ACTING
         && (role.reachesActing() || role.kind() == Role.Kind.STARTING)) {
@@ -376,7 +376,9 @@ public final class Election implements AutoCloseable {
         : new Role(
             Role.Kind.DETACHED,
             null,
-            "The master at " + leaseHolderUrl + " acts. This one cannot reach it; use that one.");
+            "The server at "
+                + leaseHolderUrl
+                + " is in charge. This one cannot reach it; use that one.");
   }
 
   /**

@@ -68,7 +68,8 @@ public final class RegistryGroup implements SharedRegistry {
   LeaseGrant acquireLease(RegistrySnapshot snapshot, Group group) {
     LeaseGrant grant = requestLease(snapshot, group);
     if (!grant.holder().equals(seeds.self())) {
-      throw new KittenException(ErrorCode.CONFLICT, "The master at " + grant.holder() + " acts.");
+      throw new KittenException(
+          ErrorCode.CONFLICT, "The server at " + grant.holder() + " is in charge.");
     }
     return grant;
   }
@@ -94,7 +95,7 @@ public final class RegistryGroup implements SharedRegistry {
                     granted.completeExceptionally(
                         new KittenException(
                             ErrorCode.UNAVAILABLE,
-                            "Group %d on the workers %s, which keeps the registry, has no leader that answers."
+                            "Disk set %d on the disks %s, which keeps the catalog, does not answer."
                                 .formatted(group.id(), group.members()))));
     LeaseGrant grant = CommandLog.await(scheduler, granted);
     // A new leader of the group may grant the lease to a delayed request of a master that no
@@ -122,7 +123,7 @@ public final class RegistryGroup implements SharedRegistry {
   @Override
   public void requireActingMaster(RegistrySnapshot snapshot) {
     if (!mayAct(snapshot)) {
-      throw nothingChangedError("No master acts at the moment; kittenfs status shows why.");
+      throw nothingChangedError("No server is in charge at the moment; kittenfs status shows why.");
     }
   }
 
@@ -135,7 +136,7 @@ public final class RegistryGroup implements SharedRegistry {
           grant -> {
             if (read(snapshot, grant).version() != snapshot.lastDecisionVersion()) {
               throw new KittenException(
-                  ErrorCode.PRECONDITION_FAILED, "Another master has taken over.");
+                  ErrorCode.PRECONDITION_FAILED, "Another server has taken over.");
             }
           });
     }
@@ -181,6 +182,6 @@ public final class RegistryGroup implements SharedRegistry {
   private static KittenException outcomeUnknownError() {
     return new KittenException(
         ErrorCode.OUTCOME_UNKNOWN,
-        "The group that keeps the registry did not answer. The change may or may not have been made.");
+        "The disk set that keeps the catalog did not answer. The change may or may not have been made.");
   }
 }

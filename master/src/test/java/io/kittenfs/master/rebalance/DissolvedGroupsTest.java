@@ -153,7 +153,7 @@ class DissolvedGroupsTest {
     keepOneCopy(GROUP + 1);
     Remove keeping = new Remove(0, false, new TreeSet<>(Set.of(GROUP + 1)));
     assertThatThrownBy(() -> cluster.apply(keeping))
-        .hasMessageContaining("copies of the replicated");
+        .hasMessageContaining("copies in the disk sets");
     Remove needed = new Remove(0, true, new TreeSet<>(Set.of(GROUP + 1)));
     assertThatThrownBy(() -> cluster.apply(needed)).hasMessageContaining("[" + (GROUP + 1) + "]");
   }

@@ -37,7 +37,7 @@ class FormatOfAClusterTest {
 
     assertThat(master.view().format()).isEqualTo(Releases.PREVIOUS_FORMAT);
     assertThat(Releases.notUpgraded(master.snapshot().workersWithoutFormat(Releases.FORMAT)))
-        .hasMessageContainingAll("worker 1 at http://b:2", "kittenfs cluster rm")
+        .hasMessageContainingAll("disk 1 at http://b:2", "kittenfs cluster rm")
         .hasMessageNotContaining("http://a:1");
   }
 

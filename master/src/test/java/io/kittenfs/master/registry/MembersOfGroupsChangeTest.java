@@ -169,7 +169,7 @@ class MembersOfGroupsChangeTest {
     assertThatThrownBy(
             () -> cluster.master.apply(new Remove(worker, true, new TreeSet<>(List.of(GROUP)))))
         .isInstanceOf(Refusal.class)
-        .hasMessageContaining("has copies of the replicated groups");
+        .hasMessageContaining("has copies in the disk sets");
   }
 
   @Test

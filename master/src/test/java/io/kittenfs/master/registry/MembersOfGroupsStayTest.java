@@ -28,7 +28,7 @@ class MembersOfGroupsStayTest {
         .isInstanceOfSatisfying(
             KittenException.class,
             refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.CONFLICT))
-        .hasMessageContaining("Worker 0 has copies of the replicated groups [65536, 65537, 65538]");
+        .hasMessageContaining("Disk 0 has copies in the disk sets [65536, 65537, 65538]");
   }
 
   @ParameterizedTest

@@ -112,11 +112,11 @@ class ReportsOfOthersTest {
     // As a number of two bytes this is 0.
     assertThat(master.apply(new AcceptLoss(List.of(), groups(0)))).isZero();
     assertThatThrownBy(() -> master.apply(new AcceptLoss(List.of(), groups(REPLICATED))))
-        .hasMessageContaining("No worker that can take slots is up");
+        .hasMessageContaining("No disk that can take objects is up");
     assertThatThrownBy(() -> master.apply(new Remove(1, true, groups(REPLICATED))))
-        .hasMessageContaining("No other worker");
+        .hasMessageContaining("No other disk");
     assertThatThrownBy(() -> master.apply(new Drain(1, true, groups(REPLICATED), Instant.EPOCH)))
-        .hasMessageContaining("No other worker");
+        .hasMessageContaining("No other disk");
     RegistryFixture empty = new RegistryFixture();
     new FakeMember("http://a:1").register(empty);
     assertThat(empty.apply(new BootstrapMap(groups(REPLICATED)))).isFalse();

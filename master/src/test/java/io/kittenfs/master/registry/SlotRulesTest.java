@@ -292,12 +292,12 @@ class SlotRulesTest {
   void theLastWorkerIsNotDrained() {
     bootstrapAndClaim();
     assertThatThrownBy(() -> master.apply(new Drain(1, true, workers(1), NOW)))
-        .hasMessageContaining("No other worker");
+        .hasMessageContaining("No other disk");
     master.apply(new Drain(1, true, workers(0, 1), NOW));
     assertThatThrownBy(() -> master.apply(new Drain(0, true, workers(0, 1), NOW)))
-        .hasMessageContaining("No other worker");
+        .hasMessageContaining("No other disk");
     assertThatThrownBy(() -> master.apply(new Drain(7, true, workers(0), NOW)))
-        .hasMessageContaining("No worker has index 7");
+        .hasMessageContaining("No disk has the number 7");
   }
 
   @Test
@@ -305,9 +305,9 @@ class SlotRulesTest {
     bootstrapAndClaim();
     ClusterView before = master.view();
     assertThatThrownBy(() -> master.apply(new Remove(1, false, workers(0))))
-        .hasMessageContaining("512 slots");
+        .hasMessageContaining("512 parts");
     assertThatThrownBy(() -> master.apply(new Remove(1, true, workers())))
-        .hasMessageContaining("No other worker");
+        .hasMessageContaining("No other disk");
     assertThat(master.view()).isEqualTo(before);
   }
 

@@ -123,7 +123,9 @@ final class GroupElection {
           return true;
         }
       }
-      LOG.warn("This worker declines to lead, because it cannot call the Raft ports of {}", others);
+      LOG.warn(
+          "This disk does not take over, because it cannot call the ports for copies of {}",
+          others);
       // None of these connections works, and gRPC would not try again for up to two minutes.
       others.forEach(other -> server.getServerRpc().handleException(other, null, true));
     } catch (InterruptedException e) {
@@ -161,7 +163,7 @@ final class GroupElection {
    */
   private void standForElection(TermIndex lastEntry, RaftPeerId endedLeader) {
     LOG.info(
-        "Leader {} has ended; {} stands for election in group {}.",
+        "{} no longer answers; {} stands for election in disk set {}.",
         endedLeader,
         server.getId(),
         group);

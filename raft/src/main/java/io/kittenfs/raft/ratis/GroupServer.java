@@ -212,7 +212,7 @@ final class GroupServer {
     try {
       boolean unused = scheduler.awaitUninterruptibly(reply, MAX_LEADERSHIP_TRANSFER_TIME);
       if (isTransferPending()) {
-        LOG.warn("Group {} holds an election, to end a hand-over that failed", group);
+        LOG.warn("Disk set {} holds an election, to end a hand-over that failed", group);
         stepDown();
       }
     } finally {
@@ -275,7 +275,7 @@ final class GroupServer {
    */
   private void cancelChange(Set<RaftPeer> targetMembers) {
     LOG.info(
-        "Group {} holds an election, to cancel the change of its members to {}",
+        "Disk set {} holds an election, to cancel the change of its members to {}",
         group,
         targetMembers);
     stepDown();
@@ -301,7 +301,7 @@ final class GroupServer {
       Set<RaftPeer> peers, RaftClientReply reply, Throwable failure) {
     Set<RaftPeer> others = pendingMembers.get();
     if (failure == null && reply.isSuccess()) {
-      LOG.info("The members of group {} are now {}", group, peers);
+      LOG.info("The members of disk set {} are now {}", group, peers);
     } else if (others != null && !others.equals(peers) && isOtherChangeInProgress(reply, failure)) {
       cancelChange(others);
     } else {

@@ -73,12 +73,11 @@ final class RatisGroup implements Consensus {
     }
     if (!mayCreateLog && !files.exists()) {
       throw new IOException(
-          "The log of group "
+          "The log of disk set "
               + group.id()
               + " is missing: "
               + directory
-              + ". Without it, this worker must not vote, and must be replaced as a member of the"
-              + " group.");
+              + ". Without it, this disk must not vote, and must be replaced as a member of the disk set.");
     }
     node.registerGroup(group.uuid(), this);
     boolean afterPowerLoss = runningFile.indicatesPowerLoss();
@@ -95,7 +94,7 @@ final class RatisGroup implements Consensus {
       open(events);
     } catch (IOException | RuntimeException e) {
       abandonStart(afterPowerLoss);
-      throw new IOException("The log of group " + group.id() + " cannot be used: " + e, e);
+      throw new IOException("The log of disk set " + group.id() + " cannot be used: " + e, e);
     }
   }
 
@@ -109,7 +108,7 @@ final class RatisGroup implements Consensus {
     if (vote.isEmptied()) {
       vote.writeTermAfter(applied.term());
       LOG.warn(
-          "The disk was full when group {} last elected a leader; this is repaired", group.id());
+          "The disk was full when disk set {} last held an election; this is repaired", group.id());
     } else if (afterPowerLoss && files.exists()) {
       vote.raiseTerm();
     }
@@ -124,7 +123,7 @@ final class RatisGroup implements Consensus {
               + position.index()
               + ", but the log begins with entry "
               + Positions.fromRatisIndex(segments.get(0).start())
-              + ". This worker must be replaced as a member of the group");
+              + ". This disk must be replaced as a member of the disk set");
     }
   }
 
@@ -150,7 +149,7 @@ final class RatisGroup implements Consensus {
       return;
     }
     LogPosition durable = events.makeDurable();
-    LOG.info("The log of group {} starts again after entry {}", group.id(), durable.index());
+    LOG.info("The log of disk set {} starts again after entry {}", group.id(), durable.index());
     if (isOnItsWay) {
       files.removeAllButVote();
     } else {
@@ -194,7 +193,7 @@ final class RatisGroup implements Consensus {
     try {
       closeServer();
     } catch (IOException e) {
-      LOG.error("Group {} could not be closed after its failure.", group.id(), e);
+      LOG.error("Disk set {} could not be closed after its failure.", group.id(), e);
     }
   }
 
@@ -249,7 +248,7 @@ final class RatisGroup implements Consensus {
     }
     DivisionInfo info = division.getInfo();
     if (failure == null && !info.isAlive()) {
-      failure = "The log stopped. See this worker's log for the cause.";
+      failure = "The log stopped. See the server's log for the cause.";
     }
     RaftConfiguration conf = division.getRaftConf();
     long term = info.getCurrentTerm();
@@ -299,7 +298,7 @@ final class RatisGroup implements Consensus {
       return files.bytes();
     } catch (IOException e) {
       LOG.warn(
-          "The size of the log of group {} cannot be determined: {}", group.id(), e.toString());
+          "The size of the log of disk set {} cannot be determined: {}", group.id(), e.toString());
       return 0;
     }
   }

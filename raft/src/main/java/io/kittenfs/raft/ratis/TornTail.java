@@ -61,8 +61,8 @@ final class TornTail {
       throw damaged(file, scan);
     }
     LOG.warn(
-        "The end of {} from byte {} was being written when this node stopped, and was never"
-            + " acknowledged; removed it",
+        "The end of {} from byte {} was being written when this server stopped, and"
+            + " was never acknowledged; removed it",
         file,
         scan.validEnd());
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -78,6 +78,6 @@ final class TornTail {
             + scan.validEnd()
             + ", where entry "
             + scan.nextIndex()
-            + " should be. This worker must be replaced as a member of the group");
+            + " should be. This disk must be replaced as a member of the disk set");
   }
 }

@@ -65,7 +65,7 @@ class OpenAndCloseIT {
   void aGroupThatIsToBeThereIsNotBegunAnew() throws IOException {
     assertThatThrownBy(() -> members.open(FIRST, 0, false))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("The log of group 65536 is missing");
+        .hasMessageContaining("The log of disk set 65536 is missing");
     assertThat(members.directoryOf(0, FIRST)).doesNotExist();
   }
 

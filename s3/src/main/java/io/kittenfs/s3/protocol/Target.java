@@ -21,8 +21,8 @@ public record Target(String bucket, String object, boolean isInHost) {
    * The advice in the error for a request that makes sense only with its bucket in the host name.
    */
   public static final String USE_PATH_STYLE =
-      "Use path style, or start the node with --s3-domain to have the bucket in the host name."
-          + " Nothing was changed.";
+      "Use path style, or start the server with --s3-domain to have the bucket in"
+          + " the host name. Nothing was changed.";
 
   /**
    * The bucket of a key that is in no bucket. This name is invalid, so no request of S3 can have

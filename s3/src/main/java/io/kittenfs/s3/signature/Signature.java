@@ -26,7 +26,7 @@ sealed interface Signature permits SignatureV2, SignatureV4 {
       throw new S3Error(
           403,
           "RequestTimeTooSkewed",
-          "The clock of the client is more than 15 minutes apart from that of the node: "
+          "The clock of the client is more than 15 minutes apart from that of the server: "
               + now
               + ".");
     }

@@ -232,8 +232,7 @@ public final class BlobKeeper implements AutoCloseable {
       }
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This worker is still fetching this value's file from another copy. Try"
-              + " again in a moment.");
+          "This disk is still fetching this object's file from another copy. Try again in a moment.");
     }
     return files.read(blob.id());
   }

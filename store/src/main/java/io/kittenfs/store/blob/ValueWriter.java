@@ -293,7 +293,7 @@ public final class ValueWriter extends OutputStream {
     room.require(0);
     return new KittenException(
         ErrorCode.INTERNAL,
-        "This node could not write the value to its disk; nothing was stored.",
+        "This server could not write the object to its disk; nothing was stored.",
         cause);
   }
 

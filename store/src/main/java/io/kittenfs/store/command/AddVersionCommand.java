@@ -337,7 +337,7 @@ public record AddVersionCommand(GivenTimes times, StoreCommand<PutOutcome> put)
           ErrorCode.INVALID_REQUEST,
           "This version is from "
               + Metadata.timeOf(id)
-              + ", later than the clock of this worker. Nothing was stored.");
+              + ", later than the clock of this machine. Nothing was stored.");
     }
     if (givenVersion().kind() == GivenVersion.Kind.MARKER && value.value().size() > 0) {
       throw new Refusal(

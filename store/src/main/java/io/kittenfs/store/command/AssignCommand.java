@@ -25,7 +25,7 @@ public record AssignCommand(int slot, long epoch) implements StoreCommand<Void> 
       return null;
     }
     if (state.role().isLeaving() || state.epoch() >= epoch) {
-      throw state.conflict(slot, "be assigned with epoch " + epoch);
+      throw state.conflict(slot, "be assigned with ownership number " + epoch);
     }
     if (state.role() == SlotRole.OWNED) {
       transaction.putSlot(slot, state.withEpoch(epoch).withMove(0, SlotState.NO_GROUP));

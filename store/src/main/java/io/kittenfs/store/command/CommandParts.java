@@ -355,6 +355,6 @@ final class CommandParts {
   /** The exception for bytes that are not a command. */
   static KittenException damaged(RuntimeException cause) {
     return new KittenException(
-        ErrorCode.INTERNAL, "A command in this node's log is damaged.", cause);
+        ErrorCode.INTERNAL, "A command in this disk's log is damaged.", cause);
   }
 }

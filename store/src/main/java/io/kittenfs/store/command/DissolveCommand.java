@@ -24,7 +24,7 @@ public record DissolveCommand(int slots) implements StoreCommand<Void> {
       throw new Refusal(
           ErrorCode.CONFLICT,
           left.length
-              + " slots still belong to this group; slot "
+              + " parts still belong to this disk set; part "
               + left[0]
               + " is "
               + first.role()

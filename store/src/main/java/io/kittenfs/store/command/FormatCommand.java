@@ -30,7 +30,7 @@ public record FormatCommand(int slots, boolean owned) implements StoreCommand<Vo
     if (present != slots) {
       throw new Refusal(
           ErrorCode.INTERNAL,
-          "The store has " + present + " slots, but " + slots + " are expected.");
+          "The database has " + present + " parts, but " + slots + " are expected.");
     }
     return null;
   }

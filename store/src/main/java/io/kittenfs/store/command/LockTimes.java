@@ -55,7 +55,7 @@ public record LockTimes(long passed, long cautious, long maxRetention, long held
   private Refusal clocksDiffer(long nowMillis) {
     return new Refusal(
         ErrorCode.CONFLICT,
-        "The clock of a worker says %s, but by the time for which it has run it is %s, so it sets no lock. Correct the clock, or if it is right, run kittenfs confirm-time on that machine. Nothing was changed."
+        "The clock of a server says %s, but by the time for which it has run it is %s, so it sets no lock. Correct the clock, or if it is right, run kittenfs confirm-time on that machine. Nothing was changed."
             .formatted(Instant.ofEpochMilli(nowMillis), Instant.ofEpochMilli(cautious)));
   }
 }

@@ -44,7 +44,7 @@ public final class MoveInCommand {
       }
       boolean isReleased = state.role() == SlotRole.RELEASED && state.epoch() == epoch;
       if (state.role().isOwner() || isReleased || !state.isBefore(epoch, move)) {
-        throw state.conflict(slot, "be imported with epoch " + epoch);
+        throw state.conflict(slot, "be imported with ownership number " + epoch);
       }
       if (state.role() != SlotRole.NONE) {
         transaction.dropGeneration(slot, state.generation());

@@ -48,7 +48,7 @@ public final class MoveOutCommand {
       if (state.role() != SlotRole.OWNED
           || transaction.view().counters(slot).keys() > 0
           || transaction.view().recordsInOtherLayers(slot) > 0) {
-        throw state.conflict(slot, "move as an empty slot");
+        throw state.conflict(slot, "move as an empty part");
       }
       long move = transaction.nextVersion(nowMillis);
       transaction.putSlot(slot, state.withRole(SlotRole.FROZEN).withMove(move, peer));

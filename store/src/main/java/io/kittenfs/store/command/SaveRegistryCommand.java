@@ -20,7 +20,7 @@ public record SaveRegistryCommand(long expected, long version, byte[] content)
     }
     if (stored.version() != expected) {
       throw new Refusal(
-          ErrorCode.PRECONDITION_FAILED, "Another master has saved the registry meanwhile.");
+          ErrorCode.PRECONDITION_FAILED, "Another server has saved the catalog meanwhile.");
     }
     transaction.putRegistry(version, content);
     return null;

@@ -58,7 +58,7 @@ public final class StoreStateMachine implements StateMachine {
         requireFormat(transaction);
       }
       if (change.takesSlot() && transaction.view().isDissolved()) {
-        throw new Refusal(ErrorCode.CONFLICT, "This group was dissolved and accepts no slots.");
+        throw new Refusal(ErrorCode.CONFLICT, "This disk set was dissolved and accepts no parts.");
       }
       R result = change.apply(transaction);
       transaction.events().write(transaction);

@@ -198,7 +198,7 @@ final class PageReader {
         || !currentState.hasSameEpochAndGeneration(states[slot])
         || hasLostChanges(slot, currentState)) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE, "Slot " + slot + " changed while it was read. Try again.");
+          ErrorCode.UNAVAILABLE, "Part " + slot + " changed while it was read. Try again.");
     }
   }
 

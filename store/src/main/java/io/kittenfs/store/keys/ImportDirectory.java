@@ -72,14 +72,14 @@ public final class ImportDirectory {
 
   private static KittenException refusal() {
     return forbidden(
-        "No file of that name can be imported: it must be a regular file inside this worker's"
-            + " import directory (--import-dir).");
+        "No file of that name can be imported: it must be a regular file inside this"
+            + " server's import directory (--import-dir).");
   }
 
   /** The refusal of a worker without an import directory. */
   static KittenException notConfigured() {
     return forbidden(
-        "This worker imports no files from its own disk (it was started without --import-dir).");
+        "This server imports no files from its own disk (it was started without --import-dir).");
   }
 
   private static KittenException forbidden(String reason) {

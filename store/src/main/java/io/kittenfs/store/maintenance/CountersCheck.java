@@ -141,7 +141,7 @@ public final class CountersCheck {
           if (!tally.agrees()) {
             disagreements.add(
                 String.format(
-                    "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) and %d names found%s",
+                    "part %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) and %d names found%s",
                     generation.slot(),
                     generation.number(),
                     tally.storedCounters.keys(),

@@ -408,7 +408,7 @@ public final class Janitor implements Leadership, AutoCloseable {
             .map(SlotStatus::arrival)
             .toList();
     for (SlotArrival arrival : silence.overdue(importing)) {
-      LOGGER.info("The move of slot {} to this store ends: its source is silent", arrival.slot());
+      LOGGER.info("The move of part {} to this disk ends: its source is silent", arrival.slot());
       abandon(new MoveInCommand.Abandon(arrival.slot(), arrival.epoch(), arrival.move()));
     }
   }

@@ -120,7 +120,7 @@ public final class UsageCount {
       return counted.equals(stored)
           ? Optional.empty()
           : Optional.of(
-              "buckets count %d keys (%d bytes), and slots %d (%d bytes)"
+              "buckets count %d keys (%d bytes), and parts %d (%d bytes)"
                   .formatted(counted.objects(), counted.bytes(), stored.objects(), stored.bytes()));
     }
   }

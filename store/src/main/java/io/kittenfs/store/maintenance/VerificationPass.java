@@ -272,7 +272,7 @@ final class VerificationPass {
       if (!counted.equals(held)) {
         damage.recordDamage(
             String.format(
-                "slot %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) found%s",
+                "part %d, generation %d: %d keys (%d bytes) counted, %d (%d bytes) found%s",
                 slot,
                 generation,
                 counted.keys(),

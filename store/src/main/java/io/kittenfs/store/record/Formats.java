@@ -24,7 +24,7 @@ public final class Formats {
       throw e;
     } catch (RuntimeException e) {
       throw new KittenException(
-          ErrorCode.INTERNAL, "A record on this node's disk is damaged. See this node's log.", e);
+          ErrorCode.INTERNAL, "A record on this disk is damaged. See the server's log.", e);
     }
   }
 

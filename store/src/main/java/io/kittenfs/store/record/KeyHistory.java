@@ -178,7 +178,7 @@ public final class KeyHistory {
 
   private static KittenException damagedHistoryException() {
     return new KittenException(
-        ErrorCode.INTERNAL, "The history of a key on this node's disk is damaged.");
+        ErrorCode.INTERNAL, "The history of an object on this disk is damaged.");
   }
 
   /**

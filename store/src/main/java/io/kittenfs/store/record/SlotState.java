@@ -114,13 +114,13 @@ public record SlotState(
   public Refusal conflict(int slot, String refusedAction) {
     return new Refusal(
         ErrorCode.CONFLICT,
-        "Slot "
+        "Part "
             + slot
             + " cannot "
             + refusedAction
             + ": its state here is "
             + WireName.of(role)
-            + ", epoch "
+            + ", ownership number "
             + epoch
             + ", move "
             + move
@@ -131,7 +131,7 @@ public record SlotState(
   public static Refusal unknownImport(int slot) {
     return new Refusal(
         ErrorCode.UNKNOWN_IMPORT,
-        "This move of slot " + slot + " is unknown here. Start it again.");
+        "This move of part " + slot + " is unknown here. Start it again.");
   }
 
   /** The row, as {@link #decode} reads it. */

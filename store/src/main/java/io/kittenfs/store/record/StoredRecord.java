@@ -256,7 +256,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
       in.get(id);
       return new BlobValue(BlobId.of(id), size, digest, 0);
     }
-    throw new KittenException(ErrorCode.INTERNAL, "A record on this node's disk is damaged.");
+    throw new KittenException(ErrorCode.INTERNAL, "A record on this disk is damaged.");
   }
 
   private static void putLengthPrefixed(ByteBuffer out, byte[] bytes) {

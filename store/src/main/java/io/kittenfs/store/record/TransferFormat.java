@@ -155,8 +155,8 @@ public final class TransferFormat {
   static KittenException unsupportedFormatException() {
     return new KittenException(
         ErrorCode.BAD_GATEWAY,
-        "The source sent a format that this release cannot read; nothing was changed. Run the"
-            + " same release on all nodes.");
+        "The source sent a format that this release cannot read; nothing was changed."
+            + " Run the same release on all servers.");
   }
 
   /**

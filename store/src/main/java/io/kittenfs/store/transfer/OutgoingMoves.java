@@ -107,7 +107,7 @@ public final class OutgoingMoves {
     last.keySet().forEach(moves::end);
     if (last.size() < arrivals.size()) {
       throw new KittenException(
-          ErrorCode.CONFLICT, "Some slots of this move are not frozen by it.");
+          ErrorCode.CONFLICT, "Some parts of this move are not frozen by it.");
     }
     return last.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }

@@ -188,10 +188,10 @@ public final class StoreExport implements Closeable {
       LOGGER.error("The file of the key {} cannot be read", Damage.keyForLog(record), e);
       throw new KittenException(
           ErrorCode.INTERNAL,
-          "The file of a large value cannot be read, so its slot cannot be copied. Restore the"
-              + " file, or store or delete the key with the hash "
+          "The file of a large object cannot be read, so its part of the store cannot be"
+              + " copied. Restore the file, or store or delete the object with the hash "
               + record.metadata().key().hash()
-              + ", which this worker's log names. Delete an old version by its id, or destroy all old ones with `kittenfs rm --old-versions kv:KEY`.",
+              + ", which the server's log names. Delete an old version by its id, or destroy all old ones with `kittenfs rm --old-versions kv:KEY`.",
           e);
     }
     return new OpenBlob(record.metadata(), reader, () -> blobs.handleDamagedFile(record));

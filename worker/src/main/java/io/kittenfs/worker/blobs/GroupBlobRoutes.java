@@ -174,7 +174,7 @@ public final class GroupBlobRoutes {
         JsonBodies.read(exchange, sourceType, MAX_LIST_BYTES, "Send the source of the file.");
     if (!copy.call(store -> maker.make(store.blobs(), blob, source))) {
       throw new KittenException(
-          ErrorCode.CONFLICT, "This worker cannot make this file. Send the whole value.");
+          ErrorCode.CONFLICT, "This disk cannot make this file. Send the whole value.");
     }
     exchange.status(204);
   }
@@ -231,7 +231,7 @@ public final class GroupBlobRoutes {
         ? new KittenException(
             ErrorCode.GONE, "No record refers to the file " + id.hex() + " any more.")
         : new KittenException(
-            ErrorCode.NOT_FOUND, "This worker does not have the file " + id.hex() + ".");
+            ErrorCode.NOT_FOUND, "This disk does not have the file " + id.hex() + ".");
   }
 
   private void discard(Exchange exchange) throws IOException {
@@ -256,7 +256,7 @@ public final class GroupBlobRoutes {
             store -> {
               if (!store.role().leads()) {
                 throw new KittenException(
-                    ErrorCode.UNAVAILABLE, "This worker does not lead the group.");
+                    ErrorCode.UNAVAILABLE, "This disk does not answer for the disk set.");
               }
               try (StoreSnapshot snapshot = store.snapshot()) {
                 exchange.status(200);

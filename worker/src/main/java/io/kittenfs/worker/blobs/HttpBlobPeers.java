@@ -209,7 +209,10 @@ public final class HttpBlobPeers implements BlobPeers {
   @Override
   public void fetchRows(Receiver receiver) throws IOException {
     NodeAddress member =
-        leader.get().orElseThrow(() -> new IOException("the leader of the group is not known"));
+        leader
+            .get()
+            .orElseThrow(
+                () -> new IOException("the disk that answers for the disk set is not known"));
     Request request = http.request(member, "GET", RequestTarget.ofGroupRoute(group, "copy"));
     try (NodeStream response = http.send(request, DOWNLOAD_TIMEOUTS)) {
       if (response.status() != 200) {
@@ -228,7 +231,8 @@ public final class HttpBlobPeers implements BlobPeers {
             () ->
                 CompletableFuture.failedFuture(
                     new KittenException(
-                        ErrorCode.UNAVAILABLE, "The leader of the group is not known.")));
+                        ErrorCode.UNAVAILABLE,
+                        "The disk that answers for the disk set is not known.")));
   }
 
   private CompletableFuture<Long> commandCountAt(NodeAddress member) {

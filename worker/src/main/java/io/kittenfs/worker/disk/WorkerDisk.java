@@ -148,11 +148,7 @@ public final class WorkerDisk {
     return health
         .fault()
         .filter(any -> hasFailed() && !isFrozen())
-        .map(
-            fault ->
-                "This worker's disk "
-                    + fault.cause().text()
-                    + ". Its copies of replicated groups are closed.");
+        .map(fault -> "This disk " + fault.cause().text() + ". Its copies are closed.");
   }
 
   /** All bytes that a worker's stores take. */

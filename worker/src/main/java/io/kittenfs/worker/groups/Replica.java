@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica implements StoreAccess {
   public static final String LOG_STOPPED_MESSAGE =
-      "The group's Raft log stopped; see the worker's log.";
+      "The log of the disk set stopped; see the server's log.";
   private static final Logger LOGGER = LoggerFactory.getLogger(Replica.class);
 
   private final OpenableStore store;
@@ -164,10 +164,10 @@ public final class Replica implements StoreAccess {
     if (!claims.mayAnswer(group)) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "Group "
+          "Disk set "
               + group.id()
-              + " was recovered with this worker's copy, which waits until the master has confirmed"
-              + " its slots. Try again.");
+              + " was recovered with this disk's copy, which waits until the store has"
+              + " confirmed its parts. Try again.");
     }
     store.with(use);
   }
@@ -187,7 +187,7 @@ public final class Replica implements StoreAccess {
       throw e;
     }
     if (closeReason.problem() != null) {
-      LOGGER.info("This worker's copy of group {} is open again", group.id());
+      LOGGER.info("This disk's copy in disk set {} is open again", group.id());
     }
     closeReason = CloseReason.because(null);
   }
@@ -204,7 +204,7 @@ public final class Replica implements StoreAccess {
       // Errors are caught as well, so that one copy that cannot be opened does not keep the others
       // from opening.
       if (!Objects.equals(closeReason.causes(), known) && !closeReason.isQuarantined()) {
-        LOGGER.error("This worker's copy of group {} cannot be opened", group.id(), e);
+        LOGGER.error("This disk's copy in disk set {} cannot be opened", group.id(), e);
       }
     }
   }
@@ -389,7 +389,7 @@ public final class Replica implements StoreAccess {
           try {
             finishClosing(reason);
           } catch (IOException | RuntimeException | Error e) {
-            LOGGER.warn("This worker's copy of group {} did not close cleanly", group.id(), e);
+            LOGGER.warn("This disk's copy in disk set {} did not close cleanly", group.id(), e);
           }
         });
   }

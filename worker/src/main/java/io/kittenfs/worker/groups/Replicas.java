@@ -75,7 +75,7 @@ public final class Replicas {
         .orElseThrow(
             () ->
                 new KittenException(
-                    errorIfMissing, "This worker has no copy of group " + group + "."));
+                    errorIfMissing, "This disk has no copy in disk set " + group + "."));
   }
 
   /**
@@ -125,8 +125,7 @@ public final class Replicas {
   private void requireStartAcceptedByMaster(int slot) {
     if (identity.waitsToVote() && groupOfSlot.applyAsInt(slot) > Member.MAX_INDEX) {
       throw new KittenException(
-          ErrorCode.UNAVAILABLE,
-          "This worker has restarted. " + StartHistory.COPIES_CLOSED_MESSAGE);
+          ErrorCode.UNAVAILABLE, "This disk has restarted. " + StartHistory.COPIES_CLOSED_MESSAGE);
     }
   }
 

@@ -101,9 +101,9 @@ final class SlotReporter {
     lastLostSlots = lost;
     if (isNews && !lost.isEmpty()) {
       LOGGER.warn(
-          "Slots {} ([from, to, epoch]) belong to this worker but are not on its disk. Restore the"
-              + " directory of its cluster store, or accept the loss: GET /rebalance on the master"
-              + " shows how",
+          "The parts {} ([from, to, ownership number]) of the store belong to this disk"
+              + " but are not on it. Restore its folder in cluster/, or accept the loss: GET"
+              + " /rebalance at the store's main address shows how",
           lost);
     }
   }

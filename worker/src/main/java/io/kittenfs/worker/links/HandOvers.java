@@ -121,12 +121,12 @@ public final class HandOvers implements Closeable {
     if (++doubt.rounds >= ROUNDS_BEFORE_HAND_OVER && pauses.mayTry(group.id())) {
       int successor = better.get(doubt.attempts++ % better.size());
       LOGGER.warn(
-          "Asking worker {} to lead group {}, because {}",
+          "Asking disk {} to answer for disk set {}, because {}",
           successor,
           group.id(),
           disk.isSlow()
-              ? "writes wait for this worker's disk for seconds"
-              : "calls between this worker and other members fail. kittenfs status names them");
+              ? "writes wait for this disk for seconds"
+              : "calls between this disk and other members fail. kittenfs status names them");
       transferGroupToWorker.accept(group.id(), successor);
     }
   }
@@ -153,7 +153,7 @@ public final class HandOvers implements Closeable {
     Optional<Integer> successor =
         peers.leaderChoices().apply(group).successorIfMasterPrefers(member);
     if (successor.isPresent() && leads(group) && pauses.mayTry(group.id())) {
-      LOGGER.info("Asking worker {} to lead group {}", successor.get(), group.id());
+      LOGGER.info("Asking disk {} to answer for disk set {}", successor.get(), group.id());
       transferGroupToWorker.accept(group.id(), successor.get());
     }
   }

@@ -87,7 +87,7 @@ public final class PeerWatch {
         exchange,
         report()
             .orElseThrow(
-                () -> new KittenException(ErrorCode.UNAVAILABLE, "This worker has no index yet.")));
+                () -> new KittenException(ErrorCode.UNAVAILABLE, "This disk has no index yet.")));
   }
 
   private void recordReport(PeerReport report) {

@@ -88,8 +88,9 @@ final class MoveMeter {
     if (!mayMoveFromGroup.test(sourceGroupId)) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "This worker's store is closing, or this worker does not lead the group any more. Moves"
-              + " continue when the store is open again, or from the new leader.");
+          "This disk's database is closing, or this disk does not answer for the disk"
+              + " set any more. Moves continue when the database is open again, or from the"
+              + " disk that takes over.");
     }
   }
 

@@ -46,7 +46,7 @@ final class OwnershipTransfer {
         LOGGER.debug("No slot is handed over now", e);
       } catch (IOException | RuntimeException | Error e) {
         all = false;
-        LOGGER.warn("Handing slots over failed; trying again", e);
+        LOGGER.warn("Handing parts over failed; trying again", e);
       }
     }
     return all;
@@ -90,14 +90,15 @@ final class OwnershipTransfer {
       slots.invalidateFeedCursors(slot);
       slots.outgoing().reclaim(List.of(givenAwaySlot.arrival()));
       LOGGER.warn(
-          "Slot {} stays here: group {}, to which it moved, was removed",
+          "Part {} stays here: disk set {}, to which it moved, was removed",
           slot,
           givenAwaySlot.peer());
     } else if (isRemoved && isHere && known.epoch(slot) < givenAwaySlot.epoch()) {
       // The owner was removed before it reported the slot. For the master, the slot is still here.
       slots.assign(slot, givenAwaySlot.epoch() + EpochSteps.INCREASE_WITH_REMAINING_DATA);
       LOGGER.warn(
-          "Slot {} is owned here again, without keys: group {}, to which it had moved, was removed",
+          "Part {} is owned here again, without objects: disk set {}, to which it had"
+              + " moved, was removed",
           slot,
           givenAwaySlot.peer());
     }
@@ -118,7 +119,7 @@ final class OwnershipTransfer {
       int owned = SlotMove.transferOwnership(slots, destination, released, observer).size();
       if (owned < released.size()) {
         LOGGER.warn(
-            "Group {} lost what it had received of {} of {} released slots; they stay here",
+            "Disk set {} lost what it had received of {} of {} released parts; they stay here",
             destinationGroupId,
             released.size() - owned,
             released.size());
@@ -131,7 +132,7 @@ final class OwnershipTransfer {
       if (e.code() != ErrorCode.CONFLICT && !lastFailure.equals(e.getMessage())) {
         lastFailure = e.getMessage();
         LOGGER.warn(
-            "Released slots are not yet handed over to group {}: {}",
+            "Released parts are not yet handed over to disk set {}: {}",
             destinationGroupId,
             lastFailure);
       }

@@ -171,14 +171,14 @@ final class SlotMove {
       if (lastSentChanges.more()) {
         throw new KittenException(
             ErrorCode.UNAVAILABLE,
-            "Slot " + slot + " changes faster than it can be sent; it stays here for now.");
+            "Part " + slot + " changes faster than it can be sent; it stays here for now.");
       }
       if (!theirs.matches(slots.digest(slot))) {
         throw new KittenException(
             ErrorCode.INTERNAL,
-            "The destination's copy of slot "
+            "The destination's copy of part "
                 + slot
-                + " differs from the original; the slot stays here for now.");
+                + " differs from the original; the part stays here for now.");
       }
     }
   }

@@ -256,7 +256,7 @@ public final class SlotMover implements Closeable {
       failed(
           to,
           remaining,
-          e instanceof KittenException ? e.getMessage() : "The move failed; see the worker's log.");
+          e instanceof KittenException ? e.getMessage() : "The move failed; see the server's log.");
       throw e;
     } finally {
       boolean unused = orders.markDone(more);
@@ -294,8 +294,8 @@ public final class SlotMover implements Closeable {
       meter.failed(slot, why);
     }
     LOGGER.warn(
-        "{} {} did not move to group {}: {}",
-        failedSlots.size() == 1 ? "Slot" : "Slots",
+        "{} {} did not move to disk set {}: {}",
+        failedSlots.size() == 1 ? "Part" : "Parts",
         failedSlots.size() == 1 ? failedSlots.get(0) : failedSlots,
         destinationGroupId,
         why);

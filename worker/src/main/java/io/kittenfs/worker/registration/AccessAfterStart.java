@@ -62,6 +62,6 @@ public final class AccessAfterStart {
   private static KittenException stillWaitingException() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
-        "This worker has just started, and asks its master for the latest tokens and settings. Try again.");
+        "This disk has just started, and asks for the latest tokens and settings. Try again.");
   }
 }

@@ -73,7 +73,7 @@ final class IdentityFile {
   void markRemoved() throws IOException {
     SyncedFile.write(
         directory.resolve(REMOVED_MARKER_FILE),
-        "This worker was removed from its cluster. Its directory is no longer needed.\n");
+        "This disk was removed from its store. Its directory is no longer needed.\n");
   }
 
   boolean isSuperseded() {
@@ -85,8 +85,8 @@ final class IdentityFile {
     SyncedFile.write(
         directory.resolve(SUPERSEDED_MARKER_FILE),
         """
-        This directory is older than the last start of its worker, so its replicated copies will be
-        replaced. Delete this file only if all workers were restored to the same moment.
+        This directory is older than the last start of its server, so its copies will be
+        replaced. Delete this file only if all disks were restored to the same moment.
         """);
   }
 

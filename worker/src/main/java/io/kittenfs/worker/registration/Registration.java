@@ -198,8 +198,8 @@ public final class Registration implements Closeable {
       return reply.index() == null
           ? new RegistrationStatus(
               State.WAITING,
-              "The master gives no index yet: it first looks for other workers, or for an earlier"
-                  + " process of this one.")
+              "The store gives this disk no number yet: it first looks for other disks, or"
+                  + " for an earlier process of this one.")
           : new RegistrationStatus(State.REGISTERED, null);
     } catch (NodeRefusedException e) {
       masters.onRequestFailed(master);
@@ -221,9 +221,8 @@ public final class Registration implements Closeable {
       return new RegistrationStatus(State.UNREACHABLE, e.getMessage());
     } catch (RuntimeException | Error e) {
       // Errors are caught as well, because no failure may end the heartbeats.
-      LOGGER.warn("A heartbeat failed", e);
-      return new RegistrationStatus(
-          State.UNREACHABLE, "The heartbeat failed; see the worker's log.");
+      LOGGER.warn("A report failed", e);
+      return new RegistrationStatus(State.UNREACHABLE, "The report failed; see the server's log.");
     }
   }
 

@@ -147,11 +147,11 @@ public final class WorkerClock implements InstantSource {
     isSkewLogged = skew.isTooLargeToLead(before);
     if (isSkewLogged && !before) {
       LOGGER.warn(
-          "The clock of this worker is {} the median of the workers' clocks, so it does not lead"
-              + " replicated groups. Set it, for example with NTP",
+          "The clock of this machine is {} the median of the store's clocks, so other"
+              + " copies answer instead of its own. Set it, for example with NTP",
           skew);
     } else if (before && !isSkewLogged) {
-      LOGGER.info("The clock of this worker agrees with those of the others again");
+      LOGGER.info("The clock of this machine agrees with those of the others again");
     }
   }
 
@@ -209,10 +209,10 @@ public final class WorkerClock implements InstantSource {
         .filter(ClockSkew::isFarAhead)
         .map(
             skew ->
-                "The clock of this worker is "
+                "The clock of this machine is "
                     + skew
-                    + " the median of the workers' clocks, so the worker accepts reads but no"
-                    + " writes, which would move the time forward for all workers. Nothing was"
-                    + " stored; set the clock, for example with NTP.");
+                    + " the median of the store's clocks, so it accepts reads but no writes, which"
+                    + " would move the time forward for the whole store. Nothing was stored; set the"
+                    + " clock, for example with NTP.");
   }
 }

@@ -100,7 +100,7 @@ public final class WorkerIdentity {
     try {
       file.markRemoved();
     } catch (IOException e) {
-      LOGGER.warn("The data directory could not be marked as that of a removed worker", e);
+      LOGGER.warn("The data directory could not be marked as that of a removed disk", e);
     }
   }
 
@@ -281,15 +281,14 @@ public final class WorkerIdentity {
       throw invalid(
           "The index can be at most "
               + MAX_CLAIMABLE_INDEX
-              + ", because later workers get higher ones. Choose a lower index, or let the master"
-              + " give one.");
+              + ", because later disks get higher ones. Choose a lower index, or let the store give one.");
     }
     if (own == null) {
       save(identity.withIndex(index));
     } else if (own != index) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This worker has index " + own + " for good. Use POST /worker/" + own + ".");
+          "This disk has index " + own + " for good. Use POST /worker/" + own + ".");
     }
   }
 
@@ -374,12 +373,12 @@ public final class WorkerIdentity {
       file.save(changed);
     } catch (IOException e) {
       if (!hasFailedToSave) {
-        LOGGER.error("The identity of this worker could not be saved", e);
+        LOGGER.error("The identity of this disk could not be saved", e);
       }
       hasFailedToSave = true;
       throw new KittenException(
           ErrorCode.OUTCOME_UNKNOWN,
-          "The worker's disk failed; its index may or may not have been saved. Repeat the request.",
+          "The disk failed; its index may or may not have been saved. Repeat the request.",
           e);
     }
     hasFailedToSave = false;

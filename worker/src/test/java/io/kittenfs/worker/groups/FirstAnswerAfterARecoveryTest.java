@@ -75,7 +75,7 @@ class FirstAnswerAfterARecoveryTest {
   private void assertSilent() {
     assertThat(copy.answersFor(SLOT)).isFalse();
     assertThatThrownBy(() -> copy.with(store -> {}))
-        .hasMessageContaining("until the master has confirmed");
+        .hasMessageContaining("until the store has confirmed");
   }
 
   /** The master answers, and knows the leader of this term. */

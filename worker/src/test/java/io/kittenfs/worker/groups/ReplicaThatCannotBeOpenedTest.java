@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Why a copy cannot be opened is logged once, and reported to the master each time. */
 class ReplicaThatCannotBeOpenedTest {
-  private static final String CANNOT = "copy of group 65536 cannot be opened";
+  private static final String CANNOT = "copy in disk set 65536 cannot be opened";
   private static final String SENTENCE = "The log cannot be used.";
 
   private final LogOutput log = new LogOutput();

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** A worker knows how far its clock is from those of the others. */
 class WorkerClockTest {
-  private static final String APART = "The clock of this worker is";
-  private static final String AGREES = "The clock of this worker agrees with those of the others";
+  private static final String APART = "The clock of this machine is";
+  private static final String AGREES = "The clock of this machine agrees with those of the others";
 
   private long wall = 1_000_000;
   private long steady = -70;

@@ -25,10 +25,10 @@ public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
 
   /** The remedy when a worker contacts the master of another cluster. */
   public static final String HOW_TO_JOIN =
-      "Keep the worker's data, which may be a needed copy, and start it with its own master. If this"
-          + " master lost its disk and other workers came first, DELETE /clear on it while only the"
-          + " workers of the right cluster run. Only a worker with an empty data directory joins"
-          + " another cluster.";
+      "Keep the disk's data, which may be a needed copy, and start it with its own"
+          + " store. If this server lost its catalog and other disks came first, DELETE"
+          + " /clear on it while only the disks of the right store run. Only an empty disk"
+          + " joins another store.";
 
   /** A master of this cluster, or of none yet. */
   public static NodeIdentity ofMaster(Optional<UUID> cluster) {
@@ -59,7 +59,7 @@ public record NodeIdentity(Optional<UUID> cluster, Optional<UUID> worker) {
   /** Such as {@code worker … of cluster …}. */
   @Override
   public String toString() {
-    return worker.map(id -> "worker " + id).orElse("the master")
-        + cluster.map(id -> " of cluster " + id).orElse(" of no cluster yet");
+    return worker.map(id -> "disk " + id).orElse("the server")
+        + cluster.map(id -> " of store " + id).orElse(" of no store yet");
   }
 }

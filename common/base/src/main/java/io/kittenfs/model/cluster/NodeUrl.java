@@ -56,7 +56,7 @@ public record NodeUrl(Scheme scheme, String host, int port) {
     }
     Matcher matcher = URL_PATTERN.matcher(url.strip().toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
-      throw invalid("The url is not that of a node.");
+      throw invalid("The url is not that of a server.");
     }
     if (matcher.group(3) == null) {
       throw invalid("The url names no port.");

@@ -63,7 +63,7 @@ public record DiskFault(
   /** Names the directory and the cause. */
   public String text() {
     return "The disk %s%s %s. %s"
-        .formatted(directory, worker == null ? "" : " of worker " + worker, cause.text, detail)
+        .formatted(directory, worker == null ? "" : " (number " + worker + ")", cause.text, detail)
         .strip();
   }
 

@@ -59,9 +59,10 @@ public record GroupReport(
   public static final long MAX_NEW_LEADER_LAG_ENTRIES = 1_000;
 
   private static final String STALLED_MESSAGE =
-      "This copy is behind its leader and makes no progress.";
+      "This copy is behind the others and makes no progress.";
 
-  private static final String DIVERGED_MESSAGE = "This copy has changes that its group lacks.";
+  private static final String DIVERGED_MESSAGE =
+      "This copy has changes that the other copies lack.";
 
   /** Checks what arrives from other nodes. */
   public GroupReport {

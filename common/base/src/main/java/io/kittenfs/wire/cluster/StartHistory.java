@@ -18,9 +18,10 @@ public record StartHistory(long accepted, List<String> later) {
    * accepted the start. It includes the remedies.
    */
   public static final String COPIES_CLOSED_MESSAGE =
-      "The copies of a worker stay closed until a master has checked that its directory is not"
-          + " from a backup. Start a master or another machine; or, if the directory is not from a"
-          + " backup, restart with KITTEN_START_WITHOUT_MASTER=true.";
+      "The copies on a disk stay closed until the store has checked that its"
+          + " directory is not from a backup. Start the other disks or machines; or, if"
+          + " the directory is not from a backup, restart with"
+          + " KITTEN_START_WITHOUT_MASTER=true.";
 
   private static final int MAX_UNACCEPTED_STARTS = 100;
 

@@ -100,7 +100,7 @@ public final class LocalWorkers {
         .orElseThrow(
             () ->
                 new KittenException(
-                    ErrorCode.UNAVAILABLE, "Worker " + index + " has stopped. Try again."));
+                    ErrorCode.UNAVAILABLE, "Disk " + index + " has stopped. Try again."));
   }
 
   /** The worker that answers for a key, if it is here and knows that without waiting. */

@@ -19,6 +19,6 @@ public record GroupMember(int group, int worker, NodeAddress address, boolean le
 
   /** The name of this worker in messages. */
   public String text() {
-    return "Worker " + worker + " at " + address;
+    return "Disk " + worker + " at " + address;
   }
 }

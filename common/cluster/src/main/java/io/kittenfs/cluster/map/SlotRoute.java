@@ -14,6 +14,6 @@ import io.kittenfs.model.cluster.NodeAddress;
 public record SlotRoute(int group, long epoch, int leader, NodeAddress address) {
   /** The name of the worker in messages. */
   public String text() {
-    return "Worker " + leader + " at " + address;
+    return "Disk " + leader + " at " + address;
   }
 }

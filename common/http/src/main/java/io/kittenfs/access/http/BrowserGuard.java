@@ -52,7 +52,7 @@ public final class BrowserGuard {
     if (foreignSite || foreignOrigin) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
-          "Pages of other sites may not change anything here. Use curl, or a page of this node.");
+          "Pages of other sites may not change anything here. Use curl, or a page of this server.");
     }
   }
 

@@ -18,10 +18,10 @@ import java.util.Optional;
  */
 record Caller(String name, Optional<Credential> token) {
   /** Another node of the cluster. */
-  static final Caller NODE = new Caller("another node", Optional.empty());
+  static final Caller NODE = new Caller("another server", Optional.empty());
 
   /** A sender of the cluster's secret itself. */
-  static final Caller OPERATOR = new Caller("the cluster's secret", Optional.empty());
+  static final Caller OPERATOR = new Caller("the store's secret", Optional.empty());
 
   static Caller of(Credential token) {
     return new Caller("token " + token.name() + " (" + token.id() + ")", Optional.of(token));

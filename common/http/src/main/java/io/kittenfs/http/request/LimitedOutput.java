@@ -21,9 +21,9 @@ public final class LimitedOutput extends OutputStream {
   public static KittenException tooLarge(long limit) {
     return new KittenException(
         ErrorCode.VALUE_TOO_LARGE,
-        "The value is larger than the "
+        "The object is larger than the "
             + limit
-            + " bytes this node accepts (--max-value). Nothing was stored.");
+            + " bytes this server accepts (--max-value). Nothing was stored.");
   }
 
   @Override

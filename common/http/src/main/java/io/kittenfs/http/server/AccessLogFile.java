@@ -96,7 +96,7 @@ public final class AccessLogFile implements AccessLog.Output {
             + (cause instanceof FileSystemException refusal
                 ? Directories.describeFailure(refusal)
                 : cause.getMessage())
-            + ". Its directory must exist, and be writable for the user that runs this node.",
+            + ". Its directory must exist, and be writable for the user that runs this server.",
         cause);
   }
 

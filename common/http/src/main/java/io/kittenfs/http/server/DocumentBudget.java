@@ -81,7 +81,7 @@ final class DocumentBudget {
       if (requestedBytes > maxBytes) {
         throw new KittenException(
             ErrorCode.VALUE_TOO_LARGE,
-            "This document needs more memory than this node has for one. Nothing was changed; send a smaller one.");
+            "This document needs more memory than this server has for one. Nothing was changed; send a smaller one.");
       }
       if (requestedBytes > UNCOUNTED_BYTES_PER_REQUEST) {
         if (sender == null) {

@@ -90,9 +90,9 @@ final class Guards {
       if (!names.isOfNode(host) && !(isS3 && names.bucketIn(host).isPresent())) {
         throw new KittenException(
             ErrorCode.FORBIDDEN,
-            "This node does not answer to the host name of this request. Use its IP address, or"
-                + " start it with --allowed-host NAME. S3 clients must use path style, unless"
-                + " --s3-domain names what follows the bucket in the host name.");
+            "This server does not answer to the host name of this request. Use its IP"
+                + " address, or start it with --allowed-host NAME. S3 clients must use path"
+                + " style, unless --s3-domain names what follows the bucket in the host name.");
       }
     }
   }
@@ -115,11 +115,11 @@ final class Guards {
           "This is "
               + identity
               + "; the request is meant for "
-              + worker.map(id -> "worker " + id).orElse("a node")
-              + cluster.map(id -> " of cluster " + id).orElse("")
+              + worker.map(id -> "disk " + id).orElse("a server")
+              + cluster.map(id -> " of store " + id).orElse("")
               + ". Nothing was done. "
               + (identity.worker().isPresent()
-                  ? "GET /workers on the master lists the address of each worker."
+                  ? "GET /workers at the store's main address lists the address of each disk."
                   : NodeIdentity.HOW_TO_JOIN));
     }
   }

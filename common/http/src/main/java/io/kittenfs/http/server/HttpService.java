@@ -206,7 +206,7 @@ public final class HttpService implements Port.Service {
       if (!(e.getCause() instanceof TimeoutException)) {
         throw e;
       }
-      LOG.warn("Requests that did not finish in time were aborted when this node stopped");
+      LOG.warn("Requests that did not finish in time were aborted when this server stopped");
     } finally {
       tls.close();
       log.ifPresent(LoggedRequests::close);

@@ -250,7 +250,7 @@ class WhoMayDoWhatTest {
       status("reader", "POST", "/act");
       client.send("POST", "/act", "Authorization: " + GuardedRoutes.CLUSTER.nodeCredentials());
       status(SECRET, "POST", "/act");
-      log.await("POST /act by the cluster's secret from 127.0.0.1: 200");
+      log.await("POST /act by the store's secret from 127.0.0.1: 200");
       assertThat(log.count(" by ")).isEqualTo(2);
       assertThat(log.text()).doesNotContain(SECRET);
     }

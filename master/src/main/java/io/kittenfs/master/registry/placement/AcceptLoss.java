@@ -20,7 +20,7 @@ public record AcceptLoss(List<Integer> slots, SortedSet<Integer> groups)
     if (groups.isEmpty()
         || !groups.stream().allMatch(group -> snapshot.leader(group).isPresent())) {
       throw new Refusal(
-          ErrorCode.CONFLICT, "No worker that can take slots is up. Start one, then repeat this.");
+          ErrorCode.CONFLICT, "No disk that can take objects is up. Add one, then repeat this.");
     }
     return lost.isEmpty()
         ? snapshot.answer(0)

@@ -33,7 +33,7 @@ public record Drain(int index, boolean draining, SortedSet<Integer> available, I
         && available.stream().noneMatch(group -> before.canGroupTakeSlotsFrom(index, group))) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "No other worker is up to take the slots of worker "
+          "No other disk is up to take the objects of disk "
               + index
               + ". Start one, or cancel the draining of another with `kittenfs cluster drain INDEX --cancel`.");
     }

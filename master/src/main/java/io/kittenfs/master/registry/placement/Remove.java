@@ -30,14 +30,13 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
     if (!slots.isEmpty() && !discard) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "Worker "
+          "Disk "
               + index
               + " owns "
               + slots.size()
-              + " slots. POST /workers/"
+              + " parts of the store. POST /workers/"
               + index
-              + "/drain moves them to other workers; ?discard=true deletes them with all their"
-              + " keys.");
+              + "/drain moves them to other disks; ?discard=true deletes them with all their objects.");
     }
     return (slots.isEmpty() ? snapshot : snapshot.reassigned(slots, successors(snapshot)))
         .with(member.tombstone())
@@ -60,13 +59,13 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
     if (!ids.isEmpty()) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "Worker "
+          "Disk "
               + index
-              + " has copies of the replicated groups "
+              + " has copies in the disk sets "
               + ids
               + ". POST /workers/"
               + index
-              + "/drain moves them to other workers; remove it after that.");
+              + "/drain moves them to other disks; remove it after that.");
     }
   }
 
@@ -82,7 +81,7 @@ public record Remove(int index, boolean discard, SortedSet<Integer> available)
     if (successors.isEmpty()) {
       throw new Refusal(
           ErrorCode.CONFLICT,
-          "No other worker is up to take the slots of worker " + index + ". Start one first.");
+          "No other disk is up to take the objects of disk " + index + ". Start one first.");
     }
     return successors;
   }

@@ -126,7 +126,7 @@ public record RestoreSettings(
           if (known == null) {
             addedNames.add(kind + " " + name);
           } else if (!known.equals(value)) {
-            skippedNames.add(kind + " " + name + " (this cluster has another one)");
+            skippedNames.add(kind + " " + name + " (this store has another one)");
           }
         });
     return all;
@@ -174,14 +174,14 @@ public record RestoreSettings(
       } else if (token.isExpired(time) || (own != null && !own.wasDeleted())) {
         // There is nothing to restore.
       } else if (own != null) {
-        skippedNames.add(nameOf(token) + " (this cluster has deleted it)");
+        skippedNames.add(nameOf(token) + " (this store has deleted it)");
       } else if (mayHaveForgotten) {
-        skippedNames.add(nameOf(token) + " (this cluster may have deleted it long ago)");
+        skippedNames.add(nameOf(token) + " (this store may have deleted it long ago)");
       } else if (hasNameClash(token.account(), snapshot.rules())) {
         failed.add(
             new Failure(
                 nameOf(token),
-                "This cluster has another policy or group with the name of one of its own."));
+                "This store has another policy or group with the name of one of its own."));
       } else {
         try {
           row = row.with(token);
@@ -227,7 +227,7 @@ public record RestoreSettings(
         all.add(rule);
         changedNames.add(name);
       } else if (!clusterSettings.of(rule.prefix()).lifecycleRules().contains(rule)) {
-        skippedNames.add(name + " (this cluster has another one)");
+        skippedNames.add(name + " (this store has another one)");
       }
     }
     Map<String, BucketSettings> others = new TreeMap<>(clusterSettings.buckets());
@@ -249,7 +249,7 @@ public record RestoreSettings(
                   it.startsWith("public folder kv:" + name + "/")
                       || it.equals(nameOf(Setting.PUBLIC_ACCESS_BLOCK, name)));
           skippedNames.add(
-              "public access of the bucket " + name + " (this cluster has the opposite)");
+              "public access of the bucket " + name + " (this store has the opposite)");
           return merged
               .with(Setting.PUBLIC_FOLDERS, clusterSettings.ofBucket(name).publicPrefixes())
               .with(
@@ -283,7 +283,7 @@ public record RestoreSettings(
         return clusterSettings.with(setting, saved.get(setting));
       }
       if (!clusterSettings.get(setting).equals(saved.get(setting))) {
-        leftOut.add(nameOf(setting, bucket) + " (this cluster has others)");
+        leftOut.add(nameOf(setting, bucket) + " (this store has others)");
       }
       return clusterSettings;
     }

@@ -157,8 +157,7 @@ public final class ReplicaManager implements Closeable {
       return files.groupOfRetiredCopy(group);
     }
     if (identity.vote().isPresent()) {
-      throw new KittenException(
-          ErrorCode.UNAVAILABLE, "This worker has not opened its copies yet.");
+      throw new KittenException(ErrorCode.UNAVAILABLE, "This disk has not opened its copies yet.");
     }
     return Optional.empty();
   }
@@ -222,8 +221,8 @@ public final class ReplicaManager implements Closeable {
     }
     if (changed.isPresent() && !reply.revoked().isEmpty()) {
       LOGGER.warn(
-          "Slots {} ([from, to, epoch]) belong to other workers, so their keys were removed from"
-              + " this one",
+          "The parts {} ([from, to, ownership number]) of the store belong to other"
+              + " disks, so their objects were removed from this one",
           reply.revoked());
     }
   }
@@ -302,7 +301,7 @@ public final class ReplicaManager implements Closeable {
     try {
       files.updateGroup(group);
     } catch (IOException e) {
-      LOGGER.warn("The members of group {} could not be saved: {}", group.id(), e.toString());
+      LOGGER.warn("The members of disk set {} could not be saved: {}", group.id(), e.toString());
     }
   }
 
@@ -334,7 +333,7 @@ public final class ReplicaManager implements Closeable {
       }
       for (VoteKeeper.CopyOnDisk replica : copiesFoundAtStart.retired()) {
         LOGGER.warn(
-            "The copy of group {} waits until the group adds this worker as a new member",
+            "The copy in disk set {} waits until the disk set adds this disk as a new member",
             replica.file().group().id());
       }
       vote = begun;
@@ -348,9 +347,7 @@ public final class ReplicaManager implements Closeable {
       // The start is tried again with each reply of the master.
       if (!e.toString().equals(lastLoggedProblem)) {
         lastLoggedProblem = e.toString();
-        LOGGER.error(
-            "This worker cannot take part in replicated groups yet, and tries again: {}",
-            lastLoggedProblem);
+        LOGGER.error("This disk cannot hold copies yet, and tries again: {}", lastLoggedProblem);
       }
     }
   }
@@ -408,7 +405,8 @@ public final class ReplicaManager implements Closeable {
   public void quarantine(int group, long checkpoint) {
     Replica replica = replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
     if (files.divergence(group).isSet()) {
-      throw new KittenException(ErrorCode.CONFLICT, "This copy has changes that its group lacks.");
+      throw new KittenException(
+          ErrorCode.CONFLICT, "This copy has changes that the other copies lack.");
     }
     String why = ReplicaSupervisor.whyQuarantined(replica, checkpoint);
     queue.execute(() -> upkeep.quarantine(replica, checkpoint, why));

@@ -98,10 +98,10 @@ public final class ReplicaOrders {
     try {
       files.giveUp(former);
       replicas.remove(former.id());
-      LOGGER.warn("Group {} was recovered without this worker's copy", former.id());
+      LOGGER.warn("Disk set {} was recovered without this disk's copy", former.id());
       requestHeartbeat.run();
     } catch (IOException e) {
-      LOGGER.warn("The copy of group {} could not be given up", former.id(), e);
+      LOGGER.warn("The copy in disk set {} could not be given up", former.id(), e);
     }
   }
 
@@ -130,10 +130,10 @@ public final class ReplicaOrders {
     try {
       files.recover(former, group);
       replicas.put(group.id(), opener.apply(group));
-      LOGGER.warn("Group {} was recovered and continues with this worker's copy", group.id());
+      LOGGER.warn("Disk set {} was recovered and continues with this disk's copy", group.id());
       requestHeartbeat.run();
     } catch (IOException e) {
-      LOGGER.error("Group {} could not be recovered", group.id(), e);
+      LOGGER.error("Disk set {} could not be recovered", group.id(), e);
     }
   }
 
@@ -144,7 +144,7 @@ public final class ReplicaOrders {
           .filter(former -> group.recoveries() > former.recoveries())
           .ifPresent(former -> recover(former, group));
     } catch (IOException e) {
-      LOGGER.error("The copy of group {} could not be read", group.id(), e);
+      LOGGER.error("The copy in disk set {} could not be read", group.id(), e);
     }
   }
 
@@ -183,11 +183,11 @@ public final class ReplicaOrders {
       requestHeartbeat.run();
     }
     if (order.dissolve() && leader.runIfOpen(store -> store.slots().dissolve())) {
-      LOGGER.info("Group {} is dissolved and accepts no more slots", group.id());
+      LOGGER.info("Disk set {} is dissolved and accepts no more parts", group.id());
       requestHeartbeat.run();
     }
     if (order.term() > 0) {
-      LOGGER.info("Group {} holds an election, so that its members can change", group.id());
+      LOGGER.info("Disk set {} holds an election, so that its members can change", group.id());
       log.raiseTerm(order.term());
     } else if (group.change() != null
         && log.state().agreed().filter(now -> now.hasVoters(group.peers())).isPresent()) {
@@ -198,7 +198,7 @@ public final class ReplicaOrders {
   private void createCopy(GroupOrder order) {
     Group group = order.group();
     if (files.isJoining(group)) {
-      LOGGER.info("This worker joins group {}", group.id());
+      LOGGER.info("This disk joins disk set {}", group.id());
     } else if (!order.create() || group.recoveries() > 0) {
       // A recovered group continues with an existing copy, and never with an empty one.
       if (order.create() && files.isMember(group)) {
@@ -206,7 +206,8 @@ public final class ReplicaOrders {
       }
       return;
     } else if (!files.isMemberOrJoining(group)) {
-      LOGGER.warn("Group {} names another peer ID of this worker than its present one", group.id());
+      LOGGER.warn(
+          "Disk set {} names another peer ID of this disk than its present one", group.id());
       return;
     }
     try {
@@ -215,7 +216,7 @@ public final class ReplicaOrders {
       replicas.put(group.id(), opener.apply(group));
       requestHeartbeat.run();
     } catch (IOException e) {
-      LOGGER.error("The copy of group {} could not be created", group.id(), e);
+      LOGGER.error("The copy in disk set {} could not be created", group.id(), e);
     }
   }
 
@@ -241,11 +242,11 @@ public final class ReplicaOrders {
       if (replica.state() == ReplicaState.LEFT) {
         files.giveUp(group);
         replicas.remove(group.id());
-        LOGGER.info("This worker has left group {}", group.id());
+        LOGGER.info("This disk has left disk set {}", group.id());
         requestHeartbeat.run();
       }
     } catch (IOException e) {
-      LOGGER.warn("The copy of group {} could not be given up", group.id(), e);
+      LOGGER.warn("The copy in disk set {} could not be given up", group.id(), e);
     }
   }
 }

@@ -89,10 +89,10 @@ public final class ReplicaSpace {
   private String lackOfSpaceMessage() {
     return "Only "
         + freeMebibytes()
-        + " MiB are free on this worker's disk, and --min-free is "
+        + " MiB are free on this disk, and --min-free is "
         + minFreeBytes / MEBIBYTE
-        + " MiB, so its copies of replicated groups are closed. They open again when "
+        + " MiB, so its copies are closed. They open again when "
         + (reopenThresholdBytes() + MEBIBYTE - 1) / MEBIBYTE
-        + " MiB are free: free some space, or restart the worker with a lower --min-free.";
+        + " MiB are free: free some space, or restart the server with a lower --min-free.";
   }
 }

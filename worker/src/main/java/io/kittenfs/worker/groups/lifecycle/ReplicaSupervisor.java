@@ -86,8 +86,7 @@ public final class ReplicaSupervisor {
               LOGGER::warn,
               () ->
                   LOGGER.info(
-                      "{} MiB are free on this worker's disk: its copies of replicated groups open"
-                          + " again",
+                      "{} MiB are free on this disk: its copies open again",
                       space.freeMebibytes()));
       requestHeartbeat.run();
     }
@@ -139,7 +138,7 @@ public final class ReplicaSupervisor {
    */
   static String whyQuarantined(Replica replica, long checkpoint) {
     if (replica.leads()) {
-      throw new KittenException(ErrorCode.CONFLICT, "This worker leads the group.");
+      throw new KittenException(ErrorCode.CONFLICT, "This disk answers for the disk set.");
     }
     ReplicaDigest present;
     try {
@@ -151,7 +150,7 @@ public final class ReplicaSupervisor {
         present.damage() == null
             ? "it differed from the copies of the other members"
             : present.damage();
-    return "This copy is damaged and is being replaced by that of the group's leader: " + found;
+    return "This copy is damaged and is being replaced by another one: " + found;
   }
 
   /** Closes a copy, which opens again with the database of the leader. */
@@ -163,10 +162,10 @@ public final class ReplicaSupervisor {
     try {
       files.quarantine(group, why);
     } catch (IOException e) {
-      LOGGER.error("The copy of group {} could not be put into quarantine", group, e);
+      LOGGER.error("The copy in disk set {} could not be put into quarantine", group, e);
       return;
     }
-    LOGGER.error("Group {}: {}", group, why);
+    LOGGER.error("Disk set {}: {}", group, why);
     replica.closeSoon(why);
     requestHeartbeat.run();
   }

@@ -97,7 +97,7 @@ record ReplicaComparison(
 
   private static String describeDifference(ReplicaDigest one, ReplicaDigest other) {
     int slots = countDifferingSlots(List.of(one, other));
-    return slots == 0 ? "data that belongs to no slot" : slots + " of its slots";
+    return slots == 0 ? "data that belongs to no part" : slots + " of its parts";
   }
 
   private static int countDifferingSlots(List<ReplicaDigest> copies) {

@@ -97,7 +97,8 @@ public final class Scrubs implements Closeable {
     Replica replica = replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
     if (!replica.leads()) {
       throw new KittenException(
-          ErrorCode.CONFLICT, "This worker does not lead group " + group + ". Ask its leader.");
+          ErrorCode.CONFLICT,
+          "This disk does not answer for disk set " + group + ". Ask the one that does.");
     }
     requestedGroups.merge(group, alsoVerifyDisks, Boolean::logicalOr);
     queue.execute(() -> tryToPoll(replica));
@@ -112,7 +113,7 @@ public final class Scrubs implements Closeable {
       // Leadership was lost, or no majority answers: the next check tries again.
       LOGGER.debug("Group {} is compared later", replica.group().id(), e);
     } catch (RuntimeException | Error e) {
-      LOGGER.error("The copies of group {} could not be compared", replica.group().id(), e);
+      LOGGER.error("The copies in disk set {} could not be compared", replica.group().id(), e);
     }
   }
 
@@ -236,9 +237,9 @@ public final class Scrubs implements Closeable {
     }
     problemsByWorker.forEach(
         (worker, what) ->
-            LOGGER.error("Group {}: the copy of worker {} is wrong: {}", group, worker, what));
+            LOGGER.error("Disk set {}: the copy on disk {} is wrong: {}", group, worker, what));
     if (problemsByWorker.isEmpty()) {
-      LOGGER.info("Group {}: the copies of workers {} are equal", group, comparedWorkers);
+      LOGGER.info("Disk set {}: the copies on disks {} are equal", group, comparedWorkers);
     }
   }
 

@@ -34,7 +34,7 @@ public final class OpenableStore extends Openable<Store> implements StoreAccess 
   public static KittenException closedException() {
     return new KittenException(
         ErrorCode.UNAVAILABLE,
-        "This worker's store is closed. Open it with POST /worker/INDEX on this worker; GET"
-            + " /getindex returns the index.");
+        "This disk's database is closed. Open it with POST /worker/INDEX at its port;"
+            + " GET /getindex returns the index.");
   }
 }

@@ -151,7 +151,7 @@ public final class ReplicaDirectories {
       Files.move(directory, aside);
       Directories.sync(formerCopiesDirectory);
       LOGGER.info(
-          "Former data of group {} is kept in {} for a day, or until the disk is nearly full",
+          "Former data of disk set {} is kept in {} for a day, or until the disk is nearly full",
           group,
           aside);
     }

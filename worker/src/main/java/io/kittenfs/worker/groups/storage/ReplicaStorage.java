@@ -204,7 +204,7 @@ public final class ReplicaStorage {
         applier.write(applier.apply(List.of(command.get())), true);
       } catch (IOException e) {
         throw new KittenException(
-            ErrorCode.INTERNAL, "The recovered copy cannot be written. See this node's log.", e);
+            ErrorCode.INTERNAL, "The recovered copy cannot be written. See the server's log.", e);
       }
     }
   }
@@ -227,13 +227,14 @@ public final class ReplicaStorage {
   public boolean resync(Group group, BooleanSupplier isCancelled) {
     int id = group.id();
     try {
-      LOGGER.info("Replacing this worker's copy of group {} by that of its leader", id);
+      LOGGER.info("Replacing this disk's copy in disk set {} by another one", id);
       snapshotDownload(id, nodes.blobPeers().apply(group))
           .resync(nodes.stores().resync(id), isCancelled);
-      LOGGER.info("This worker's copy of group {} was replaced", id);
+      LOGGER.info("This disk's copy in disk set {} was replaced", id);
       return true;
     } catch (IOException | RuntimeException | Error e) {
-      LOGGER.warn("This worker's copy of group {} could not be replaced yet: {}", id, e.toString());
+      LOGGER.warn(
+          "This disk's copy in disk set {} could not be replaced yet: {}", id, e.toString());
       return false;
     }
   }

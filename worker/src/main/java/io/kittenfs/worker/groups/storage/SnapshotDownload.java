@@ -84,7 +84,7 @@ final class SnapshotDownload implements SnapshotSource {
     awaitDownloadPermit(isCancelled);
     try (SnapshotInstall install = start.install()) {
       peers.fetchRows(bytes -> install.receiveRows(new CancellableStream(bytes, isCancelled)));
-      LOGGER.info("Group {}: received all rows; the files of large values follow", group);
+      LOGGER.info("Disk set {}: received all rows; the files of large values follow", group);
       receiveFiles(install, isCancelled);
       end.of(install);
     } finally {

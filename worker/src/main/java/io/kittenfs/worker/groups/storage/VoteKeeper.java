@@ -94,9 +94,9 @@ public final class VoteKeeper {
     PeerId fresh = PeerId.random(worker, random);
     if (!isFirst) {
       LOGGER.warn(
-          "This worker's records of its votes in replicated groups do not match: some were lost,"
-              + " damaged or restored from a backup. It takes no part in groups {} until they add"
-              + " it as a new member, with the peer ID {}",
+          "This disk's records of its votes in disk sets do not match: some were lost,"
+              + " damaged or restored from a backup. It takes no part in disk sets {} until"
+              + " they add it as a new member, with the peer ID {}",
           copies.stream().map(copy -> copy.file().group().id()).toList(),
           fresh);
     }

@@ -67,14 +67,14 @@ public record VotingNodes(
       throw new IOException(
           "--host "
               + host
-              + " is open to other machines, and the connections between copies are not protected."
-              + " Give all workers --tls-cert and --tls-key, or --insecure if no one else can reach"
-              + " them");
+              + " is open to other machines, and the connections between copies are not"
+              + " protected. Give all servers --tls-cert and --tls-key, or --insecure if no"
+              + " one else can reach them");
     }
     if (tls.servesTls() && !tls.hasOwnAuthorities()) {
       LOGGER.warn(
-          "Anyone with a certificate that Java trusts can connect to the copies on this worker. Set"
-              + " --tls-ca to an authority of your own.");
+          "Anyone with a certificate that Java trusts can connect to the copies on this"
+              + " disk. Set --tls-ca to an authority of your own.");
     }
     if (port != 0 || lastPort == 0) {
       return listenAt(self, logsDirectory, port);
@@ -82,7 +82,7 @@ public record VotingNodes(
     try {
       return listenAt(self, logsDirectory, lastPort);
     } catch (IOException e) {
-      LOGGER.info("Port {} is taken; the replicated groups use another one", lastPort);
+      LOGGER.info("Port {} is taken; the copies use another one", lastPort);
       return listenAt(self, logsDirectory, 0);
     }
   }

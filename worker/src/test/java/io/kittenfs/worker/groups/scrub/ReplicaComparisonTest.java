@@ -49,7 +49,7 @@ class ReplicaComparisonTest {
         compare(Map.of(0, RIGHT, 1, digest(1, Map.of(0, 10L, 1, 99L, 3, 12L)), 2, RIGHT));
     assertThat(found.agreeing()).containsExactly(0, 2);
     assertThat(found.wrong())
-        .containsExactly(Map.entry(1, "it differs from the majority in 3 of its slots"));
+        .containsExactly(Map.entry(1, "it differs from the majority in 3 of its parts"));
     assertThat(found.divergentSlots()).isEqualTo(3);
   }
 
