@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.fixture.ClusterWords;
 import io.kittenfs.simulation.checks.Reply;
 import io.kittenfs.text.WireName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +57,7 @@ class BadDisksIT {
               .contains(test.worker(1).disk().data().toString());
           test.pause(Duration.ofSeconds(20));
           assertThat(test.ask("GET", "/ready").status()).isEqualTo(copies == 1 ? 503 : 200);
+          assertNoWordsForClusters(test);
           test.put(copies == 1 ? other : own, Scenario.LARGE);
 
           test.worker(1).disk().repair();
@@ -64,11 +67,21 @@ class BadDisksIT {
           test.assertStoredOn(1);
 
           assertThat(test.events(problem)).isNotEmpty();
+          assertNoWordsForClusters(test);
           // The value is too small to make room, even on the full disk.
           test.pause(Duration.ofSeconds(20));
           assertThat(test.ask("POST", "/kv:undo?key=" + deleted).status()).isEqualTo(200);
           assertThat(test.events("undo-given-up")).isEmpty();
         });
+  }
+
+  private static void assertNoWordsForClusters(Scenario test) {
+    for (String route : List.of("/problems", "/events")) {
+      for (String field : List.of("text", "remedy")) {
+        assertThat(test.ask("GET", route).json().findValuesAsText(field))
+            .allSatisfy(text -> assertThat(ClusterWords.in(text)).as(text).isEmpty());
+      }
+    }
   }
 
   /** Stores and deletes a small value in a group that a worker leads, and returns its key. */
