@@ -922,6 +922,82 @@ paths:
           content:
             application/json: {schema: {$ref: "#/components/schemas/Token"}}
         default: {$ref: "#/components/responses/Problem"}
+  /tokens/{id}/change:
+    post:
+      tags: [cluster]
+      x-node: master
+      summary: Change the rights or groups of a user, or disable a user or a token
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                give: {type: array, description: each replaces the grant for the same prefix, items: {type: object, properties: {prefix: {type: string}, actions: {type: array, items: {enum: [list, get, put, delete]}}}}}
+                take: {type: array, description: "prefixes; the empty one is the grant for all buckets", items: {type: string}}
+                join: {type: array, description: groups, items: {type: string}}
+                leave: {type: array, description: groups, items: {type: string}}
+                admin: {type: boolean}
+                disabled: {type: boolean}
+      responses:
+        "200":
+          description: the user after the change
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/Token"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /tokens/groups:
+    get:
+      tags: [cluster]
+      x-node: master
+      summary: Return the groups of users with their policies, by name
+      responses:
+        "200": {$ref: "#/components/responses/Document"}
+        default: {$ref: "#/components/responses/Problem"}
+  /tokens/links:
+    get:
+      tags: [cluster]
+      x-node: master
+      summary: List the shared links of the sender and of their keys, the newest first; an admin gets all
+      responses:
+        "200":
+          description: the links that have not expired
+          content:
+            application/json: {schema: {type: array, items: {$ref: "#/components/schemas/SharedLink"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [cluster]
+      x-node: master
+      summary: Create a signed URL for reading that is listed and can be withdrawn
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [key, method, ttl]
+              properties:
+                key: {type: string}
+                method: {enum: [GET, ZIP], description: ZIP for a folder}
+                ttl: {type: string, description: "such as 7d, at most 90d"}
+      responses:
+        "201":
+          description: the link
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/SharedLink"}}
+        default: {$ref: "#/components/responses/Problem"}
+  /tokens/links/{id}:
+    delete:
+      tags: [cluster]
+      x-node: master
+      summary: Withdraw a shared link
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        "204": {description: done}
+        default: {$ref: "#/components/responses/Problem"}
   /tokens/{id}/password:
     put:
       tags: [cluster]
@@ -1364,10 +1440,25 @@ components:
         expires_at: {type: string, format: date-time}
         last_used_on: {type: string, format: date, description: "in UTC; missing if no use is known"}
         account: {type: object, description: "its grants, policies, parent and flags; rights and prefixes then only sum these up"}
+        own_rights: {type: object, description: "what was given to it directly, as admin and grants"}
+        may: {type: array, description: "all that it may do, in phrases such as read photos/", items: {type: string}}
         token: {type: string, description: shown once}
         access_key: {type: string, description: "for S3; listed only if it was chosen"}
         secret_key: {type: string, description: "for S3, shown once"}
         configurations: {type: object, description: "lines for a shell, by program", additionalProperties: {type: string}}
+    SharedLink:
+      type: object
+      required: [id, key, created_at, expires_at, suspended]
+      properties:
+        id: {type: string}
+        key: {type: string, description: an object or a folder}
+        url: {type: string, description: "path and query; missing for a session that ends before the link does"}
+        shared_by: {type: string, description: "the name of a token; missing for the secret"}
+        shared_by_id: {type: string}
+        created_at: {type: string, format: date-time}
+        expires_at: {type: string, format: date-time}
+        last_used_on: {type: string, format: date, description: "in UTC; missing if no use is known"}
+        suspended: {type: boolean, description: its owner is disabled or may no longer read this}
     Explanation:
       type: object
       required: [key, hash, slot, epoch, owner, copies]

@@ -201,6 +201,7 @@ final class TokenUser {
     String path =
         route
             .path()
+            .replace("/tokens/{id}/change", "/tokens/" + token.path("id").asText() + "/change")
             .replace("{key}", target.key())
             .replace("{name}", target.bucket())
             .replace("{group}", Integer.toString(Scenario.FIRST_GROUP))
@@ -228,6 +229,12 @@ final class TokenUser {
               route.method().equals("POST")
                   ? "{\"name\": \"back-door\", \"rights\": [\"admin\"]}"
                   : "";
+          case "/tokens/links" ->
+              route.method().equals("POST")
+                  ? WireJson.text(
+                      Map.of("key", target.bucket() + "/", "method", "ZIP", "ttl", "90d"))
+                  : "";
+          case "/tokens/{id}/change" -> "{\"admin\": true}";
           default ->
               route.method().equals("PUT")
                       && route.path().endsWith("{key}")

@@ -2,14 +2,18 @@ package io.kittenfs.commands.accounts;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import io.kittenfs.access.Action;
-import io.kittenfs.access.Credential;
-import io.kittenfs.api.Token;
+import io.kittenfs.access.Credential.Right;
+import io.kittenfs.access.Grant.PrefixAndVerbs;
+import io.kittenfs.access.OwnRights;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.text.WireName;
+import io.kittenfs.wire.TokenInfo;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,11 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The flags that say what a new token or user may do. */
+/** The flags that say what a token or a user may do. */
 final class RightFlags {
   @Option(
       names = {"--bucket", "--folder"},
@@ -50,59 +53,88 @@ final class RightFlags {
         .toList();
   }
 
+  /** Whether the flags name a bucket or a folder. */
+  boolean nameFolders() {
+    return !folders.isEmpty() || !grants.isEmpty();
+  }
+
+  /** Whether any of the flags was given. */
+  boolean areGiven() {
+    return nameFolders() || rights != null;
+  }
+
+  /** The rights of {@code --rights}, or its default. */
+  List<Right> rights(ClientCommand command) {
+    return parseNames(
+        command,
+        "--rights",
+        Objects.requireNonNullElse(rights, List.of("read", "write")),
+        Right.values());
+  }
+
+  /** The grants of {@code --grant}. */
+  private List<PrefixAndVerbs> grants(ClientCommand command) {
+    if (!folders.isEmpty() || !grants.stream().allMatch(text -> text.contains(":"))) {
+      throw command.usageError(
+          "Write a grant as in --grant list,put:inbox, and leave --bucket out.");
+    }
+    return Streams.zip(
+            prefixes(command).stream(),
+            grants.stream(),
+            (prefix, text) ->
+                new PrefixAndVerbs(
+                    prefix,
+                    parseNames(
+                        command,
+                        "--grant",
+                        Splitter.on(',').splitToList(text.substring(0, text.indexOf(':'))),
+                        Action.Verb.values())))
+        .toList();
+  }
+
+  /** One grant for each bucket or folder that the flags name. */
+  List<PrefixAndVerbs> asGrants(ClientCommand command) {
+    if (grants.isEmpty()) {
+      List<Action.Verb> verbs = OwnRights.verbsOf(rights(command));
+      return prefixes(command).stream().map(prefix -> new PrefixAndVerbs(prefix, verbs)).toList();
+    }
+    if (rights != null) {
+      throw command.usageError("A grant names its own actions. Leave --rights out.");
+    }
+    return grants(command);
+  }
+
   /** Creates the token, with these further fields of {@code POST /tokens}. */
-  Token create(ClientCommand command, RemoteKeys keys, Map<String, Object> extraFields)
+  TokenInfo create(ClientCommand command, RemoteKeys keys, Map<String, Object> extraFields)
       throws IOException {
     Map<String, Object> fields = new TreeMap<>(extraFields);
     List<String> prefixes = prefixes(command);
     if (rights != null || grants.isEmpty()) {
-      fields.put(
-          "rights",
-          checkedNames(
-              command,
-              "--rights",
-              Objects.requireNonNullElse(rights, List.of("read", "write")),
-              Credential.Right.values()));
+      fields.put("rights", rights(command));
     }
     if (!grants.isEmpty()) {
-      if (!folders.isEmpty() || !grants.stream().allMatch(text -> text.contains(":"))) {
-        throw command.usageError(
-            "Write a grant as in --grant list,put:inbox, and leave --bucket out.");
-      }
-      fields.put(
-          "grants",
-          IntStream.range(0, grants.size())
-              .mapToObj(
-                  i ->
-                      Map.of(
-                          "prefix",
-                          prefixes.get(i),
-                          "actions",
-                          checkedNames(
-                              command,
-                              "--grant",
-                              Splitter.on(',')
-                                  .splitToList(
-                                      grants.get(i).substring(0, grants.get(i).indexOf(':'))),
-                              Action.Verb.values())))
-              .toList());
+      fields.put("grants", grants(command));
     } else if (!prefixes.isEmpty()) {
       fields.put("prefixes", prefixes);
     }
-    for (String prefix : prefixes) {
-      command.warnIfNoBucket(keys, prefix, ", so no quota limits this token");
-    }
+    warnOfMissingBuckets(command, keys);
     return keys.ask(
-        Call.of("POST", "/tokens").withBody(Body.of(WireJson.write(fields))), Token.class);
+        Call.of("POST", "/tokens").withBody(Body.of(WireJson.write(fields))), TokenInfo.class);
   }
 
-  private static List<String> checkedNames(
-      ClientCommand command, String flag, List<String> typedNames, WireName[] validNames) {
-    List<String> known = Stream.of(validNames).map(WireName::wireName).toList();
-    List<String> words = typedNames.stream().map(word -> Ascii.toLowerCase(word.strip())).toList();
-    if (!known.containsAll(words)) {
-      throw command.usageError(flag + " takes some of " + String.join(", ", known) + ".");
+  void warnOfMissingBuckets(ClientCommand command, RemoteKeys keys) throws IOException {
+    for (String prefix : prefixes(command)) {
+      command.warnIfNoBucket(keys, prefix, ", so no quota limits this token");
     }
-    return words;
+  }
+
+  private static <T extends WireName> List<T> parseNames(
+      ClientCommand command, String flag, List<String> typedNames, T[] values) {
+    Map<String, T> known = Maps.uniqueIndex(List.of(values), WireName::wireName);
+    List<String> words = typedNames.stream().map(word -> Ascii.toLowerCase(word.strip())).toList();
+    if (!known.keySet().containsAll(words)) {
+      throw command.usageError(flag + " takes some of " + String.join(", ", known.keySet()) + ".");
+    }
+    return words.stream().map(known::get).toList();
   }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.commands.accounts;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.Action;
 import io.kittenfs.access.ClientSetup;
 import io.kittenfs.api.Token;
 import io.kittenfs.cli.TimeSpan;
@@ -106,6 +107,7 @@ public final class TokenCommands {
                             + ":"
                             + grant.prefix()),
             account.policies().stream().map(name -> "policy " + name),
+            account.groups().stream().map(name -> "group " + name),
             Stream.ofNullable(account.parent()).map(id -> "parent " + id),
             Stream.of(Account.Flag.DISABLED, Account.Flag.ROTATED)
                 .filter(info::is)
@@ -113,6 +115,24 @@ public final class TokenCommands {
         .flatMap(some -> some)
         .map(text -> "  " + ClientCommand.printable(text))
         .collect(Collectors.joining());
+  }
+
+  /**
+   * The column of rights, or "varies" if no list of rights is true for all of the token's folders.
+   */
+  static String rightsColumn(TokenInfo info) {
+    List<Action.Verb> summary =
+        Stream.of(Action.Verb.values())
+            .filter(
+                verb ->
+                    info.token().rights().stream()
+                        .anyMatch(right -> right.equals("read") == verb.reads()))
+            .toList();
+    boolean varies =
+        info.account() != null
+            && !info.token().rights().contains("admin")
+            && info.account().grants().stream().anyMatch(it -> !it.actions().containsAll(summary));
+    return varies ? "varies" : String.join(",", info.token().rights());
   }
 
   /** A command that prints new keys. */
@@ -200,7 +220,7 @@ public final class TokenCommands {
       if (parentUserOrToken != null) {
         fields.put("parent", idOf(keys, parentUserOrToken));
       }
-      return print(keys, rights.create(this, keys, fields));
+      return print(keys, rights.create(this, keys, fields).token());
     }
   }
 
@@ -261,7 +281,7 @@ public final class TokenCommands {
                 ROW_FORMAT,
                 token.id(),
                 token.name(),
-                joined(token.rights()),
+                rightsColumn(info),
                 Optional.ofNullable(token.expiresAt()).map(Display::timeInSeconds).orElse("never"),
                 token.prefixes() != null
                     ? joined(token.prefixes())

@@ -1,11 +1,14 @@
 package io.kittenfs.commands.accounts;
 
 import com.google.common.base.CharMatcher;
+import io.kittenfs.access.TokenName;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.wire.TokenInfo;
 import io.kittenfs.wire.WireJson;
@@ -14,7 +17,9 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,7 +33,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "user",
-    description = "Adds, lists and deletes users, and sets their passwords.",
+    description = "Adds and deletes users, and changes their rights and passwords.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class UserCommands {
@@ -39,22 +44,38 @@ public final class UserCommands {
     return new CommandLine(new UserCommands())
         .addSubcommand(new Add(context))
         .addSubcommand(new Show(context))
+        .addSubcommand(new Info(context))
+        .addSubcommand(new UserChanges.Give(context))
+        .addSubcommand(new UserChanges.Take(context))
         .addSubcommand(new Passwd(context))
+        .addSubcommand(new UserChanges.Disable(context))
+        .addSubcommand(new UserChanges.Enable(context))
         .addSubcommand(new Remove(context));
   }
 
   /** A part of the answer to {@code GET /whoami}. */
   record WhoAmIResponse(String id, String user) {}
 
-  private static String idOf(RemoteKeys keys, String name) throws IOException {
+  private static boolean isUser(TokenInfo info, String name) {
+    return info.belongsToPerson()
+        ? info.token().name().equals(name) || info.token().id().equals(name)
+        : info.belongsToUser() && info.token().accessKey().equals(name);
+  }
+
+  static String idOf(RemoteKeys keys, String name) throws IOException {
     return TokenCommands.idOfOnlyMatch(
         keys,
-        it ->
-            it.belongsToPerson()
-                ? it.token().name().equals(name) || it.token().id().equals(name)
-                : it.belongsToUser() && it.token().accessKey().equals(name),
+        it -> isUser(it, name),
         "There is no user " + name + ". kittenfs user ls lists all.",
         "people");
+  }
+
+  /** What a token may do, as it continues "ann may". */
+  static String rightsOf(TokenInfo info) {
+    // Release 1.2.0 does not describe rights.
+    return info.may() == null
+        ? "do what kittenfs user ls shows"
+        : ClientCommand.printable(String.join("; ", info.may()));
   }
 
   /**
@@ -83,7 +104,8 @@ public final class UserCommands {
 
   @Command(
       name = "add",
-      description = "Adds a user. Asks for the password, or reads it from standard input.")
+      description =
+          "Adds a user, who gets all buckets unless you name some. Asks for the password, or reads it from standard input.")
   private static final class Add extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "Also its access key for S3.")
     private String name;
@@ -96,19 +118,28 @@ public final class UserCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Token made =
+      Optional<String> whyInvalid = TokenName.whyInvalid(name);
+      if (whyInvalid.isPresent()) {
+        throw new CommandFailure(whyInvalid.get());
+      }
+      if (TokenCommands.list(keys).stream()
+          .anyMatch(it -> it.belongsToUser() && isUser(it, name))) {
+        throw new CommandFailure(
+            "The user %1$s exists. To give another bucket, run kittenfs user give %1$s --bucket NAME."
+                .formatted(name));
+      }
+      TokenInfo made =
           rights.create(
               this,
               keys,
               Map.of("name", name, "access_key", name, "secret_key", readPassword(this)));
-      messages()
-          .printf(
-              "Added the user %s, who may %s %s.%n",
-              name,
-              String.join(" and ", made.rights()),
-              made.prefixes() == null
-                  ? "all buckets"
-                  : printable(String.join(", ", made.prefixes())));
+      messages().printf("Added the user %s, who may %s.%n", name, rightsOf(made));
+      if (!rights.nameFolders() && !made.token().rights().contains("admin")) {
+        messages()
+            .printf(
+                "Without --bucket, a user gets all buckets. To change that, run kittenfs user take %1$s --all-buckets, and then kittenfs user give %1$s --bucket NAME.%n",
+                name);
+      }
       return ExitCode.OK;
     }
   }
@@ -128,7 +159,7 @@ public final class UserCommands {
               .printf(
                   "%-20s  %-15s  %s%s%n",
                   user.belongsToPerson() ? printable(token.name()) : token.accessKey(),
-                  String.join(",", token.rights()),
+                  TokenCommands.rightsColumn(user),
                   token.prefixes() != null
                       ? printable(String.join(",", token.prefixes()))
                       : token.rights().isEmpty() ? "none" : "all",
@@ -140,7 +171,48 @@ public final class UserCommands {
     }
   }
 
-  @Command(name = "passwd", description = "Sets a password. The user's signed URLs stop working.")
+  @Command(
+      name = "info",
+      description = "Shows what a user may do, their keys, and when each was last used.")
+  private static final class Info extends ClientCommand {
+    @Parameters(paramLabel = "NAME", description = "As user ls shows it, such as ann or sso:ann.")
+    private String name;
+
+    Info(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(RemoteKeys keys) throws IOException {
+      String id = idOf(keys, name);
+      List<TokenInfo> all = TokenCommands.list(keys);
+      all.stream().filter(it -> it.token().id().equals(id)).forEach(this::print);
+      for (TokenInfo key : all) {
+        if (key.account() != null && id.equals(key.account().parent())) {
+          out().println();
+          print(key);
+        }
+      }
+      return ExitCode.OK;
+    }
+
+    private void print(TokenInfo info) {
+      Token token = info.token();
+      boolean isKey = !info.belongsToUser() && !info.belongsToPerson();
+      printLine(isKey ? "key" : "user", printable(token.name()) + " (" + token.id() + ")");
+      printLine("may", rightsOf(info));
+      printLine("last used", Objects.toString(token.lastUsedOn(), "not known"));
+      if (token.expiresAt() != null) {
+        printLine("expires", Display.timeInSeconds(token.expiresAt()));
+      }
+    }
+
+    private void printLine(String label, String text) {
+      out().printf("%-10s %s%n", label, text);
+    }
+  }
+
+  @Command(name = "passwd", description = "Sets a password. The user's shared links stop working.")
   private static final class Passwd extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "Any other than your own needs admin.")
     private String name;
@@ -164,7 +236,7 @@ public final class UserCommands {
   @Command(
       name = "rm",
       description =
-          "Deletes a user or a person, and ends their sessions and keys. Their objects stay.")
+          "Deletes a user or a person, and ends their sessions, keys and links. Their objects stay.")
   private static final class Remove extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "As user ls shows it, such as ann or sso:ann.")
     private String name;

@@ -23,8 +23,8 @@ import java.util.TreeMap;
  *     null for none
  * @param policies the names of the attached policies
  * @param policy the document of an inline policy; null for none
- * @param notes what {@code mc} calls the name and the description of the token, and the fields of a
- *     {@link Person}
+ * @param notes what {@code mc} calls the name and the description of the token, the fields of a
+ *     {@link Person}, and the method of a shared link
  * @param groups the names of the token's groups; since format 7
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -44,6 +44,9 @@ public record Account(
    * owner may enable such a key again.
    */
   private static final String DISABLED_BY_OWNER_NOTE = "disabledByOwner";
+
+  /** The name of the note that makes a token a shared link. Its value is the signed method. */
+  static final String LINK_NOTE = "link";
 
   /** The account of a token that has only rights and prefixes. */
   public static final Account NONE = new Account(0, null, null, null, null, null, null, null);

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -149,6 +150,43 @@ public record Credential(
   }
 
   /**
+   * Creates the token of a shared link. Nobody knows its text, and it signs only one URL, so
+   * deleting it withdraws that URL and no other.
+   *
+   * @param owner the token that shares, which limits the link; empty for the secret
+   * @param method GET for an object, ZIP for a folder
+   */
+  public static Credential ofLink(
+      Optional<Credential> owner,
+      String method,
+      String keyOrFolder,
+      Instant createdAt,
+      Instant expiresAt,
+      RandomGenerator random) {
+    return of(
+            hashOf(newTokenText(random)),
+            owner.map(it -> it.nameOfKey("link")).orElse("link"),
+            List.of(Right.READ),
+            List.of(keyOrFolder),
+            createdAt,
+            Optional.of(expiresAt))
+        .with(
+            Account.NONE
+                .withParent(owner.map(Credential::id).orElse(null))
+                .withNotes(Map.of(Account.LINK_NOTE, method)));
+  }
+
+  /** Whether this token is a shared link. */
+  public boolean standsForLink() {
+    return linkMethod() != null;
+  }
+
+  /** The method that the URL of a shared link is signed for; null for any other token. */
+  public String linkMethod() {
+    return account.notes().get(Account.LINK_NOTE);
+  }
+
+  /**
    * The tombstone that stays when this token is deleted.
    *
    * @param keepUntil when the tombstone may be forgotten
@@ -227,7 +265,7 @@ public record Credential(
     if (session != null) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
-          "A session cannot do this. Send a password, a token or the cluster's secret. Nothing was changed.");
+          "A session cannot do this. Send a password, a token or the store's secret. Nothing was changed.");
     }
   }
 
@@ -237,9 +275,14 @@ public record Credential(
    * other way to log in, unless a policy narrows the session.
    */
   public void requireMayChangeKeys() {
-    if (session != null && (session.hasPolicy() || account.person().isEmpty())) {
+    if (!mayOutlastSession()) {
       requireNoSession();
     }
+  }
+
+  /** Whether the request may create keys and links that outlast its session, if it has one. */
+  public boolean mayOutlastSession() {
+    return session == null || (!session.hasPolicy() && account.person().isPresent());
   }
 
   /** Refuses to let anybody but an admin touch a key that an admin has disabled. */

@@ -3,15 +3,22 @@ package io.kittenfs.wire;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.OwnRights;
 import io.kittenfs.api.Token;
+import java.util.List;
 
 /**
  * A token as {@code /tokens} shows it.
  *
  * @param account null, and not written, for a token with only rights and prefixes
+ * @param may all that the token may do, in phrases such as "read photos/"; null from release 1.2.0,
+ *     as {@code ownRights} is
  */
 public record TokenInfo(
-    @JsonUnwrapped Token token, @JsonInclude(JsonInclude.Include.NON_NULL) Account account) {
+    @JsonUnwrapped Token token,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Account account,
+    OwnRights ownRights,
+    List<String> may) {
   /** Takes an empty account as none. */
   public TokenInfo {
     account = Account.NONE.equals(account) ? null : account;

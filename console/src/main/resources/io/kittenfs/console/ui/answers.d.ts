@@ -15,7 +15,7 @@ interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: str
 interface Actions { prefix: string; actions: string[] }
 interface Token { id: string; access_key?: string; name: string; rights: string[]; prefixes?: string[]; created_at: string; expires_at?: string; last_used_on?: string; may: string[]; own_rights: {admin: boolean; grants: Grant[]}; account?: {parent?: string; policies?: string[]; groups?: string[]; flags?: string[]; notes?: Record<string, string>; grants?: Grant[]} }
 interface Grant { prefix: string; actions: string[] }
-interface SharedLink { id: string; key: string; url?: string; shared_by?: string; owner?: string; created_at: string; expires_at: string; last_used_on?: string; suspended: boolean }
+interface SharedLink { id: string; key: string; url?: string; shared_by?: string; shared_by_id?: string; created_at: string; expires_at: string; last_used_on?: string; suspended: boolean }
 interface NewToken extends Token { token: string; access_key: string; secret_key: string; configurations: Record<string, string> }
 interface Problem { type: string; text: string; remedy: string; planned?: boolean }
 interface ClusterStatus { replicas: number | null; problems: Problem[]; warnings?: Problem[]; usable_bytes?: number; fills_first?: number; keep_deleted_seconds?: number }

@@ -14,7 +14,10 @@ import {past} from './past.js';
 import {buckets} from './buckets.js';
 import {overview} from './overview.js';
 import {workers} from './workers.js';
-import {access, changePassword, ownKeys} from './access.js';
+import {access} from './access.js';
+import {sharedLinks} from './shares.js';
+import {ownKeys} from './tokens.js';
+import {changePassword} from './user.js';
 
 /**
  * @typedef {object} Visit
@@ -24,35 +27,37 @@ import {access, changePassword, ownKeys} from './access.js';
  * @property {AbortSignal} left
  */
 
-/** @type {{name: string, label?: string, icon: import('./icons.js').Icon, right: string, draw: (visit: Visit) => Promise<void>}[]} */
-const PAGES = [
-  {name: 'keys', label: 'Objects', icon: 'folder', right: 'read', draw: files},
-  {name: 'past', icon: 'folder', right: 'read', draw: past},
-  {name: 'deleted', label: 'Deleted', icon: 'trash', right: 'read', draw: deletedFiles},
-  {name: 'buckets', label: 'Buckets', icon: 'archive', right: 'read', draw: buckets},
-  {name: 'overview', label: 'Overview', icon: 'overview', right: 'read', draw: overview},
-  {name: 'workers', label: 'Disks', icon: 'machine', right: 'admin', draw: workers},
-  {name: 'access', label: 'Access', icon: 'key', right: 'admin', draw: access},
-];
-
-/** @type {(caller: Caller) => boolean} whoever has only some buckets can do nothing about machines */
+/** @type {(caller: Caller) => boolean} a user with only some buckets can do nothing about disks */
 const seesHealth = caller => may(caller, 'read') && caller.prefixes.length === 0;
 
-/** @type {(caller: Caller) => typeof PAGES} */
-const pagesOf = caller => [
-  ...(may(caller, 'read') ? PAGES.filter(page => page.draw !== overview || seesHealth(caller))
-    : /** @type {typeof PAGES} */ ([{name: 'send', label: 'Send files', icon: 'upload', right: 'write', draw: dropBox}])),
-  ...(caller.user || isSignedOn(caller)
-    ? /** @type {typeof PAGES} */ ([{name: 'my-keys', label: 'My keys', icon: 'key', right: may(caller, 'read') ? 'read' : 'write', draw: ownKeys}]) : []),
+/** @type {(right: string) => (caller: Caller) => boolean} */
+const holders = right => caller => may(caller, right);
+
+/** @param {Visit} visit */
+const noBuckets = async ({page}) => show(page, heading('Objects'), empty('folder', 'You have no bucket', h('p', {}, 'Ask an admin of this store to give you one.')));
+
+/** @type {{name: string, label?: string, icon: import('./icons.js').Icon, isFor: (caller: Caller) => boolean, draw: (visit: Visit) => Promise<void>}[]} */
+const PAGES = [
+  {name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('read'), draw: files},
+  {name: 'send', label: 'Send files', icon: 'upload', isFor: caller => !may(caller, 'read') && may(caller, 'write'), draw: dropBox},
+  {name: 'nothing', label: 'Objects', icon: 'folder', isFor: caller => caller.rights.length === 0, draw: noBuckets},
+  {name: 'past', icon: 'folder', isFor: holders('read'), draw: past},
+  {name: 'deleted', label: 'Deleted', icon: 'trash', isFor: holders('s3:ListBucketVersions'), draw: deletedFiles},
+  {name: 'links', label: 'Links', icon: 'link', isFor: caller => caller.kind !== 'anybody' && may(caller, 'get'), draw: sharedLinks},
+  {name: 'buckets', label: 'Buckets', icon: 'archive', isFor: holders('read'), draw: buckets},
+  {name: 'overview', label: 'Overview', icon: 'overview', isFor: seesHealth, draw: overview},
+  {name: 'workers', label: 'Disks', icon: 'machine', isFor: holders('admin'), draw: workers},
+  {name: 'access', label: 'Access', icon: 'key', isFor: holders('admin'), draw: access},
+  {name: 'my-keys', label: 'My keys', icon: 'key', isFor: caller => Boolean(caller.user) || isSignedOn(caller), draw: ownKeys},
 ];
+
+/** @param {Caller} caller */
+const pagesOf = caller => PAGES.filter(page => page.isFor(caller));
 
 const main = byId('page');
 const health = h('span');
 let leaving = new AbortController();
 let shown = '';
-
-/** @type {Caller | null} */
-let known = null;
 
 async function checkHealth() {
   const {tone, label} = await ask('GET', '/').then(status => verdict(status.problems), () => ({tone: 'bad', label: 'No answer'}));
@@ -62,7 +67,7 @@ async function checkHealth() {
 /** @type {(caller: Caller, current: string) => void} */
 const drawFrame = (caller, current) => show(byId('frame'),
   h('a.brand', {href: '#/'}, h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 28, height: 28}), 'KittenFS'),
-  h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => page.label && may(caller, page.right)).map(page =>
+  h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => page.label).map(page =>
     h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
   h('div.account', {}, seesHealth(caller) && health,
     h('div.row', {}, h('a', {href: `${ROOT}/ui/manual`, target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), session.get('authorization')
@@ -78,12 +83,11 @@ async function open() {
   document.querySelectorAll('dialog').forEach(box => box.close());
   show(main, page);
   try {
-    /** @type {Caller} */
-    const caller = known ??= await ask('GET', '/whoami');
+    /** @type {Caller} an admin may have changed the rights since the last page */
+    const caller = await ask('GET', '/whoami');
     if (left.aborted) return;
     const wanted = pagesOf(caller).find(each => each.name === name) ?? pagesOf(caller)[0];
     drawFrame(caller, wanted.name);
-    if (!may(caller, wanted.right)) throw new Error(`It needs a token with the permission ${wanted.right}. Log in with another one.`);
     if (seesHealth(caller)) {
       checkHealth();
       every(5, left, checkHealth);
@@ -97,7 +101,6 @@ async function open() {
 
 addEventListener('unauthenticated', () => {
   if (main.querySelector('.login')) return;
-  known = null;
   leaving.abort();
   session.clear();
   document.querySelectorAll('dialog').forEach(box => box.close());

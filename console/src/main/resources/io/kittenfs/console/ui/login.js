@@ -86,6 +86,9 @@ export const ownPassword = caller => {
   };
 };
 
+/** @type {(caller: Caller) => {field?: HTMLElement, ask: typeof ask}} for a user's own keys and links. A user who has signed on has no password here */
+export const asOwner = caller => (isSignedOn(caller) ? {ask} : ownPassword(caller));
+
 /** @param {() => unknown} then runs after the login */
 export function login(then) {
   const password = h('input', {type: 'password', autocomplete: 'current-password', required: true});

@@ -7,10 +7,12 @@ import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Grant;
+import io.kittenfs.access.TokenName;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.JsonBodies;
+import io.kittenfs.kv.SignRequest;
 import io.kittenfs.text.DurationText;
 import java.io.IOException;
 import java.time.Duration;
@@ -159,6 +161,11 @@ public final class NewTokens {
             .with(wanted.account()));
   }
 
+  /** The token of a shared link; see {@link Credential#ofLink}. */
+  Credential link(Optional<Credential> owner, SignRequest wanted, Instant now, Instant end) {
+    return Credential.ofLink(owner, wanted.method(), wanted.key(), now, end, random);
+  }
+
   /** A token with new keys that copies everything else from the old token. */
   CreatedToken successorOf(Credential old, Instant now) {
     String token = Credential.newTokenText(random);
@@ -190,9 +197,12 @@ public final class NewTokens {
   }
 
   private static void validateRequest(Wanted wanted) {
-    // The name appears in the log.
-    if (wanted.name() == null || !wanted.name().matches("[A-Za-z0-9._@-]{1,64}")) {
-      throw invalid("A name has 1 to 64 letters, digits, dots, @, - and _. " + REQUEST_HELP);
+    if (wanted.name() == null) {
+      throw invalid("A token needs a name. " + REQUEST_HELP);
+    }
+    Optional<String> whyInvalid = TokenName.whyInvalid(wanted.name());
+    if (whyInvalid.isPresent()) {
+      throw invalid(whyInvalid.get());
     }
     if (wanted.hasGrants() || (wanted.parent() != null && wanted.rights() == null)) {
       checkGrants(wanted);

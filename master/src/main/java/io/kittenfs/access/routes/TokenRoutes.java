@@ -8,8 +8,6 @@ import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.AdmittedTokens;
-import io.kittenfs.access.policy.TokenResolver;
-import io.kittenfs.api.Token;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -19,19 +17,16 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.node.ViewPropagation;
-import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.registry.settings.ChangeAccounts;
 import io.kittenfs.master.registry.settings.CreateToken;
 import io.kittenfs.master.registry.settings.DeleteToken;
 import io.kittenfs.text.DurationText;
-import io.kittenfs.wire.TokenInfo;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +35,7 @@ import java.util.stream.Stream;
 public final class TokenRoutes {
   private static final String OWN_KEYS_PATH = "/ui/own/keys";
   private final MasterNode node;
-  private final AdmittedTokens admitted;
+  private final Supplier<CurrentTokens> current;
   private final NewTokens newTokens;
   private final ViewPropagation propagation;
   private final MasterSettings settings;
@@ -55,7 +50,7 @@ public final class TokenRoutes {
       ViewPropagation propagation,
       MasterSettings settings) {
     this.node = node;
-    this.admitted = admitted;
+    this.current = () -> new CurrentTokens(node, admitted, settings);
     this.newTokens = newTokens;
     this.propagation = propagation;
     this.settings = settings;
@@ -75,75 +70,30 @@ public final class TokenRoutes {
         .get(OWN_KEYS_PATH, exchange -> list(exchange, isChildOf(owner(exchange, control))))
         .post(OWN_KEYS_PATH, exchange -> createOwnKey(exchange, control), "endpoint", "ca_file")
         .delete(OWN_KEYS_PATH + "/{id}", exchange -> deleteOwnKey(exchange, control));
-  }
-
-  /**
-   * Describes a token for the API. If the token has account data, such as grants, policies or a
-   * parent, the rights and prefixes in the result only summarize what it may do.
-   */
-  private static TokenInfo describeToken(
-      Credential credential,
-      TokenResolver resolver,
-      String secretText,
-      Map<String, String> configurations,
-      LocalDate lastUsedOn) {
-    Credential shown = resolver.withId(credential.id()).orElse(credential);
-    List<String> prefixes =
-        credential.account().equals(Account.NONE)
-            ? credential.prefixes()
-            : shown.prefixesFor(any -> true);
-    return new TokenInfo(
-        new Token(
-            credential.id(),
-            credential.name(),
-            shown.shownRights().stream().map(Credential.Right::wireName).toList(),
-            prefixes.isEmpty() ? null : prefixes,
-            credential.createdAt(),
-            shown.expiresAt(),
-            secretText,
-            secretText == null && credential.keys() == null ? null : credential.accessKey(),
-            secretText == null ? null : credential.secretKey(),
-            configurations,
-            lastUsedOn),
-        credential.account());
-  }
-
-  private TokenResolver resolver() {
-    return new TokenResolver(
-        Stream.concat(
-            settings.http().s3().root().map(Credential::ofRoot).stream(), admitted.get().stream()),
-        node.view().settings());
+    new UserRoutes(current, control, this::applyAccountChange).addTo(routes);
+    new LinkRoutes(current, control, newTokens, this::applyAccountChange, node::now).addTo(routes);
   }
 
   private void list(Exchange exchange, Predicate<Credential> filter) throws IOException {
-    RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
-    TokenResolver resolver = resolver();
-    Json.write(
-        exchange,
-        200,
-        now.view().tokens().stream()
-            .filter(token -> !token.wasDeleted() && filter.test(token))
-            .map(
-                token ->
-                    describeToken(
-                        token, resolver, null, null, now.lastUseOf(token.id()).orElse(null)))
-            .toList());
+    CurrentTokens now = current.get();
+    Json.write(exchange, 200, now.tokens().filter(filter).map(now::describe).toList());
   }
 
   private void create(Exchange exchange) throws IOException {
     if (settings.http().secret().isEmpty()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This cluster has no secret, so tokens are not checked. Restart it with"
-              + " `kittenfs serve --plain-http`, or with `--host ADDRESS` if other machines need"
-              + " to reach it. Separate nodes need --cluster-secret-file.");
+          "This store has no secret, so tokens are not checked. Restart it with"
+              + " `kittenfs serve --plain-http`, with `--host ADDRESS` if other machines need"
+              + " to reach it, or with --cluster-secret-file.");
     }
     NewTokens.CreatedToken made = newTokens.createFromRequest(exchange, node.now());
     requireUsable(made.known(), settings);
     Credential known = made.known();
     requireFormatFor(known);
     String parent = known.account().parent();
-    if (parent != null && resolver().withId(parent).isEmpty()) {
+    if (parent != null
+        && current.get().resolved(parent).filter(it -> !it.standsForLink()).isEmpty()) {
       throw KittenException.invalid("The parent is the id of a token. GET /tokens lists all.");
     }
     // If the access key is taken, CreateToken refuses with the name of the token that has the key.
@@ -207,12 +157,9 @@ public final class TokenRoutes {
     Json.write(
         exchange,
         201,
-        describeToken(
-            made.known(),
-            resolver(),
-            made.token(),
-            clientConfigurations(exchange.query(), made),
-            null));
+        current
+            .get()
+            .describe(made.known(), made.token(), clientConfigurations(exchange.query(), made)));
   }
 
   private void applyAccountChange(Credential... tokens) {
@@ -228,20 +175,13 @@ public final class TokenRoutes {
   }
 
   private Credential requestedToken(Exchange exchange, Predicate<Credential> filter) {
-    return node.tokens().stream()
-        .filter(filter)
-        .filter(it -> !it.wasDeleted() && it.id().equals(exchange.pathParameter("id")))
-        .findAny()
-        .orElseThrow(
-            () ->
-                new KittenException(
-                    ErrorCode.NOT_FOUND, "There is no token with this id. GET /tokens lists all."));
+    return current.get().require(exchange.pathParameter("id"), filter);
   }
 
   /**
    * Replaces a token by a new one with new keys. The old token stays valid for the requested
    * overlap. It becomes a child of the new token, so a change or deletion of the new token also
-   * applies to the old one.
+   * applies to the old one. Its keys move to the new token, and its links end with the old one.
    */
   private void rotate(Exchange exchange) throws IOException {
     Credential old = requestedToken(exchange);
@@ -283,7 +223,7 @@ public final class TokenRoutes {
         Stream.concat(
                 Stream.of(made.known(), ending),
                 node.tokens().stream()
-                    .filter(it -> old.id().equals(it.account().parent()))
+                    .filter(isChildOf(old).and(it -> !it.standsForLink()))
                     .map(child -> child.with(child.account().withParent(id))))
             .toArray(Credential[]::new));
     sendNewToken(exchange, made);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The access tokens of the cluster, including tombstones, in the order of their creation.
@@ -30,6 +31,9 @@ public record TokenRow(
 
   /** The largest number of valid tokens. It is limited because every worker gets all of them. */
   static final int MAX_TOKENS = 1_000;
+
+  /** The largest number of valid shared links. They do not count against {@link #MAX_TOKENS}. */
+  static final int MAX_LINKS = 1_000;
 
   /**
    * The largest number of tokens, including deleted ones. Only programs that create a token for
@@ -82,19 +86,10 @@ public record TokenRow(
     Map<String, Credential> all = byId();
     Instant horizon = purgeCutoffFor(token);
     all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
-    if (all.size() >= MAX_ROWS) {
-      throw new Refusal(
-          ErrorCode.CONFLICT,
-          "Too many tokens were deleted in the last three months. Reuse a token instead of creating"
-              + " one for each use.");
-    }
-    if (countValid(all.values(), token.createdAt()) >= MAX_TOKENS) {
-      throw new Refusal(
-          ErrorCode.CONFLICT,
-          "There are already "
-              + MAX_TOKENS
-              + " tokens, which is the limit. Delete one with DELETE /tokens/ID; GET /tokens lists"
-              + " them.");
+    if (token.standsForLink()) {
+      requireRoomForLink(all.values(), token.createdAt());
+    } else {
+      requireRoomForToken(all.values(), token.createdAt());
     }
     for (Credential other : all.values()) {
       if (!other.wasDeleted() && other.accessKey().equals(token.accessKey())) {
@@ -102,9 +97,7 @@ public record TokenRow(
             ErrorCode.CONFLICT,
             "Another token has this access key: "
                 + other.name()
-                + ". Choose another one, or DELETE /tokens/"
-                + other.id()
-                + " first.");
+                + ". Choose another one, or delete that token first.");
       }
     }
     all.put(token.id(), token);
@@ -119,8 +112,43 @@ public record TokenRow(
     return addedToken.createdAt().minus(EXPIRED_TOKEN_RETENTION);
   }
 
-  private static long countValid(Collection<Credential> tokens, Instant now) {
-    return tokens.stream().filter(token -> !token.wasDeleted() && !token.isExpired(now)).count();
+  private static void requireRoomForToken(Collection<Credential> all, Instant now) {
+    if (all.size() >= MAX_ROWS) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "Too many tokens were deleted in the last three months. Reuse a token instead of creating"
+              + " one for each use.");
+    }
+    if (countValidTokens(all, now) >= MAX_TOKENS) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "There are already "
+              + MAX_TOKENS
+              + " tokens, which is the limit. Delete one with DELETE /tokens/ID; GET /tokens lists"
+              + " them.");
+    }
+  }
+
+  /** Links may use only half of the rows, so that they never leave tokens without room. */
+  private static void requireRoomForLink(Collection<Credential> all, Instant now) {
+    if (all.size() >= MAX_ROWS / 2) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "Too many links and tokens have ended lately, and the store remembers each for a month or more. Try again in some days.");
+    }
+    if (valid(all, now).filter(Credential::standsForLink).count() >= MAX_LINKS) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "The store has " + MAX_LINKS + " shared links, which is the limit. Withdraw one first.");
+    }
+  }
+
+  private static long countValidTokens(Collection<Credential> tokens, Instant now) {
+    return valid(tokens, now).filter(token -> !token.standsForLink()).count();
+  }
+
+  private static Stream<Credential> valid(Collection<Credential> tokens, Instant now) {
+    return tokens.stream().filter(token -> !token.wasDeleted() && !token.isExpired(now));
   }
 
   /**
@@ -167,6 +195,15 @@ public record TokenRow(
     return tokens.stream().filter(it -> id.equals(it.account().parent())).toList();
   }
 
+  /** Returns the row without the shared links of a token. */
+  public TokenRow withoutLinksOf(String id, Instant now) {
+    Map<String, Credential> all = byId();
+    childrenOf(id).stream()
+        .filter(Credential::standsForLink)
+        .forEach(link -> replaceWithTombstone(link, all, now));
+    return of(all);
+  }
+
   /** Returns any token that matches the predicate and is not deleted. */
   public Optional<Credential> find(Predicate<Credential> condition) {
     return tokens.stream().filter(it -> !it.wasDeleted() && condition.test(it)).findAny();
@@ -177,7 +214,7 @@ public record TokenRow(
    * reserved for tokens that admins create.
    */
   public boolean isNearLimit(Instant now) {
-    return tokens.size() >= MAX_ROWS / 4 * 3 || countValid(tokens, now) >= MAX_TOKENS / 4 * 3;
+    return tokens.size() >= MAX_ROWS / 4 * 3 || countValidTokens(tokens, now) >= MAX_TOKENS / 4 * 3;
   }
 
   /**

@@ -212,7 +212,7 @@ public final class AccessControl {
         && rules().haveLocks()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
-          "This could affect locked versions, so no token may do it. Send the cluster's secret, from the file cluster-secret, as the token. Nothing was changed.");
+          "This could affect locked versions, so no token may do it. Send the store's secret, from the file cluster-secret, as the token. Nothing was changed.");
     }
   }
 
@@ -428,7 +428,7 @@ public final class AccessControl {
     return callers.guesses().check(exchange, token, comparison);
   }
 
-  /** All tokens as they are stored, and the token of the root user. */
+  /** All tokens as they are stored, without links, and the token of the root user. */
   public List<Credential> storedTokens() {
     return callers == null ? List.of() : callers.storedTokens();
   }
@@ -492,26 +492,35 @@ public final class AccessControl {
   }
 
   /**
-   * Signs a URL with the token of a request.
+   * Signs a URL with the token of a request. Throws as {@link #requireMaySign} does, and
+   * INVALID_REQUEST if the sender has the secret instead of a token.
+   */
+  public UrlSignature sign(Exchange exchange, String method, String key, Duration ttl) {
+    requireMaySign(exchange, method, key, ttl);
+    Credential token = tokenOf(exchange).orElseThrow(AccessControl::nothingToSignWith);
+    return signedUrls.sign(token, method, key, ttl);
+  }
+
+  /**
+   * Checks that the sender of a request may hand out a signed URL.
    *
    * @param method GET, which includes HEAD, PUT, DELETE or ZIP
    * @param ttl how long the URL is valid
    * @throws KittenException CONFLICT in a cluster without a secret, UNAUTHENTICATED without valid
-   *     credentials, FORBIDDEN when the sender may not do this itself, INVALID_REQUEST when it has
-   *     no token, or the time is too long
+   *     credentials, FORBIDDEN when the sender may not do this itself, INVALID_REQUEST when the
+   *     time is too long
    */
-  public UrlSignature sign(Exchange exchange, String method, String key, Duration ttl) {
+  public void requireMaySign(Exchange exchange, String method, String key, Duration ttl) {
     if (callers == null) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This cluster has no authentication, so /kv/KEY needs no signature. To use signed URLs,"
-              + " start all nodes with --cluster-secret-file.");
+          "This store has no secret, so /kv/KEY needs no signature. To use signed URLs, start it"
+              + " with --plain-http or --cluster-secret-file.");
     }
     Caller caller = callerOf(exchange);
     refusePastBucket(key);
     require(caller, KeyActions.of(method), key);
-    Credential token = caller.token().orElseThrow(AccessControl::nothingToSignWith);
-    return signedUrls.sign(token, method, key, ttl);
+    SignedUrls.requireValidTtl(ttl);
   }
 
   /**
@@ -528,8 +537,7 @@ public final class AccessControl {
 
   private static KittenException nothingToSignWith() {
     return invalid(
-        "Signing needs a token; the cluster secret cannot sign. Create a token with POST /tokens on"
-            + " the master, and send that.");
+        "Signing needs a token; the store's secret cannot sign. Create a token with POST /tokens, and send that.");
   }
 
   /** Identifies the sender as {@link Callers#of} does, and notes the sender in the request. */

@@ -78,7 +78,8 @@ final class Callers {
               new Sessions(secret, resolver),
               new HashMap<>());
       Stream.concat(root.stream(), list.stream())
-          .filter(token -> !token.wasDeleted())
+          // A link is only ever found by the id in its URL.
+          .filter(token -> !token.wasDeleted() && !token.standsForLink())
           .forEach(known::add);
       return known;
     }
@@ -101,7 +102,7 @@ final class Callers {
     if (credentials.isEmpty()) {
       throw unauthenticated(
           "Authentication required: send a token with -H 'Authorization: Bearer kfs_…', or as the"
-              + " password of -u. POST /tokens on the master creates one.");
+              + " password of -u. `kittenfs token create` makes one.");
     }
     if (credentials.size() > 1) {
       throw unknownTokenError();
@@ -173,7 +174,7 @@ final class Callers {
       throw unauthenticated(
           "This token expired at "
               + token.expiresAt()
-              + ". POST /tokens on the master creates another.");
+              + ". `kittenfs token create` makes another.");
     }
     return token;
   }
@@ -183,7 +184,7 @@ final class Callers {
     return tokenIndex().resolver().withId(id);
   }
 
-  /** All tokens as they are stored, and the token of the root user. */
+  /** All tokens as they are stored, without links, and the token of the root user. */
   List<Credential> storedTokens() {
     return List.copyOf(tokenIndex().byAccessKey().values());
   }
@@ -233,7 +234,7 @@ final class Callers {
 
   private static KittenException unknownTokenError() {
     return unauthenticated(
-        "Unknown token: it was deleted or disabled, belongs to another cluster, or the password is wrong. A password that was set in the console opens only that; programs need a key from My keys.");
+        "Unknown token: it was deleted or disabled, belongs to another store, or the password is wrong. A password that was set in the console opens only that; programs need a key from My keys.");
   }
 
   private static KittenException unauthenticated(String detail) {

@@ -32,18 +32,18 @@ final class SignedUrls {
     this.clock = clock;
   }
 
-  /**
-   * Signs a URL that is valid for this time, or until the token expires when that is earlier.
-   *
-   * @throws KittenException INVALID_REQUEST when the time is zero or too long
-   */
-  UrlSignature sign(Credential token, String method, String key, Duration ttl) {
+  /** Throws INVALID_REQUEST if a signed URL may not be valid for this long. */
+  static void requireValidTtl(Duration ttl) {
     if (ttl.isZero() || ttl.compareTo(MAX_TTL) > 0) {
       throw invalid(
           "The ttl of a signed URL must be a time such as 1h or 7d, and at most "
               + MAX_TTL.toDays()
               + "d.");
     }
+  }
+
+  /** Signs a URL that is valid for this time, or until the token expires when that is earlier. */
+  UrlSignature sign(Credential token, String method, String key, Duration ttl) {
     return UrlSignature.make(token, method, key, cappedExpiry(token, clock.instant().plus(ttl)));
   }
 
@@ -67,9 +67,7 @@ final class SignedUrls {
             .orElseThrow(
                 () ->
                     refused(
-                        "The token that signed this URL is unknown: it was deleted, belongs to"
-                            + " another cluster, or is new. A new token is known on all nodes"
-                            + " within a second."));
+                        "This link does not work: it was withdrawn, or the token that signed it was deleted or disabled. Ask the person who gave it to you for another."));
     if (callers
         .guesses()
         .check(

@@ -63,7 +63,7 @@ public record UrlSignature(String token, String until, String signature) {
    *
    * @param until when the signature expires, rounded up to whole seconds
    */
-  static UrlSignature make(Credential token, String method, String key, Instant until) {
+  public static UrlSignature make(Credential token, String method, String key, Instant until) {
     String seconds = Long.toString(until.plusNanos(999_999_999).getEpochSecond());
     return new UrlSignature(
         token.session() == null ? token.id() : token.session().token(),

@@ -29,8 +29,11 @@ import java.util.TreeMap;
 
 /** Stores users, their policies and their children. Unchanged accounts are not written again. */
 public record ChangeAccounts(AccountChange change, Instant time) implements RegistryCommand<Void> {
-  /** The most children that a user may create. */
-  private static final int MAX_CHILD_TOKENS_PER_USER = 50;
+  /** The most keys that a user may create. */
+  private static final int MAX_KEYS_PER_USER = 50;
+
+  /** The most valid links that a token without the admin right may have. */
+  private static final int MAX_LINKS_PER_USER = 200;
 
   /**
    * After this time without a login or a request, a person has no session. It includes a margin,
@@ -117,9 +120,14 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     if (stored.get().wasDeleted() || revision != token.account().revision()) {
       throw concurrentChangeError(token.name());
     }
-    return stored.get().equals(token)
-        ? row
-        : row.mergedWith(
+    if (stored.get().equals(token)) {
+      return row;
+    }
+    // A new password ends the token's links, like the URLs that it has signed itself.
+    return (stored.get().sha256().equals(token.sha256())
+            ? row
+            : row.withoutLinksOf(token.id(), time))
+        .mergedWith(
             List.of(
                 token.with(
                     token.account().withRevision(Math.max(revision + 1, time.toEpochMilli())))));
@@ -164,12 +172,8 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     if (row.find(it -> it.accessKey().equals(token.accessKey())).isPresent()) {
       throw concurrentChangeError(token.name());
     }
-    if (change.byUser()
-        && (row.isNearLimit(time)
-            || (parent != null && row.childrenOf(parent).size() >= MAX_CHILD_TOKENS_PER_USER))) {
-      throw new Refusal(
-          ErrorCode.CONFLICT,
-          "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
+    if (change.byUser()) {
+      requireWithinLimitsOfUser(row, token);
     }
     for (int parents = 1; parent != null && !parent.equals(Credential.ROOT_ID); parents++) {
       String id = parent;
@@ -182,6 +186,29 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         throw new Refusal(
             ErrorCode.CONFLICT, "This parent has too many parents itself. Nothing was changed.");
       }
+    }
+  }
+
+  private void requireWithinLimitsOfUser(TokenRow row, Credential token) {
+    String parent = token.account().parent();
+    List<Credential> siblings =
+        parent == null
+            ? List.of()
+            : row.childrenOf(parent).stream()
+                .filter(it -> it.standsForLink() == token.standsForLink())
+                .toList();
+    if (token.standsForLink()) {
+      if (siblings.stream().filter(it -> !it.isExpired(time)).count() >= MAX_LINKS_PER_USER) {
+        throw new Refusal(
+            ErrorCode.CONFLICT,
+            "You have "
+                + MAX_LINKS_PER_USER
+                + " shared links, which is the limit. Withdraw one first.");
+      }
+    } else if (row.isNearLimit(time) || siblings.size() >= MAX_KEYS_PER_USER) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "There are too many tokens. Delete one, or ask an admin. Nothing was changed.");
     }
   }
 

@@ -1,4 +1,4 @@
-// Adds a person, with a password and a bucket of their own.
+// Adds a user, with a password and a bucket of their own.
 
 import {h} from './dom.js';
 import {confirm, field, notice, select} from './controls.js';
@@ -11,8 +11,8 @@ import {typed} from './typed.js';
 const VERSION_DAYS = '30';
 
 /** @type {(tokens: Token[], caller: Caller, draw: () => Promise<void>) => void} */
-export const addPerson = (tokens, caller, draw) => {
-  const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{3,64}', title: 'At least three letters, digits and . _ @ -', autocapitalize: 'none', autocomplete: 'off'});
+export const addUser = (tokens, caller, draw) => {
+  const name = h('input', {required: true, pattern: '[A-Za-z0-9._@\\-]{3,64}', title: 'Use three or more of the letters a to z, digits and . _ @ -, such as juergen for Jürgen.', autocapitalize: 'none', autocomplete: 'off'});
   const password = newPassword();
   const bucket = h('input', {required: true, pattern: BUCKET_NAME, title: 'Lower-case letters, digits and hyphens', autocapitalize: 'none'});
   const quota = typed('size', 'Quota', 'Such as 50GB. Empty: none.');
@@ -38,8 +38,8 @@ export const addPerson = (tokens, caller, draw) => {
     await draw();
   };
   confirm({
-    title: 'Add a person',
-    content: [field('Name', name), field('Password', password, 'It only logs in here. For programs, the person makes keys under My keys.'), field('Bucket', bucket, `A new one keeps old versions for ${VERSION_DAYS} days.`), quota.field, field('Permissions', rights), own.field],
+    title: 'Add a user',
+    content: [field('Name', name), field('Password', password, 'It only logs in here. For programs, the user makes keys under My keys.'), field('Bucket', bucket, `A new one keeps old versions for ${VERSION_DAYS} days.`), quota.field, field('Permissions', rights), own.field],
     label: 'Add',
     action,
   });

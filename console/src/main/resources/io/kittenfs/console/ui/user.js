@@ -1,0 +1,140 @@
+// The page on which an admin manages one user: rights, password, status, keys and links.
+
+import {h, show} from './dom.js';
+import {button, confirm, field, heading, notice, select, table} from './controls.js';
+import {visible} from './format.js';
+import {ask} from './api.js';
+import {listBuckets} from './directory.js';
+import {logOut, newPassword, ownPassword} from './login.js';
+import {linkTable, listLinks} from './shares.js';
+import {badges, deleteButton, isDisabled, isSignedOnUser, rightsOf, tokenTable} from './tokens.js';
+
+/** @typedef {{user: Token, caller: Caller, draw: () => Promise<void>}} Managed */
+
+/** By the actions of a grant. */
+const PERMISSIONS = /** @type {Record<string, string>} */ ({'list,get,put,delete': 'Read and write', 'list,get': 'Only read', put: 'Only upload'});
+
+/** @type {(id: string, caller: Caller) => void} */
+export const changePassword = (id, caller) => {
+  const password = newPassword();
+  const own = ownPassword(caller);
+  confirm({
+    title: 'Change password',
+    content: [field('New password', password, 'At least 8 characters. It only logs in here, so programs that use the old one need a key from My keys. Shared links stop working, and the user logs in again.'), own.field],
+    label: 'Change',
+    action: async () => {
+      await own.ask('PUT', `/tokens/${id}/password`, {password: password.value, login_only: true});
+      if (id === caller.id) logOut();
+      else notice('Changed the password.');
+    },
+  });
+};
+
+/**
+ * Asks, and changes the user. A change that may add rights needs the admin's password.
+ * @param {Managed} managed
+ * @param {{title: string, content: import('./dom.js').Child, label: string, addsRights?: boolean}} question
+ * @param {() => object} change
+ */
+function askToChange({user, caller, draw}, {title, content, label, addsRights}, change) {
+  const own = addsRights ? ownPassword(caller) : {ask, field: null};
+  confirm({
+    title,
+    content: [typeof content === 'string' ? h('p', {}, content) : content, own.field],
+    label,
+    action: async () => {
+      notice(`${user.name} may now ${rightsOf(await own.ask('POST', `/tokens/${user.id}/change`, change()))}.`);
+      await draw();
+    },
+  });
+}
+
+/** @param {Managed} managed */
+async function giveBucket(managed) {
+  const {buckets} = await listBuckets();
+  const bucket = h('select', {required: true}, h('option', {value: ''}, 'Choose one'),
+    buckets.map(({name}) => h('option', {value: `${name}/`}, name)), h('option', {value: '*'}, 'All buckets'));
+  const folder = h('input', {autocapitalize: 'none'});
+  const permissions = select(PERMISSIONS);
+  bucket.addEventListener('change', () => folder.toggleAttribute('disabled', bucket.value === '*'));
+  const prefix = () => (bucket.value === '*' ? '' : bucket.value + folder.value.trim().replace(/^\/+/, '').replace(/[^/]$/, '$&/'));
+  askToChange(managed, {
+    title: `Give ${managed.user.name} a bucket`,
+    content: [field('Bucket', bucket, 'If the user has it already, this replaces the permissions.'), field('Permissions', permissions), field('Only this folder', folder, 'Leave it empty for the whole bucket.')],
+    label: 'Give',
+    addsRights: true,
+  }, () => ({give: [{prefix: prefix(), actions: permissions.value.split(',')}]}));
+  bucket.focus();
+}
+
+/** @type {(managed: Managed, names: string[]) => void} */
+const joinGroup = (managed, names) => {
+  const group = h('select', {}, names.map(name => h('option', {value: name}, name)));
+  askToChange(managed, {title: `Add ${managed.user.name} to a group`, content: field('Group', group), label: 'Add', addsRights: true}, () => ({join: [group.value]}));
+  group.focus();
+};
+
+/** @type {(managed: Managed, groups: Record<string, {policies: string[]}>) => HTMLElement | false} */
+const rightsTable = (managed, groups) => {
+  const {user} = managed;
+  /** @type {(name: string, permissions: string, change: object, addsRights?: boolean) => import('./dom.js').Child[]} */
+  const row = (name, permissions, change, addsRights) => [h('strong', {}, name), permissions,
+    button('Take', () => askToChange(managed, {
+      title: `Take ${name} from ${user.name}`, content: 'This also holds for the user’s keys and shared links. No object is deleted.', label: 'Take', addsRights,
+    }, () => change), {'aria-label': `Take ${name}`})];
+  const rows = [
+    ...user.own_rights.admin ? [row('Admin right', 'Everything', {admin: false})] : [],
+    ...user.own_rights.grants.map(({prefix, actions}) => row(visible(prefix) || 'All buckets', PERMISSIONS[actions.join()] ?? actions.join(', '), {take: [prefix]})),
+    // Leaving a group can lift a Deny.
+    ...(user.account?.groups ?? []).map(name => row(`Group ${name}`, `The policies ${groups[name]?.policies.join(', ') || '(none)'}`, {leave: [name]}, true)),
+  ];
+  return rows.length > 0 && table([['Access to', 'name'], ['Permissions'], ['Actions', 'actions']], rows);
+};
+
+/** @type {(managed: Managed, groups: string[]) => HTMLElement} */
+const giveButtons = (managed, groups) => h('div.row', {},
+  button('Give a bucket', () => giveBucket(managed), {className: 'primary'}),
+  groups.length > 0 && button('Add to a group', () => joinGroup(managed, groups)),
+  !managed.user.rights.includes('admin') && button('Make admin', () => askToChange(managed, {
+    title: `Make ${managed.user.name} an admin`, content: 'An admin may read and delete everything, and manage all users.', label: 'Make admin', addsRights: true,
+  }, () => ({admin: true}))));
+
+/** @param {Managed} managed */
+const statusButton = managed => {
+  const {user} = managed;
+  const label = isDisabled(user) ? 'Enable' : 'Disable';
+  return button(label, () => askToChange(managed, {
+    title: `${label} ${user.name}`,
+    content: isDisabled(user) ? 'The user can log in again, and their keys and shared links work again.'
+      : 'The user can no longer log in, and their keys and shared links stop working until you enable the user again. Nothing is deleted.',
+    label,
+    addsRights: isDisabled(user),
+  }, () => ({disabled: !isDisabled(user)})));
+};
+
+/** @param {import('./console.js').Visit} visit with the user's id as its path */
+export async function userPage({page, caller, path}) {
+  async function draw() {
+    /** @type {[Token[], Record<string, {policies: string[]}>, SharedLink[]]} */
+    const [all, groups, allLinks] = await Promise.all([ask('GET', '/tokens'), ask('GET', '/tokens/groups'), listLinks()]);
+    const user = all.find(token => token.id === path);
+    if (!user) throw new Error('This user has been deleted.');
+    const managed = {user, caller, draw};
+    const keys = all.filter(token => token.account?.parent === user.id);
+    const links = allLinks.filter(link => [user, ...keys].some(token => token.id === link.shared_by_id));
+    const consequence = `The user’s keys and shared links stop working, and their objects stay.${isSignedOnUser(user) ? ' Remove the user at the provider first, or they can sign on again.' : ''}`;
+    show(page,
+      heading([h('a', {href: '#/access'}, 'Access'), ` / ${user.name}`],
+        !isSignedOnUser(user) && button('New password', () => changePassword(user.id, caller)),
+        user.id !== caller.id && statusButton(managed),
+        deleteButton(user, consequence, caller, () => location.assign('#/access'))),
+      h('p.row', {}, badges(user, caller), `${user.name} may ${rightsOf(user)}. Last used: ${user.last_used_on ?? 'not known'}.`),
+      isSignedOnUser(user) ? h('p.quiet', {}, 'These rights come from the user’s groups at the provider.')
+        : [rightsTable(managed, groups), giveButtons(managed, Object.keys(groups).filter(name => !user.account?.groups?.includes(name)))],
+      h('h2', {}, 'Keys'),
+      keys.length ? tokenTable(keys, caller, draw) : h('p.quiet', {}, 'None. The user makes keys for programs under My keys.'),
+      h('h2', {}, 'Shared links'),
+      links.length ? linkTable(links, caller, draw) : h('p.quiet', {}, 'None.'));
+  }
+  await draw();
+}
