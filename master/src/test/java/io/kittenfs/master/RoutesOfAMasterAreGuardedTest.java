@@ -56,6 +56,9 @@ class RoutesOfAMasterAreGuardedTest {
   /** Signs only requests that the caller may send. */
   private static final String SIGN = "POST /kv:sign";
 
+  /** Each token sees only its own links, and shares only what it may read. */
+  private static final String LINK_ROUTES = ".* /tokens/links.*";
+
   @TempDir Path data;
 
   @RegisterExtension
@@ -99,6 +102,7 @@ class RoutesOfAMasterAreGuardedTest {
     JsonNode before = state();
 
     assertThat(routes.openTo(bearer(another)))
+        .filteredOn(route -> !route.matches(LINK_ROUTES))
         .containsExactlyInAnyOrder(
             ObjectArrays.concat(
                 FOR_EVERYBODY,
@@ -117,7 +121,7 @@ class RoutesOfAMasterAreGuardedTest {
 
     String reader = token("{\"name\": \"reader\", \"rights\": [\"read\"]}");
     assertThat(others.openTo(bearer(reader)))
-        .filteredOn(route -> !route.startsWith("HEAD "))
+        .filteredOn(route -> !route.startsWith("HEAD ") && !route.matches(LINK_ROUTES))
         .containsExactlyInAnyOrder(
             "GET /",
             "GET /events",
@@ -152,7 +156,7 @@ class RoutesOfAMasterAreGuardedTest {
             "POST /ui/qr");
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
     assertThat(others.openTo(bearer(writer)))
-        .filteredOn(route -> !route.matches(".* /(whoami|ui/login/session)"))
+        .filteredOn(route -> !route.matches(".* /(whoami|ui/login/session)|" + LINK_ROUTES))
         .containsExactlyInAnyOrder(FOR_EVERYBODY);
   }
 
@@ -166,7 +170,7 @@ class RoutesOfAMasterAreGuardedTest {
     String reader = token("{\"name\": \"reader\", \"rights\": [\"read\"]}");
 
     assertThat(routes.openTo(bearer(reader)))
-        .filteredOn(route -> !route.startsWith("HEAD "))
+        .filteredOn(route -> !route.startsWith("HEAD ") && !route.matches(LINK_ROUTES))
         .containsExactlyInAnyOrder(
             "GET /",
             "GET /events",

@@ -33,6 +33,7 @@ class AccessibleConsoleIT {
     page.press("a");
     page.checkAccessible("dialog pre", width);
     page.press("Share");
+    page.press("Create the link");
     page.checkAccessible(".qr", width);
     page.press("Close");
     page.press("Delete");

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -13,7 +12,6 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.openqa.selenium.Keys;
 
 /** Downloads and shared links have the names of their files and folders. */
 @NeedsChromium
@@ -57,23 +55,15 @@ class DownloadsIT extends WithAndWithoutSecret {
     openWith();
     page.press("export.zip");
     page.press("Share");
-    page.find(".qr");
     if (hasSecret) {
-      long endOfSession = until();
-      page.find("dialog select").sendKeys(Keys.HOME);
-      await()
-          .ignoreExceptions()
-          .until(() -> Duration.ofSeconds(endOfSession - until() + 1800).toHours() == 11);
+      page.press("Create the link");
     }
+    page.find(".qr");
     browser.get(link());
     assertThat(saved("export.zip")).hasContent("bytes");
   }
 
   private String link() {
     return page.texts(".copyable pre").get(0);
-  }
-
-  private long until() {
-    return Long.parseLong(link().replaceAll(".*until=|&.*", ""));
   }
 }

@@ -89,7 +89,7 @@ class FirstDayIT {
 
   private void addPerson() throws IOException {
     page.press("Access");
-    page.press("Add a person");
+    page.press("Add a user");
     page.type("Anna", Keys.TAB, PASSWORD);
     page.fill("Quota", "1,5G");
     page.awaitText("That is 1,500,000,000 bytes.");
@@ -152,7 +152,8 @@ class FirstDayIT {
     page.logIn("Anna", PASSWORD);
     browser.showOn(width, "light");
     page.awaitText("This folder is empty");
-    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets", "My keys");
+    assertThat(page.texts("nav a"))
+        .containsExactly("Objects", "Deleted", "Links", "Buckets", "My keys");
     page.press("New folder");
     page.type("holiday", Keys.ENTER);
     await().until(() -> page.texts("h1").toString().contains("holiday"));
@@ -168,6 +169,7 @@ class FirstDayIT {
     requireUncovered("Share");
     page.press("Close");
     page.press("Share this folder");
+    page.press("Create the link");
     look("share", ".qr");
     page.awaitText("download this folder");
     assertThat(

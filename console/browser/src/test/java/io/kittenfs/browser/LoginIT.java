@@ -38,7 +38,7 @@ class LoginIT {
 
     page.logIn(shown.get(0));
     page.awaitNames("config");
-    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Buckets");
+    assertThat(page.texts("nav a")).containsExactly("Objects", "Deleted", "Links", "Buckets");
     String id =
         cluster
             .master()
@@ -135,10 +135,10 @@ class LoginIT {
   void aUserChangesAPasswordThatTheConsoleDoesNotKeep() {
     page.logIn(GuardedRoutes.SECRET);
     page.press("Access");
-    page.press("Add a person");
+    page.press("Add a user");
     page.type("relative", Keys.TAB, "first-password");
     page.confirmWith(GuardedRoutes.SECRET);
-    page.find("[aria-label='Password of relative']");
+    page.find("[aria-label='Manage relative']");
 
     page.logIn("relative", "first-password");
     assertThat(page.browser().executeScript("return Object.values(sessionStorage).join()"))

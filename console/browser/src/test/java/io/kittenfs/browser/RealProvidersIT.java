@@ -68,6 +68,7 @@ class RealProvidersIT {
     assertThat(store.worker().sendText("PUT", "/kv/box/a", "meow", key).status()).isEqualTo(201);
     assertThat(store.master().send("GET", "/tokens", key).status()).isEqualTo(403);
     page.press("Access");
+    page.press("Manage " + person);
     page.press("Delete " + person);
     page.press("Delete");
     await()

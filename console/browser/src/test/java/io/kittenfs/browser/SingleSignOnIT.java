@@ -104,6 +104,7 @@ class SingleSignOnIT {
         .sendKeys(Files.writeString(directory.resolve("cat.txt"), "meow").toString());
     page.press("cat.txt");
     page.press("Share");
+    page.press("Create the link");
     page.awaitText("can open it until");
     assertThat(
             cluster

@@ -4,6 +4,8 @@ import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.xml.XmlEscapers;
+import io.kittenfs.access.http.GuardedRoutes;
+import io.kittenfs.wire.WireJson;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -83,6 +85,7 @@ class TextStaysTextIT {
           .isEqualTo(names.get(row - 1));
       assertThat(page.texts("dialog[open] h2")).containsExactly(names.get(row - 1));
       page.press("Share");
+      page.press("Create the link");
       page.find("dialog[open] + dialog[open] pre");
       assertHarmless();
       page.press("Close");
@@ -121,6 +124,16 @@ class TextStaysTextIT {
             });
     page.open("access");
     page.awaitText("<b>prefix</b>");
+    assertHarmless();
+    cluster
+        .master()
+        .sendText(
+            "POST",
+            "/tokens/links",
+            WireJson.text(Map.of("key", FOLDER, "method", "ZIP", "ttl", "1h")),
+            bearer(GuardedRoutes.SECRET));
+    page.open("links");
+    page.awaitText(FOLDER);
     assertHarmless();
   }
 }

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.TestServer;
 import io.kittenfs.http.Reply;
+import io.kittenfs.wire.WireJson;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -62,6 +64,41 @@ final class SmallStore extends TestServer {
         .valueStream()
         .map(JsonNode::asText)
         .collect(Collectors.joining(","));
+  }
+
+  /**
+   * Adds a user with these further fields of {@code POST /tokens}, and returns the header field
+   * with their password.
+   */
+  String addUser(String name, Map<String, ?> rights) {
+    Map<String, Object> fields = new TreeMap<>(rights);
+    fields.putAll(Map.of("name", name, "access_key", name, "secret_key", "a-password"));
+    Reply made = master().sendText("POST", "/tokens", WireJson.text(fields), SECRET);
+    assertThat(made.status()).as(made.text()).isEqualTo(201);
+    return GuardedRoutes.bearer(name + ":a-password");
+  }
+
+  /** The header field with a new session, as the console gets one. */
+  String session(String credentials) {
+    return GuardedRoutes.bearer(
+        master().send("POST", "/ui/login/session", credentials).json().path("token").asText());
+  }
+
+  /** Asks for a shared link to an object or a folder. */
+  Reply share(String credentials, String key, String ttl) {
+    return master()
+        .sendText(
+            "POST",
+            "/tokens/links",
+            WireJson.text(
+                Map.of("key", key, "method", key.endsWith("/") ? "ZIP" : "GET", "ttl", ttl)),
+            credentials);
+  }
+
+  /** Asks for a change of the user with this id. */
+  Reply change(String credentials, String id, Map<String, ?> change) {
+    return master()
+        .sendText("POST", "/tokens/" + id + "/change", WireJson.text(change), credentials);
   }
 
   /** Asks for a key as the console does. */

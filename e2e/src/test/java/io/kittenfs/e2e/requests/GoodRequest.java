@@ -145,6 +145,11 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       master GET /tokens
       master POST /tokens with {"name": "ci", "rights": ["read", "write"], "prefixes": ["photos/"], "ttl": "30d"}
       master DELETE /tokens/{key}
+      master POST /tokens/0123456789ab/change with {"give": [{"prefix": "a/", "actions": ["get"]}], "take": ["b/"], "join": ["staff"], "disabled": false}
+      master GET /tokens/groups
+      master GET /tokens/links
+      master POST /tokens/links with {"key": "a", "method": "GET", "ttl": "1h"}
+      master DELETE /tokens/links/0123456789ab
       master GET /settings:backup
       master POST /settings:restore?dry_run=true with {"sealed_tokens": "AAEC", "public_folders": {"read": ["a/"], "list": []}, "lifecycle_rules": [{"id": "a", "prefix": "a/", "days": 1, "enabled": true, "in_filter": true}]}
       master POST /import:compared

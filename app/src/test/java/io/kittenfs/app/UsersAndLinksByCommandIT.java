@@ -1,0 +1,133 @@
+package io.kittenfs.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.access.http.GuardedRoutes;
+import io.kittenfs.commands.CommandContext;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands change a user and withdraw a link, and say truly what the user may do. */
+class UsersAndLinksByCommandIT {
+  private static final Map<String, String> ANNA = Map.of("KITTEN_TOKEN", "anna:a-password");
+
+  @AutoClose private OneMachine store;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    store = new OneMachine(directory, Optional.of(GuardedRoutes.SECRET));
+    store.put("photos/cat", "meow");
+    store.put("family/plan", "purr");
+  }
+
+  /**
+   * Runs a command as an admin, with a password on standard input, and returns all that it prints.
+   */
+  private String run(int exitCode, String line) {
+    StringWriter printed = new StringWriter();
+    CommandContext context =
+        CommandContext.ofProcess(
+            Map.of(
+                "KITTEN_URL",
+                "http://localhost:" + store.port(),
+                "KITTEN_TOKEN",
+                GuardedRoutes.SECRET));
+    assertThat(
+            Main.commandLine(
+                    context.withIn(
+                        new ByteArrayInputStream("a-password\n".getBytes(StandardCharsets.UTF_8))))
+                .setOut(new PrintWriter(printed, true))
+                .setErr(new PrintWriter(printed, true))
+                .execute(line.split(" ", -1)))
+        .as("%s: %s", line, printed)
+        .isEqualTo(exitCode);
+    return printed.toString();
+  }
+
+  @Test
+  void aUserGetsAndLosesABucket() {
+    assertThat(run(0, "user add anna --grant list,get:photos --grant put:photos/inbox"))
+        .contains("who may read photos/; upload to photos/inbox/.");
+    assertThat(run(0, "user ls")).containsPattern("anna +varies");
+    assertThat(run(1, "user add anna --bucket family"))
+        .contains("kittenfs user give anna --bucket");
+    assertThat(run(0, "user give anna --bucket family --rights read")).contains("; read family/.");
+    assertThat(store.run(ANNA, "stat", "kv:family/plan")).isZero();
+
+    assertThat(run(1, "user take anna --bucket famly")).contains("does not have famly/");
+    assertThat(run(0, "user take anna --bucket photos")).contains("anna may now read family/.");
+    assertThat(store.run(ANNA, "stat", "kv:photos/cat")).isOne();
+    run(0, "token create phone --parent anna --rights read");
+    assertThat(run(0, "user info anna"))
+        .contains("key        phone", "read all buckets, as far as anna may", "last used");
+
+    run(0, "user disable anna");
+    assertThat(store.run(ANNA, "stat", "kv:family/plan")).isOne();
+    assertThat(run(0, "user enable anna")).contains("may now read family/.");
+  }
+
+  @Test
+  void aUserWithoutABucketHasAllUntilTheyAreTaken() {
+    assertThat(run(0, "user add dora"))
+        .contains("read and write all buckets", "user take dora --all-buckets");
+    assertThat(run(1, "user take dora --bucket photos"))
+        .contains("through the right to all buckets");
+    assertThat(run(0, "user take dora --all-buckets")).contains("may now do nothing.");
+    assertThat(run(2, "user give dora --rights read")).contains("Say what to give");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"jürgen,juergen", "José,jose", "Zoë/Ann,zoe-ann", "Иван,ann"})
+  void aRefusedNameComesWithOneThatWorks(String typed, String suggested) {
+    assertThat(run(1, "user add " + typed))
+        .contains("Try " + suggested + ".")
+        .doesNotContain("JSON");
+    run(0, "user add " + suggested);
+  }
+
+  @Test
+  void aFolderIsSharedListedAndWithdrawn() {
+    run(0, "user add anna --bucket photos");
+    assertThat(store.run(ANNA, "share", "kv:photos/")).isZero();
+    String url = store.out().strip();
+    String target = url.substring(url.indexOf("/kv"));
+    run(0, "share kv:family/plan");
+
+    assertThat(store.client().send("GET", target).text()).startsWith("PK");
+    assertThat(run(0, "share --list").lines()).hasSize(3);
+    assertThat(run(0, "share --list kv:photos/cat"))
+        .containsPattern("anna +photos/")
+        .doesNotContain("family");
+    assertThat(store.run(ANNA, "share", "--withdraw", url)).isZero();
+    assertThat(store.client().send("GET", target).status()).isEqualTo(403);
+    run(3, "share --withdraw " + url);
+  }
+
+  @Test
+  void aServerWithoutLinksStillSigns() {
+    run(0, "user add anna");
+    StringWriter printed = new StringWriter();
+
+    assertThat(
+            Main.commandLine(
+                    TestServer.merged(
+                        ANNA, Map.of("KITTEN_URL", "http://localhost:" + store.workerPort())))
+                .setOut(new PrintWriter(printed, true))
+                .setErr(new PrintWriter(printed, true))
+                .execute("share", "kv:photos/cat"))
+        .isZero();
+    assertThat(printed.toString()).contains("&signature=", "this link is not listed");
+  }
+}
