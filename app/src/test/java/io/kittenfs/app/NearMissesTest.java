@@ -1,7 +1,6 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +64,7 @@ class NearMissesTest {
   @ParameterizedTest
   @MethodSource("linesWithAKey")
   void aFolderWithoutItsSlashWorksOrGetsAHint(String line) {
-    assumeThat(line).doesNotStartWith("share");
+
     if (shell.run(line.formatted("kv:photos/Beach")) != 0) {
       assertThat(shell.messages())
           .containsAnyOf("kv:photos/Beach/", "slash")

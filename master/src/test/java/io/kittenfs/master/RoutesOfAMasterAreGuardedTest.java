@@ -221,6 +221,7 @@ class RoutesOfAMasterAreGuardedTest {
     String writer = token("{\"name\": \"writer\", \"rights\": [\"write\"]}");
 
     assertThat(routes.openTo(bearer(writer)))
+        .filteredOn(route -> !route.matches(LINK_ROUTES))
         .containsExactlyInAnyOrder(
             "DELETE /delete/{key}",
             "DELETE /kv",

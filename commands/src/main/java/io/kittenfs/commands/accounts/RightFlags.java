@@ -13,7 +13,6 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.text.WireName;
-import io.kittenfs.wire.TokenInfo;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,7 +104,8 @@ final class RightFlags {
   }
 
   /** Creates the token, with these further fields of {@code POST /tokens}. */
-  TokenInfo create(ClientCommand command, RemoteKeys keys, Map<String, Object> extraFields)
+  <T> T create(
+      ClientCommand command, RemoteKeys keys, Map<String, Object> extraFields, Class<T> answerType)
       throws IOException {
     Map<String, Object> fields = new TreeMap<>(extraFields);
     List<String> prefixes = prefixes(command);
@@ -119,7 +119,7 @@ final class RightFlags {
     }
     warnOfMissingBuckets(command, keys);
     return keys.ask(
-        Call.of("POST", "/tokens").withBody(Body.of(WireJson.write(fields))), TokenInfo.class);
+        Call.of("POST", "/tokens").withBody(Body.of(WireJson.write(fields))), answerType);
   }
 
   void warnOfMissingBuckets(ClientCommand command, RemoteKeys keys) throws IOException {

@@ -220,7 +220,7 @@ public final class TokenCommands {
       if (parentUserOrToken != null) {
         fields.put("parent", idOf(keys, parentUserOrToken));
       }
-      return print(keys, rights.create(this, keys, fields).token());
+      return print(keys, rights.create(this, keys, fields, Token.class));
     }
   }
 

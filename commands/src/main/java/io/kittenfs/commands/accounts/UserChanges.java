@@ -41,7 +41,7 @@ final class UserChanges {
       Body change = Body.of(WireJson.write(change(keys)));
       Call call = Call.of("POST", "/tokens/" + UserCommands.idOf(keys, name) + "/change");
       TokenInfo user = keys.ask(call.withBody(change), TokenInfo.class);
-      messages().printf("%s may now %s.%n", printable(name), UserCommands.rightsOf(user));
+      messages().printf("%s may now %s.%n", printable(name), UserCommands.sentenceOf(user.may()));
       return ExitCode.OK;
     }
   }

@@ -56,6 +56,9 @@ public final class UserCommands {
   /** A part of the answer to {@code GET /whoami}. */
   record WhoAmIResponse(String id, String user) {}
 
+  /** A part of the answer to {@code POST /tokens}. */
+  record NewUser(List<String> rights, List<String> may) {}
+
   private static boolean isUser(TokenInfo info, String name) {
     return info.belongsToPerson()
         ? info.token().name().equals(name) || info.token().id().equals(name)
@@ -70,12 +73,12 @@ public final class UserCommands {
         "people");
   }
 
-  /** What a token may do, as it continues "ann may". */
-  static String rightsOf(TokenInfo info) {
+  /** Joins the phrases of {@link TokenInfo#may}, so that they continue "ann may". */
+  static String sentenceOf(List<String> phrases) {
     // Release 1.2.0 does not describe rights.
-    return info.may() == null
+    return phrases == null
         ? "do what kittenfs user ls shows"
-        : ClientCommand.printable(String.join("; ", info.may()));
+        : ClientCommand.printable(String.join("; ", phrases));
   }
 
   /**
@@ -128,13 +131,14 @@ public final class UserCommands {
             "The user %1$s exists. To give another bucket, run kittenfs user give %1$s --bucket NAME."
                 .formatted(name));
       }
-      TokenInfo made =
+      NewUser made =
           rights.create(
               this,
               keys,
-              Map.of("name", name, "access_key", name, "secret_key", readPassword(this)));
-      messages().printf("Added the user %s, who may %s.%n", name, rightsOf(made));
-      if (!rights.nameFolders() && !made.token().rights().contains("admin")) {
+              Map.of("name", name, "access_key", name, "secret_key", readPassword(this)),
+              NewUser.class);
+      messages().printf("Added the user %s, who may %s.%n", name, sentenceOf(made.may()));
+      if (!rights.nameFolders() && !made.rights().contains("admin")) {
         messages()
             .printf(
                 "Without --bucket, a user gets all buckets. To change that, run kittenfs user take %1$s --all-buckets, and then kittenfs user give %1$s --bucket NAME.%n",
@@ -200,7 +204,7 @@ public final class UserCommands {
       Token token = info.token();
       boolean isKey = !info.belongsToUser() && !info.belongsToPerson();
       printLine(isKey ? "key" : "user", printable(token.name()) + " (" + token.id() + ")");
-      printLine("may", rightsOf(info));
+      printLine("may", sentenceOf(info.may()));
       printLine("last used", Objects.toString(token.lastUsedOn(), "not known"));
       if (token.expiresAt() != null) {
         printLine("expires", Display.timeInSeconds(token.expiresAt()));

@@ -9,6 +9,7 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.text.PercentEncoding;
@@ -90,7 +91,11 @@ public final class Share extends ClientCommand {
     boolean isFolder = key.endsWith("/");
     // Fails if there is nothing to read, because the link would be useless.
     if (!isFolder) {
-      keys.send("HEAD", key).close();
+      try {
+        keys.send("HEAD", key).close();
+      } catch (CommandFailure e) {
+        throw new FolderHints(keys).suggestSlash(key, e);
+      }
     } else if (keys.isEmpty(key)) {
       throw CommandFailure.nothingUnder(key);
     }
