@@ -54,7 +54,7 @@ import picocli.CommandLine.Command;
     commandListHeading = "",
     footer = {
       "",
-      "Single nodes: kittenfs master [FLAG...] and kittenfs worker [FLAG...].",
+      "Separate processes: kittenfs master [FLAG...] and kittenfs worker [FLAG...].",
       "Completion for bash and zsh: source <(kittenfs generate-completion).",
       "Each command has --help."
     },

@@ -116,7 +116,7 @@ final class WorkerParts {
         && !settings.http().tls().trustsOwnCertificateUnchecked()) {
       LoggerFactory.getLogger(WorkerServer.class)
           .warn(
-              "The certificate does not name {}, where other nodes reach this worker, so they"
+              "The certificate does not name {}, where other servers reach this one, so they"
                   + " will refuse to connect. Create one that does, or set --advertise to a name"
                   + " that it has",
               url.lastFoundUrl().host());

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
     name = "serve",
     description = {
       "Runs KittenFS in this process until Ctrl-C, with its data in one directory for each disk.",
-      "Also continues a cluster of kittenfs up, once that is stopped: kittenfs serve ~/.kittenfs."
+      "Also continues a store of kittenfs up, once that is stopped: kittenfs serve ~/.kittenfs."
     },
     footer = {
       "",
@@ -453,7 +453,7 @@ public final class Serve implements Callable<Integer> {
     if (wanted.size() != 1) {
       throw usageError(
           home.directory()
-              + " has masters for the ports "
+              + " has stores for the ports "
               + known.stream().map(Home.Node::port).toList()
               + ". Choose one with --port.");
     }

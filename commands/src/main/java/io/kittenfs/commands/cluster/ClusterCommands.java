@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** The commands for workers and copies. */
 @Command(
     name = "cluster",
-    description = "Lists, drains and removes workers, and sets the number of copies.",
+    description = "Lists, drains and removes disks, and sets the number of copies.",
     footer = "%nThe commands show their progress until they are done. Moves go on after Ctrl-C.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
@@ -40,7 +40,7 @@ public final class ClusterCommands {
         .addSubcommand(new Takeover(context));
   }
 
-  @Command(name = "ls", description = "Lists the workers.")
+  @Command(name = "ls", description = "Lists the disks.")
   private static final class Show extends ClientCommand {
 
     Show(CommandContext context) {
@@ -54,9 +54,9 @@ public final class ClusterCommands {
     }
   }
 
-  @Command(name = "drain", description = "Moves the data of a worker to the others.")
+  @Command(name = "drain", description = "Moves the data of a disk to the others.")
   private static final class Drain extends ClientCommand {
-    @Parameters(paramLabel = "WORKER", description = "Its number in kittenfs cluster ls.")
+    @Parameters(paramLabel = "DISK", description = "Its number in kittenfs cluster ls.")
     private int index;
 
     @Option(names = "--cancel", description = "Let it take its share again.")
@@ -77,7 +77,7 @@ public final class ClusterCommands {
         work.drain(index, false);
         messages()
             .println(
-                "Worker "
+                "Disk "
                     + index
                     + " is drained"
                     + (local == 0 ? "." : ", except for " + local + " node-local keys."));
@@ -86,14 +86,14 @@ public final class ClusterCommands {
     }
   }
 
-  @Command(name = "rm", description = "Drains a worker, and removes it for good.")
+  @Command(name = "rm", description = "Drains a disk, and removes it for good.")
   private static final class Remove extends ClientCommand {
-    @Parameters(paramLabel = "WORKER", description = "Its number in kittenfs cluster ls.")
+    @Parameters(paramLabel = "DISK", description = "Its number in kittenfs cluster ls.")
     private int index;
 
     @Option(
         names = "--discard",
-        description = "For a lost worker: give up the objects that have no other copy.")
+        description = "For a lost disk: give up the objects that have no other copy.")
     private boolean discardsData;
 
     @Option(
@@ -112,36 +112,31 @@ public final class ClusterCommands {
       WorkerStatus worker = work.worker(index);
       if (!discardsData && worker.keys() > 0) {
         throw new CommandFailure(
-            "Worker "
+            "Disk "
                 + index
                 + " has node-local keys. Adopt them in the console, or give them up with --discard. Nothing was changed.");
       }
       if (!discardsData && worker.state() == MemberState.DOWN) {
         throw new CommandFailure(
-            "Worker "
+            "Disk "
                 + index
                 + " is down. Start it or, if it is lost, add --discard. Nothing was changed.");
       }
       if (discardsData
           && !isSure
           && !isConfirmed(
-              "Remove worker "
-                  + index
-                  + " at "
-                  + worker.url()
-                  + "? "
-                  + work.describeLoss(worker))) {
+              "Remove disk " + index + " at " + worker.url() + "? " + work.describeLoss(worker))) {
         throw new CommandFailure("Nothing was changed.");
       }
       work.remove(index, discardsData);
-      messages().println("Worker " + index + " is removed.");
+      messages().println("Disk " + index + " is removed.");
       return ExitCode.OK;
     }
   }
 
   @Command(name = "copies", description = "Sets the number of copies of each object.")
   private static final class Copies extends ClientCommand {
-    @Parameters(paramLabel = "N", description = "1, or 3 with at least three workers.")
+    @Parameters(paramLabel = "N", description = "1, or 3 with at least three disks.")
     private int copies;
 
     Copies(CommandContext context) {
@@ -152,7 +147,7 @@ public final class ClusterCommands {
     protected int run(RemoteKeys keys) throws IOException {
 
       if (copies != 1 && copies != 3) {
-        throw usageError("A cluster keeps 1 copy, or 3.");
+        throw usageError("A store keeps 1 copy, or 3.");
       }
       new ClusterWork(keys, messages()).setCopies(copies);
       messages().println("Each object has " + (copies == 1 ? "one copy." : "three copies."));
@@ -179,12 +174,12 @@ public final class ClusterCommands {
 
   @Command(
       name = "recover",
-      description = "Shows what is left of a group that has lost most of its workers for good.")
+      description = "Shows what is left of a disk set that has lost most of its disks for good.")
   private static final class Recover extends ClientCommand {
-    @Parameters(index = "0", paramLabel = "GROUP", description = "As kittenfs status names it.")
+    @Parameters(index = "0", paramLabel = "SET", description = "As kittenfs status names it.")
     private int group;
 
-    @Parameters(index = "1", paramLabel = "WORKER", description = "The one that is left.")
+    @Parameters(index = "1", paramLabel = "DISK", description = "The one that is left.")
     private int workerIndex;
 
     @Option(
@@ -212,18 +207,18 @@ public final class ClusterCommands {
       messages()
           .println(
               acceptsLoss
-                  ? "The group continues with this copy. Receivers of events may know changes that are lost now; let them compare their data with their buckets."
+                  ? "The disk set continues with this copy. Receivers of events may know changes that are lost now; let them compare their data with their buckets."
                   : "Nothing was changed. To continue with this copy, add --accept-loss.");
       return ExitCode.OK;
     }
 
     private String describe(GroupRecovery.Replica copy) {
       if (copy == null) {
-        return "The copy on worker "
+        return "The copy on disk "
             + workerIndex
             + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
       }
-      return "The copy on worker %d has %d objects with %s, and lacks %d large objects. It last changed at %s, and is %s changes behind."
+      return "The copy on disk %d has %d objects with %s, and lacks %d large objects. It last changed at %s, and is %s changes behind."
           .formatted(
               workerIndex,
               copy.keys(),
@@ -241,7 +236,7 @@ public final class ClusterCommands {
     @Option(
         names = "--accept-loss",
         required = true,
-        description = "The last changes of tokens and workers may be lost.")
+        description = "The last changes of tokens and disks may be lost.")
     private boolean acceptsLoss;
 
     Takeover(CommandContext context) {

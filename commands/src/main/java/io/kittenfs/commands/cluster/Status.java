@@ -52,7 +52,8 @@ public final class Status extends ClientCommand {
 
   @Option(
       names = "--details",
-      description = "Also show slots, ports, and the last check of all data.")
+      description =
+          "Also show each disk's parts of the store, its port, and the last check of all data.")
   private boolean hasDetails;
 
   public Status(CommandContext context) {
@@ -199,7 +200,7 @@ public final class Status extends ClientCommand {
     boolean hasSeveralDisks = countHosts(workers) < workers.size();
     out.printf(
         "%-6s  %-8s  %5s  %12s  %9s  %-20s  %s%n",
-        "worker", "state", "slots", "keys", "data", "disk free", "address");
+        "disk", "state", "parts", "objects", "data", "disk free", "address");
     for (WorkerStatus worker : workers) {
       out.printf(
           "%6d  %-8s  %5d  %,12d  %9s  %-20s  %s%n",

@@ -64,14 +64,14 @@ public final class NodeOptions {
       names = "--data",
       paramLabel = "DIR",
       required = true,
-      description = "Directory for all data of this node; created when missing. [KITTEN_DATA]")
+      description = "Directory for all data of this server; created when missing. [KITTEN_DATA]")
   private Path dataDirectory;
 
   @Option(
       names = "--advertise",
       paramLabel = "URL",
       description =
-          "URL at which others reach this node, such as http://worker-1:3001. [KITTEN_ADVERTISE]")
+          "URL at which others reach this server, such as http://worker-1:3001. [KITTEN_ADVERTISE]")
   private String advertisedUrl;
 
   @Option(
@@ -119,8 +119,8 @@ public final class NodeOptions {
       converter = Switch.Insecure.class,
       paramLabel = "true|false",
       description =
-          "Allow addresses other than loopback without authentication, and Raft without TLS."
-              + " [KITTEN_INSECURE]")
+          "Allow addresses other than loopback without authentication, and copies"
+              + " without TLS. [KITTEN_INSECURE]")
   private boolean insecure;
 
   @Option(

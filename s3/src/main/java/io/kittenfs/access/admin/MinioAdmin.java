@@ -158,7 +158,7 @@ public final class MinioAdmin {
                     + " of mc admin, only those for users, groups, policies, access keys, quotas and info"
                 : control.allowsAllRequests()
                     ? "mc admin in a store without tokens. Start it with --minio or --plain-http"
-                    : "mc admin at a worker. Use the address of its master");
+                    : "mc admin at the port of one disk. Use the main address of the store");
       }
       if (mayMeanObject(request, target)) {
         new S3Error(

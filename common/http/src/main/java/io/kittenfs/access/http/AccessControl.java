@@ -262,7 +262,7 @@ public final class AccessControl {
         && !caller.may(KeyActions.forAll(Action.PUT_OBJECT), "")) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
-          "This bucket has a quota, which cannot count node-local keys. Store the value with PUT /kv/KEY. Nothing was stored.");
+          "This bucket has a quota, which cannot count what is stored with /put. Store the object with PUT /kv/KEY. Nothing was stored.");
     }
   }
 
