@@ -89,7 +89,7 @@ record BatchLine(
           "put",
           List.of("value", "base64", "content_type", "ttl", "if_match", "if_none_match"),
           "delete",
-          List.of("if_match", "forever", "held", "hold", "since", "version"),
+          List.of("if_match", "if_none_match", "forever", "held", "hold", "since", "version"),
           "undo",
           List.of("if_match", "if_none_match", "version"));
 
@@ -211,7 +211,10 @@ record BatchLine(
           new KeyCall.Delete(
               key,
               (holds ? StepCalls.optionsKeepingValue(change, key, rules) : change)
-                  .when(Conditions.ofChange(fields)),
+                  .when(
+                      headers.containsKey("If-None-Match")
+                          ? Conditions.ofPut(fields)
+                          : Conditions.ofChange(fields)),
               removal);
       default -> new KeyCall.Undo(key, change.when(Conditions.ofPut(fields)), version);
     };

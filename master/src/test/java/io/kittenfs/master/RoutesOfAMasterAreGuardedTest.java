@@ -270,6 +270,9 @@ class RoutesOfAMasterAreGuardedTest {
             "POST /kv:undo/{key}",
             "POST /ui/uploads/{key}",
             "PUT /ui/uploads/{key}",
+            "PUT /ui/tags/{key}",
+            "PUT /ui/retention/{key}",
+            "PUT /ui/hold/{key}",
             "DELETE /ui/uploads/{key}",
             "PUT /kv/{key}",
             "UNLOCK /kv/{key}");

@@ -3,18 +3,23 @@ package io.kittenfs.s3;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.Key;
+import io.kittenfs.s3.operations.Versions;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Signer;
 import io.kittenfs.s3.protocol.Target;
+import java.io.IOException;
+import java.util.Map;
 
 /**
- * Offers S3's documents for lifecycle rules and events to admins in the console, which cannot use
- * S3 itself; see {@link ConsoleUploads}. Thread-safe.
+ * Offers S3's documents for the rules of buckets, and for the tags and locks of objects, to the
+ * console, which cannot use S3 itself; see {@link ConsoleUploads}. Thread-safe.
  */
 record ConsoleRules(
     Handlers handlers, AccessControl control, Permissions permissions, Bulkhead forwarding) {
@@ -28,6 +33,28 @@ record ConsoleRules(
         .delete(PATH + "lifecycle", routeOf(Operation.DELETE_BUCKET_LIFECYCLE))
         .get(PATH + "events", routeOf(Operation.GET_BUCKET_NOTIFICATION))
         .put(PATH + "events", routeOf(Operation.PUT_BUCKET_NOTIFICATION));
+    Map.of(
+            "tags",
+            Operation.PUT_OBJECT_TAGGING,
+            "retention",
+            Operation.PUT_OBJECT_RETENTION,
+            "hold",
+            Operation.PUT_OBJECT_LEGAL_HOLD)
+        .forEach(
+            (name, operation) ->
+                routes
+                    .openTo(Access.PER_PRESENT_KEY)
+                    .putKey(
+                        "/ui/" + name,
+                        routes.withDocumentBudgetForKey(
+                            (exchange, key) -> answer(exchange, operation, objectOf(key))),
+                        Versions.VERSION_ID_PARAMETER));
+  }
+
+  private static Target objectOf(Key key) {
+    Target object = Target.ofClusterKey(key);
+    BucketName.require(object.bucket());
+    return object;
   }
 
   private Route routeOf(Operation operation) {
@@ -38,14 +65,18 @@ record ConsoleRules(
         Problem.methodNotAllowed(exchange.method(), "GET, PUT").write(exchange);
         return;
       }
-      S3Request request = new S3Request(exchange);
-      request.setSigner(control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY));
-      try {
-        permissions.require(request, operation, bucket);
-        forwarding.run(() -> operation.handlerIn(handlers).answer(request, bucket));
-      } catch (S3Error e) {
-        e.withBucketAndKeyOf(bucket).answer(exchange);
-      }
+      answer(exchange, operation, bucket);
     };
+  }
+
+  private void answer(Exchange exchange, Operation operation, Target target) throws IOException {
+    S3Request request = new S3Request(exchange);
+    request.setSigner(control.tokenOf(exchange).map(Signer::ofBearer).orElse(Signer.ANYBODY));
+    try {
+      permissions.require(request, operation, target);
+      forwarding.run(() -> operation.handlerIn(handlers).answer(request, target));
+    } catch (S3Error e) {
+      e.withBucketAndKeyOf(target).answer(exchange);
+    }
   }
 }

@@ -161,6 +161,22 @@ class BatchTest extends OnSharedWorkers {
   }
 
   @Test
+  void aDeletionForGoodCanSpareAPresentValue() {
+    for (String key : List.of(HERE, THERE)) {
+      String destroy = "{'delete': '" + key + "', 'forever': true, 'if_none_match': '*'}";
+      assertThat(
+              statuses(
+                  answers(
+                      "{'put': '" + key + "', 'value': 'x'}",
+                      destroy,
+                      "{'delete': '" + key + "'}",
+                      destroy,
+                      "{'undo': '" + key + "'}")))
+          .endsWith(412, 204, 204, 404);
+    }
+  }
+
+  @Test
   void aLargeValueIsLeftToARequestOfItsOwn() {
     byte[] large = new byte[(1 << 20) + 1];
     for (String key : List.of(HERE, THERE)) {

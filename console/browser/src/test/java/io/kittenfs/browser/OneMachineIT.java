@@ -15,13 +15,14 @@ class OneMachineIT extends WithAndWithoutSecret {
     page.awaitText("All is well");
     assertThat(page.find("main").getText()).contains("Version").doesNotContain("slot", "Worker");
     page.press("Disks");
-    page.awaitText("For three copies");
+    page.awaitText("For three copies, add 2 disks first.");
+    page.awaitText(get("/workers/0").json().required("directory").asText());
+    assertThat(page.find("main").getText())
+        .doesNotContainPattern("(?i)\\b(cluster|node|master|slot|key)s?\\b");
     // Other tests may have left node-local keys in this cluster.
     boolean hasOwnKeys = get("/workers/0").json().required("keys").asLong() > 0;
     assertThat(page.texts("main button"))
         .containsExactlyInAnyOrderElementsOf(
-            hasOwnKeys
-                ? List.of("Add a machine", "Adopt node-local keys")
-                : List.of("Add a machine"));
+            hasOwnKeys ? List.of("Add a disk", "Adopt its local objects") : List.of("Add a disk"));
   }
 }

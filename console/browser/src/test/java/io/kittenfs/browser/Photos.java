@@ -50,12 +50,16 @@ final class Photos {
   }
 
   static byte[] jpeg(int width, int height) throws IOException {
+    return encoded("jpeg", width, height);
+  }
+
+  static byte[] encoded(String format, int width, int height) throws IOException {
     BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
     for (int pixel = 0; pixel < width * height; pixel++) {
       image.setRGB(pixel % width, pixel / width, pixel < width * height / 2 ? 0x7fb7e8 : 0xe8d09a);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    ImageIO.write(image, "jpeg", bytes);
+    ImageIO.write(image, format, bytes);
     return bytes.toByteArray();
   }
 }

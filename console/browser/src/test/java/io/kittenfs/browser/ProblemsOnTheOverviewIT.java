@@ -18,8 +18,9 @@ class ProblemsOnTheOverviewIT extends WithAndWithoutSecret {
     page.open("overview");
     page.awaitText("The store needs attention");
     assertThat(page.find(".banner").getText())
-        .contains("The bucket brimming has", "kittenfs bucket info brimming");
-    page.awaitText("Set one with kittenfs bucket set unlimited --quota SIZE.");
+        .contains("brimming", "raise the quota", "Open Buckets");
+    page.awaitText("Set a quota in the settings of that bucket. Open Buckets");
+    assertThat(page.find("main").getText()).doesNotContain("kittenfs bucket", "--");
 
     change("PUT", "/kv:buckets/brimming/quota?quota_objects=none");
     change("PUT", "/kv:buckets/unlimited/quota?quota_bytes=1000000");
@@ -37,7 +38,7 @@ class ProblemsOnTheOverviewIT extends WithAndWithoutSecret {
             import('/ui/health.js').then(({health, risks}) => done(types.filter(type => {
               const list = [{type, text: 'Wrong.', remedy: 'Mend it.'}];
               return [health({problems: list, replicas: 1}), risks({warnings: list})]
-                .every(part => part.textContent.includes('Wrong. Mend it.'));
+                .every(part => part.textContent.match(/Wrong\\. [A-Z]/));
             })));
             """,
             types);

@@ -82,6 +82,15 @@ class QuotasIT extends WithAndWithoutSecret {
   }
 
   @Test
+  void oneBelowTheUsageSaysWhatItDoes() {
+    cluster.put("shrunk/a", "a".repeat(2000), ADMIN);
+    startChange("shrunk");
+    enter("1kB");
+    page.awaitText("The bucket is full now, with 2.0 kB in 1 object, and refuses uploads");
+    change("PUT", "/kv:buckets/shrunk/quota?quota_bytes=none");
+  }
+
+  @Test
   void nineTenthsAreNamed() {
     change("POST", "/kv:buckets/filling?quota_bytes=100");
     cluster.put("filling/a", "a".repeat(89), ADMIN);
@@ -102,8 +111,8 @@ class QuotasIT extends WithAndWithoutSecret {
     page.open("keys/refusing/");
     page.find("#files")
         .sendKeys(Files.write(directory.resolve("large"), new byte[20_000_000]).toString());
-    page.awaitText(
-        "refusing/large: The bucket refusing has 0 of the 1,000 bytes of its quota, so 20,000,000 more do not fit.");
+    page.awaitText("refusing/large: its 20 MB exceed the quota");
+    page.awaitText("The bucket refusing has used 0 B of its 1.0 kB.");
     assertThat(page.requests()).filteredOn(url -> url.contains("key=refusing")).hasSize(1);
 
     change("PUT", "/kv:buckets/refusing/quota?quota_bytes=none");

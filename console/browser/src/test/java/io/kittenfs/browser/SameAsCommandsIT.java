@@ -103,6 +103,8 @@ class SameAsCommandsIT {
     DELETE("details.details, deletion.remove DELETE DELETE"),
     DELETE_FOLDER("files.files, plan.runSteps POST"),
     RESTORE("files.deletedFiles, deletion.restore POST POST"),
+    FREE_DELETED("deleted.destroy, deleted.planDestruction DELETE"),
+    TAG("properties.properties PUT"),
     RESTORE_VERSION("history.history, history.restore POST"),
     PUT_BACK("past.past, past.putBack POST"),
     EXPIRE("details.expire PATCH"),
@@ -246,6 +248,14 @@ class SameAsCommandsIT {
       case DELETE -> command("rm kv:@/dir/a");
       case DELETE_FOLDER -> command("rm --yes kv:@/dir/");
       case RESTORE -> command("undo kv:@/dir/gone");
+      case FREE_DELETED ->
+          assertThat(run("rm -f --forever kv:@/dir/gone")).isEqualTo(kind == Kind.LOCKED ? 1 : 0);
+      case TAG ->
+          new S3Urls(cluster, token)
+              .set(
+                  typed + "/dir/a",
+                  "tagging",
+                  "<Tagging><TagSet><Tag><Key>pet</Key><Value/></Tag></TagSet></Tagging>");
       case RESTORE_VERSION ->
           command(
               "undo kv:@/dir/a --version-id "
@@ -330,6 +340,18 @@ class SameAsCommandsIT {
       case RESTORE -> {
         open("deleted/" + clicked + "/dir/", "Select gone");
         finish("Restore", "Restored 1 object.");
+      }
+      case FREE_DELETED -> {
+        open("deleted/" + clicked + "/dir/", "Select gone", "Free space");
+        if (kind == Kind.LOCKED) {
+          page.awaitText("Nothing can be freed. A lock keeps 1 object");
+        } else {
+          enter("delete", "Destroyed 1 object");
+        }
+      }
+      case TAG -> {
+        open(dir, "a", "Change tags");
+        enter("pet", "pet=");
       }
       case RESTORE_VERSION -> {
         open(dir, "a");

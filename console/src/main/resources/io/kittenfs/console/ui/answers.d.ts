@@ -1,6 +1,6 @@
 // The parts of the cluster's answers that the console reads. openapi.yaml describes them.
 
-interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean }
+interface Value { key: string; size: number; etag: string; content_type: string; digest: string; modified_at: string; expires_at?: string; deleted_at?: string; held?: boolean; version?: string }
 interface KeyPage { keys: Value[]; prefixes?: string[]; next: string | null }
 interface Version { key: string; version: string; kind: 'version' | 'marker' | 'undo'; latest: boolean; stored_at: string; stored_by?: string; ended_by?: string; value?: Value; lock?: VersionLock }
 interface VersionLock { mode?: string; until?: string; legal_hold: boolean; days_after: number }
@@ -8,7 +8,7 @@ interface LockRule { mode?: string; days?: number; years?: number; renews?: bool
 interface VersionPage { versions: Version[]; prefixes: string[]; next: string | null; next_version: string | null; gaps?: Gap[] }
 interface Gap { prefix: string; to: string }
 interface FolderTotals { deleted?: number; locked?: number; lost?: number; overtaken?: number; gaps?: Gap[] }
-interface FolderStep { key: string; bytes: number; version?: string; note?: string; line?: {delete?: string; undo?: string; if_match?: string} }
+interface FolderStep { key: string; bytes: number; version?: string; note?: string; line?: {delete?: string; undo?: string; if_match?: string; if_none_match?: string} }
 interface DueTotals { objects: number; bytes: number; versions: number; version_bytes: number }
 interface EventRule { arn: string; events: string[]; prefix: string; suffix: string }
 interface Caller { kind: 'anybody' | 'secret' | 'token'; id?: string; name?: string; rights: string[]; prefixes: string[]; has_ca: boolean; user?: string; session?: {kind: 'token' | 'secret' | 'person'; access_key: string; expires_at: string}; buckets: string[]; webhooks?: string[]; version: string; allowed: Actions[]; denied: Actions[] }

@@ -1,20 +1,10 @@
 // Sends requests to the node that served this page, with the credentials of this tab.
 
+import {UNKNOWN, explain} from './advice.js';
 import {ROOT, session} from './root.js';
 
 /** @typedef {Record<string, string | number | boolean | null | undefined>} Parameters */
 /** @typedef {{headers?: Record<string, string>, body?: string, signal?: AbortSignal}} Options */
-
-const UNKNOWN = 'A change may or may not have been made.';
-
-/** @type {Record<number, string>} for people who manage files: the store's own messages are written for programmers */
-const PLAIN = {
-  404: 'The object is no longer there.',
-  412: 'The object was changed meanwhile. Look at it again.',
-  503: 'The store cannot do this at the moment. Try again later.',
-  504: `The store did not confirm it. ${UNKNOWN}`,
-  507: 'The disk is full. Delete objects or old versions, or add space.',
-};
 
 /** A refused request; the message says what to do. */
 export class Refusal extends Error {
@@ -28,9 +18,9 @@ export class Refusal extends Error {
     this.status = status;
     this.exceedsQuota = false;
     try {
-      const {detail = this.message, reason} = JSON.parse(body);
-      this.exceedsQuota = reason === 'quota-exceeded';
-      this.message = isAboutFiles && !this.exceedsQuota ? PLAIN[status] ?? (status >= 500 || status === 421 ? this.message : detail) : detail;
+      const problem = JSON.parse(body);
+      this.exceedsQuota = problem.reason === 'quota-exceeded';
+      this.message = explain(status, problem, isAboutFiles) || this.message;
     } catch {
       // The answer did not come from KittenFS.
     }
@@ -60,10 +50,10 @@ export const valueOf = (key, parameters = {}) => url('/kv', {key, ...parameters}
 export const send = async (method, path, {headers, body, signal} = {}) => {
   const response = await fetch(ROOT + path, {method, body, signal, cache: 'no-store', headers: {Accept: 'application/json', ...credentials(), ...headers}})
     .catch(() => {
-      throw method === 'GET' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
+      throw method === 'GET' || method === 'HEAD' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
     });
   if (response.status === 401 && !headers?.Authorization) dispatchEvent(new Event('unauthenticated'));
-  if (!response.ok) throw new Refusal(response.status, await response.text(), /^\/kv(?!:buckets)/.test(path));
+  if (!response.ok) throw new Refusal(response.status, await response.text() || (method === 'HEAD' ? '{}' : ''), /^\/kv(?!:buckets)/.test(path));
   return response;
 };
 

@@ -9,7 +9,7 @@ import {BUCKET_NAME} from './folder.js';
 import {changed} from './live.js';
 import {quotaFields, quotaOf} from './quota.js';
 import {describeEvents, describeLifecycle, editEvents, editLifecycle} from './rules.js';
-import {askIfDue, freeSpace, offerLock, versionFields} from './versions.js';
+import {askIfDue, freeSpace, mayFreeSpace, offerLock, versionFields} from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.
@@ -32,15 +32,17 @@ export function newBucket(caller) {
 }
 
 /** @param {Bucket} bucket */
-function changeQuota({name, settings}) {
+export function changeQuota({name, settings, usage}) {
   const [fields, read] = quotaFields(settings?.quota);
   confirm({
     title: `Quota of ${name}`,
-    content: [fields, h('p.quiet', {}, 'A lower quota deletes nothing.')],
+    content: [fields, h('p.quiet', {}, usage && `The bucket holds ${size(usage.bytes)} in ${counted(usage.objects, 'object')}. `, 'A quota applies at once, and deletes nothing.')],
     label: 'Save',
     action: async () => {
       const limits = await read();
-      return Object.values(limits).some(Boolean) && change(setBucket(name, 'quota', limits), `Changed the quota of ${name}.`);
+      const isFull = usage && (Number(limits.quota_bytes) <= usage.bytes || Number(limits.quota_objects) <= usage.objects + usage.versions);
+      return Object.values(limits).some(Boolean) && change(setBucket(name, 'quota', limits),
+        `Changed the quota of ${name}.${isFull ? ` The bucket is full now, with ${size(usage.bytes)} in ${counted(usage.objects, 'object')}, and refuses uploads until space is freed.` : ''}`);
     },
   });
 }
@@ -74,7 +76,7 @@ const askToDelete = ({name}) => confirm({
 
 /** @type {(caller: Caller, bucket: Bucket) => boolean} whoever may destroy files may also remove these */
 const mayDelete = (caller, {name, settings = {}}) => !caller.buckets.includes(name) && (may(caller, 'admin')
-  || (may(caller, 'write') && Object.keys(settings).every(kind => mayDestroy(caller) && ['cors', 'tags', 'event_rules'].includes(kind))));
+  || (may(caller, 's3:DeleteBucket', `${name}/`) && Object.keys(settings).every(kind => mayDestroy(caller) && ['cors', 'tags', 'event_rules'].includes(kind))));
 
 /** @type {(parts: [amount: number | undefined, write: (amount: number) => string][]) => string[]} */
 const nonZero = parts => parts.flatMap(([amount, write]) => (amount ? [write(amount)] : []));
@@ -126,6 +128,6 @@ export const showBucket = async (caller, name) => {
     }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
     h('div.row', {}, may(caller, 'admin') && [next('Change quota', changeQuota), next('Versions and lock', changeVersions),
       next('Lifecycle rules', editLifecycle), next('Events', () => editEvents(caller, bucket))],
-      Boolean(usage?.versions || usage?.held_bytes) && may(caller, 'write') && mayDestroy(caller) && next('Free space', freeSpace),
+      mayFreeSpace(caller, bucket) && next('Free space', freeSpace),
       !usage?.objects && mayDelete(caller, bucket) && next('Delete', askToDelete)));
 };

@@ -47,8 +47,8 @@ const lifecycle = rules => card('Lifecycle rules',
   h('p.quiet', {}, rules.length === 0 && 'These buckets have none. ', 'Change them in the settings of a bucket.'));
 
 /** @type {(caller: Caller, existing: Bucket[]) => boolean} whether its token is for all of a bucket that is not there yet */
-const mayCreate = (caller, existing) => may(caller, 'write') && (caller.prefixes.length === 0
-  || caller.prefixes.some(prefix => /^[a-z0-9.-]+\/?$/.test(prefix) && !existing.some(({name}) => prefix === `${name}/`)));
+const mayCreate = (caller, existing) => may(caller, 's3:CreateBucket', '')
+  || caller.prefixes.some(prefix => /^[a-z0-9.-]+\/?$/.test(prefix) && may(caller, 's3:CreateBucket', prefix) && !existing.some(({name}) => prefix === `${name}/`));
 
 /** @param {Caller} caller */
 export const mayPublish = caller => may(caller, 'admin') && caller.kind !== 'anybody';

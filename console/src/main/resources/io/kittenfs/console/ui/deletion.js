@@ -5,9 +5,10 @@ import {confirm, notice, showFailure} from './controls.js';
 import {counted, duration, reason, size} from './format.js';
 import {ask, changeMany, hasStatus, inParallel, send, url, valueOf} from './api.js';
 import {SETTINGS_GO, deleteEmptied, findBucket} from './directory.js';
-import {isBucket, isWholeBucket} from './folder.js';
+import {isBucket, isMarker, isWholeBucket} from './folder.js';
 import {changed} from './live.js';
 import {bytesOf, planOf, runSteps} from './plan.js';
+import {mayRewrite} from './rights.js';
 
 /** @import {Item} from './folder.js' */
 
@@ -40,11 +41,12 @@ const countOne = (request, ...skipped) => request.then(() => 1, failure => {
  * @param {number} expected how many files they have
  * @param {number} deletedAt by Date.now(); files of folders that were deleted earlier stay deleted
  */
-export async function restore(items, expected = items.length, deletedAt = 0) {
+export async function restore(items, expected = items.reduce((sum, {deleted}) => sum + (deleted?.length ?? 1), 0), deletedAt = 0) {
   const done = await changeAll(items, 'restored', ({key, value}) => (value
     ? countOne(send('POST', url('/kv:undo', {key}), {headers: {'If-None-Match': '*'}}), 404, 412)
-    : changeMany('POST', url('/kv:undo', {prefix: key, since: `${Date.now() - deletedAt + 1000}ms`}), 'restored'))).finally(changed);
-  if (done >= expected) notice(`Restored ${counted(done, 'object')}.`);
+    : changeMany('POST', url('/kv:undo', {prefix: key, since: deletedAt ? `${Date.now() - deletedAt + 1000}ms` : null}), 'restored'))).finally(changed);
+  const markers = items.flatMap(({deleted = []}) => deleted.filter(isMarker)).length;
+  if (done >= expected) notice(`Restored ${counted(done - markers || done, 'object')}.`);
   else showFailure(`Restored only ${done} of ${counted(expected, 'object')}. The others exist again, or are no longer kept.`);
 }
 
@@ -58,12 +60,14 @@ const keepVersions = async items => {
 
 /**
  * Asks first if folders hide how much that is, and for a typed word if it may be for good.
+ * @param {Caller} caller
  * @param {Item[]} items
  */
-export async function remove(items) {
+export async function remove(caller, items) {
   /** @type {ClusterStatus} */
   const {keep_deleted_seconds: kept = 0, problems} = await ask('GET', '/').catch(() => ({problems: []}));
   const hasVersions = await keepVersions(items);
+  const mayUndo = items.every(({key}) => mayRewrite(caller, key));
   const canUndo = hasVersions || (kept > 0 && !problems.some(problem => problem.type === 'disk-nearly-full'));
   /** @param {() => Promise<{done: number, left?: number}>} deleteAll */
   const run = async deleteAll => {
@@ -76,9 +80,9 @@ export async function remove(items) {
       await deleteEmptied(items.filter(isWholeBucket).map(({key}) => key))].filter(Boolean).join(' ');
     await changed().catch(() => {});
     if (trouble && !done) showFailure(trouble);
-    else notice(`Deleted ${amount(done, items)}.`, (hasVersions || kept > 0) && done > 0 ? () => restore(items, done, began) : undefined, trouble);
+    else notice(`Deleted ${amount(done, items)}.`, mayUndo && (hasVersions || kept > 0) && done > 0 ? () => restore(items, done, began) : undefined, trouble);
   };
-  if (canUndo && items.length <= 100 && items.every(item => item.value)) {
+  if (canUndo && mayUndo && items.length <= 100 && items.every(item => item.value)) {
     return run(async () => ({done: await changeAll(items, 'deleted', ({key}) => countOne(send('DELETE', valueOf(key)), 404))}));
   }
   /** @type {FolderStep[][]} */
@@ -93,7 +97,7 @@ export async function remove(items) {
     content: [
       steps.length > 0 && h('p', {}, `That is ${size(bytesOf(steps))}. `,
         hasVersions ? 'The bucket keeps them as old versions, so they can be put back, and still take space.'
-          : canUndo ? `You can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'),
+          : canUndo ? `${mayUndo ? 'You' : 'An admin'} can undo it for ${duration(kept)}.` : 'It may be for good: undo is off, or a disk is nearly full.'),
       items.some(isWholeBucket) && h('p', {}, SETTINGS_GO)],
     word: !canUndo && 'delete',
     label: 'Delete',

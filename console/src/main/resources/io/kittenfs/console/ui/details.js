@@ -13,6 +13,8 @@ import {changed} from './live.js';
 import {download} from './links.js';
 import {share} from './shares.js';
 import {noPreview, preview} from './preview.js';
+import {properties} from './properties.js';
+import {mayMove, mayReadHistory, mayRewrite} from './rights.js';
 import {remove} from './deletion.js';
 import {askWhereTo, rename} from './destination.js';
 import {typed} from './typed.js';
@@ -34,30 +36,31 @@ const details = (value, caller, isPublic, steps) => {
   const name = visible(nameOf(key));
   const item = {key, value};
   const content = h('div');
-  /** @type {(label: string, action: () => unknown) => HTMLElement | false} */
-  const change = (label, action) => may(caller, 'write') && button(label, () => {
+  const mayGet = may(caller, 'get', key);
+  /** @type {(isAllowed: boolean, label: string, action: () => unknown) => HTMLElement | false} */
+  const change = (isAllowed, label, action) => isAllowed && button(label, () => {
     box.close();
     return action();
   });
   const box = dialog(name, steps, content,
     h('div.row', {},
-      button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
-      button('Share', () => share(caller, item, isPublic)),
-      change('Rename', () => rename(caller, item)),
-      change('Copy', () => askWhereTo(caller, 'Copy', [item])),
-      change('Move', () => askWhereTo(caller, 'Move', [item])),
-      change('Expiry', () => expire(value)),
-      change('Delete', () => remove([item]))),
+      mayGet && button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
+      mayGet && button('Share', () => share(caller, item, isPublic)),
+      change(mayMove(caller, key), 'Rename', () => rename(caller, item)),
+      change(mayGet && may(caller, 'put'), 'Copy', () => askWhereTo(caller, 'Copy', [item])),
+      change(mayMove(caller, key), 'Move', () => askWhereTo(caller, 'Move', [item])),
+      change(mayRewrite(caller, key), 'Expiry', () => expire(value)),
+      change(may(caller, 'delete', key), 'Delete', () => remove(caller, [item]))),
     h('dl.facts', {}, Object.entries({
       Size: `${size(value.size)} (${counted(value.size, 'byte')})`,
       Type: value.content_type,
       Modified: time(value.modified_at),
       Expires: time(value.expires_at) ?? 'Never',
       [value.digest.split(':')[0].toUpperCase()]: h('code', {}, value.digest.split(':')[1]),
-    }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)])),
-    history(value, caller, () => box.close()));
+    }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)]), mayGet && properties(value, caller)),
+    mayReadHistory(caller, key) && history(value, caller, () => box.close()));
   box.classList.add('wide');
-  preview(value, caller).then(shown => show(content, shown), failure => show(content, noPreview(reason(failure))));
+  if (mayGet) preview(value, caller).then(shown => show(content, shown), failure => show(content, noPreview(reason(failure))));
   return box;
 };
 

@@ -6,18 +6,20 @@ import {number, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask} from './api.js';
 import {address, linkTo} from './address.js';
-import {covers, may} from './login.js';
+import {covers, may, mayDestroy} from './login.js';
 import {MAX_ITEMS, createFolder, deleted, folderOf, contents, usage} from './folder.js';
 import {Listing} from './listing.js';
 import {changed, drawOnChange, follow} from './live.js';
 import {isBelow, mayPublish, visibility} from './buckets.js';
 import {viewer} from './details.js';
+import {destroy, withFolders} from './deleted.js';
 import {remove, restore} from './deletion.js';
 import {askWhereTo, nameInput, rename} from './destination.js';
 import {deleters} from './history.js';
 import {download} from './links.js';
 import {share} from './shares.js';
 import {askWhen} from './past.js';
+import {mayMove, mayReadHistory, mayRewrite} from './rights.js';
 import {searcher} from './search.js';
 import {uploadControls} from './upload.js';
 
@@ -42,6 +44,11 @@ const reader = (listing, {caller, path, left}, isDeleted) => {
     const read = ++reads;
     /** @type {Item[]} */
     const items = [];
+    /** @param {boolean} isComplete */
+    const set = async isComplete => {
+      const shown = isDeleted ? await withFolders(caller, folderOf(path), items.flatMap(item => item.value ?? []), left) : items;
+      if (read === reads) listing.set(shown, isComplete);
+    };
     for await (const page of (isDeleted ? deleted : contents)(caller, path, left)) {
       if (read !== reads) return;
       const isFirst = read === 1 && items.length === 0;
@@ -50,15 +57,15 @@ const reader = (listing, {caller, path, left}, isDeleted) => {
         show(remark, `These are only the first ${number(items.length)}.`, button('Find all that begin with the filter', () => {
           location.hash = linkTo(folderOf(path) + listing.filter.value, isDeleted ? 'deleted' : 'keys');
         }));
-        return listing.set(items, false);
+        return set(false);
       }
-      if (page.hasMore && isFirst) listing.set(items, false);
+      if (page.hasMore && isFirst) await set(false);
       if (page.hasMore && read === 1) show(remark, `Reading the folder: ${number(items.length)} so far…`);
     }
     await released();
     if (read !== reads) return;
     show(remark);
-    listing.set(items, true);
+    await set(true);
   };
 };
 
@@ -82,8 +89,10 @@ export async function files(visit) {
   if (!covers(caller, path) && caller.prefixes.length === 1) return location.replace(linkTo(caller.prefixes[0]));
   const {find} = address();
   const folder = folderOf(path);
-  const mayWrite = may(caller, 'write') && covers(caller, path);
-  const whole = !find && path === folder && covers(caller, folder) && [{key: folder}];
+  const mayPut = may(caller, 'put', folder);
+  /** @type {(items: Item[], verb: string) => boolean} */
+  const mayAll = (items, verb) => items.every(({key}) => may(caller, verb, key));
+  const whole = !find && path === folder && may(caller, 'get', folder) && may(caller, 'list', folder) && [{key: folder}];
   /** @type {PublicFolders} */
   let open = {read: [], list: []};
   const access = h('div');
@@ -96,23 +105,25 @@ export async function files(visit) {
     isPublic: ({key}) => isBelow(open.read, key) && !isBelow(open.read, folder),
     measure: key => usage(key, left),
     actions: covers(caller, path) && ((items, areAll) => [
-      button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
-      items.length === 1 && button('Share', () => share(caller, items[0], Boolean(items[0].value) && isBelow(open.read, items[0].key))),
-      mayWrite && [
+      mayAll(items, 'get') && button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
+      items.length === 1 && mayAll(items, 'get') && button('Share', () => share(caller, items[0], Boolean(items[0].value) && isBelow(open.read, items[0].key))),
+      items.every(({key}) => mayMove(caller, key)) && [
         items.length === 1 && button('Rename', () => rename(caller, items[0])),
-        button('Move', () => askWhereTo(caller, 'Move', items)),
-        button([icon('trash'), 'Delete'], () => remove(items))]]),
-    shortcuts: mayWrite ? {Delete: remove, F2: items => items.length === 1 && rename(caller, items[0])} : {},
+        button('Move', () => askWhereTo(caller, 'Move', items))],
+      mayAll(items, 'delete') && button([icon('trash'), 'Delete'], () => remove(caller, items))]),
+    shortcuts: {
+      Delete: items => mayAll(items, 'delete') && remove(caller, items),
+      F2: items => items.length === 1 && mayMove(caller, items[0].key) && rename(caller, items[0]),
+    },
     search: text => {
       location.hash = `${linkTo(path)}?find=${encodeURIComponent(text)}`;
     },
-    nothing: () => (find ? empty('file', 'Nothing found') : empty('folder', path ? 'This folder is empty' : 'No objects yet', mayWrite
-      && h('p', {}, 'Drop files or folders here, or copy them with ', h('code', {}, 'kittenfs cp'), ' or any S3 program.'))),
+    nothing: () => (find ? empty('file', 'Nothing found') : empty('folder', path ? 'This folder is empty' : 'No objects yet', mayPut && h('p', {}, 'Press Upload, or drop files or folders here.'))),
   }, left);
   show(page, find ? heading(`“${visible(find)}” in ${visible(path) || 'all objects'}`, h('a.button', {href: linkTo(path)}, 'End the search'))
     : heading(breadcrumbs(path, 'Objects', 'keys'), whole && iconButton('download', 'Download this folder', () => download(caller, folder, whole), {className: 'plain desktop'}), access,
-      whole && folder && [button('Share', () => share(caller, whole[0], false), {'aria-label': 'Share this folder'}), button('As it was', () => askWhen(folder))],
-      mayWrite && [button('New folder', () => newFolder(folder)), uploadControls(folder, page, changed)]), listing.element);
+      whole && folder && [button('Share', () => share(caller, whole[0], false), {'aria-label': 'Share this folder'}), mayReadHistory(caller, folder) && button('As it was', () => askWhen(folder))],
+      mayPut && [button('New folder', () => newFolder(folder)), uploadControls(caller, folder, page, changed)]), listing.element);
   const read = find ? searcher(listing, visit, find) : reader(listing, visit, false);
   /** @returns {Promise<void>} */
   async function draw() {
@@ -131,10 +142,11 @@ export async function deletedFiles(visit) {
   const listing = new Listing({
     folder: folderOf(path),
     isDeleted: true,
-    opener: (_, content) => h('div.item', {tabIndex: -1}, content),
+    opener: ({key, value}, content) => (value ? h('div.item', {tabIndex: -1}, content) : h('a.item', {href: linkTo(key, 'deleted')}, content)),
     isPublic: () => false,
     measure: async () => undefined,
-    actions: may(caller, 'write') && (items => button([icon('undo'), 'Restore'], () => restore(items), {className: 'primary'})),
+    actions: may(caller, 'put') && may(caller, 'delete') && mayDestroy(caller) && (items => items.every(({key}) => mayRewrite(caller, key))
+      && [button([icon('undo'), 'Restore'], () => restore(items), {className: 'primary'}), button([icon('trash'), 'Free space'], () => destroy(items))]),
     shortcuts: {},
     author: may(caller, 'admin') ? deleters(left) : undefined,
     nothing: () => empty('trash', 'No deleted objects', h('p', {}, 'Deleted objects wait here for a while. To get a replaced version back, open its object.')),
@@ -150,5 +162,5 @@ export async function dropBox({page, caller, path}) {
   const folder = covers(caller, path) ? path : caller.prefixes[0];
   show(page, heading('Send files', caller.prefixes.filter(other => other !== folder).map(other => h('a.button', {href: linkTo(other, 'send')}, visible(other)))),
     empty('upload', 'Drop files or folders here', h('p', {}, folder && `They go to ${visible(folder)}. `, 'Your token can store objects, but cannot show them.'),
-      h('div.row', {}, uploadControls(folder, page, changed))));
+      h('div.row', {}, may(caller, 'put', folder) && uploadControls(caller, folder, page, changed))));
 }

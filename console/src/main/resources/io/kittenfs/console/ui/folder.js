@@ -4,7 +4,7 @@ import {ask, hasStatus, pages, send, url, valueOf} from './api.js';
 import {createBucket, listBuckets} from './directory.js';
 import {covers, prefixesWithin} from './login.js';
 
-/** @typedef {{key: string, value?: Value, usage?: Usage}} Item a file with its value, or a folder */
+/** @typedef {{key: string, value?: Value, usage?: Usage, deleted?: Value[]}} Item a file with its value, or a folder; a deleted one has its files, the newest first */
 /** @typedef {{items: Item[], exists: boolean, hasMore: boolean}} Part of a list */
 /** @typedef {{keys: number, bytes: number}} Usage */
 /** @typedef {{column: 'name' | 'size' | 'time', isDescending: boolean}} Order */
@@ -61,7 +61,7 @@ export const lookUp = async (key, parameters) => {
 };
 
 /** @param {Item} item */
-export const timeOf = ({value}) => value?.deleted_at ?? value?.modified_at;
+export const timeOf = ({value, deleted}) => (value ?? deleted?.[0])?.deleted_at ?? value?.modified_at;
 
 /** @type {(item: Item) => import('./icons.js').Icon} */
 export const kindOf = ({value}) => {
@@ -69,6 +69,7 @@ export const kindOf = ({value}) => {
   const [family] = value.content_type.split('/');
   if (family === 'image' || family === 'video' || family === 'audio' || family === 'text') return family;
   if (/[/+](json|xml|yaml|toml|javascript)\b/.test(value.content_type)) return 'text';
+  if (/\.(png|jpe?g|gif|webp|avif|bmp)$/i.test(value.key) && value.content_type.endsWith('/octet-stream')) return 'image';
   if (/\.(mp4|m4v|mov|webm|mkv)$/i.test(value.key)) return 'video';
   if (/\.(mp3|m4a|flac|ogg|opus|wav)$/i.test(value.key)) return 'audio';
   return /\.(zip|tar|t?gz|xz|zst|bz2|7z|iso)$/i.test(value.key) ? 'archive' : 'file';
@@ -102,18 +103,18 @@ export const contents = async function* (caller, prefix, signal) {
 /** @type {typeof contents} the deleted files below a prefix */
 export const deleted = async function* (caller, path, signal) {
   for (const prefix of prefixesWithin(caller, path)) {
-    for await (const page of pages({prefix, deleted: true}, signal)) yield {items: itemsOf(page, prefix), exists: true, hasMore: Boolean(page.next)};
+    for await (const page of pages({prefix, deleted: true}, signal)) yield {items: itemsOf(page, prefix).filter(({key}) => prefix || !isInternal(key)), exists: true, hasMore: Boolean(page.next)};
   }
 };
 
 /**
- * Folders come first.
+ * Folders come first, unless they are deleted.
  * @type {(items: Item[], order: Order) => Item[]}
  */
 export const sorted = (items, {column, isDescending}) => {
   /** @param {Item} item */
   const rank = item => (column === 'size' ? item.value?.size ?? item.usage?.bytes ?? 0 : Date.parse(timeOf(item) ?? '') || 0);
-  return items.map(item => ({item, isFile: item.value ? 1 : 0, rank: column === 'name' ? 0 : rank(item)}))
+  return items.map(item => ({item, isFile: item.value || item.deleted ? 1 : 0, rank: column === 'name' ? 0 : rank(item)}))
     .sort((one, other) => one.isFile - other.isFile
       || (isDescending ? -1 : 1) * (column === 'name' ? NAMES.compare(one.item.key, other.item.key) : one.rank - other.rank))
     .map(({item}) => item);

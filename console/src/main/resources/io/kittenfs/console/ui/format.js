@@ -45,12 +45,15 @@ export const timeText = text => TIMES.format(new Date(text));
 /** @param {string | undefined} text a time in RFC 3339 */
 export const time = text => text && h('time', {dateTime: text, title: text}, timeText(text));
 
+/** A count of bytes, also as the first of two: 900 of the 1,000 bytes. */
+const BYTES = /(?<![\w.,/-])\d[\d,]*(?= of (?:the |its )?\d[\d,]* bytes\b)|(?<![\w.,/-])\d[\d,]* bytes\b/g;
+
 /**
- * A message of the cluster, with its `commands` as code and its times in the user's zone.
+ * A message of the store, with its `commands` as code, its times in the user's zone, and its sizes in units.
  * @param {string} text
  */
-export const message = text => text.split(/(`kittenfs [^`]+`|\d{4}-\d\d-\d\dT[\d:.]+Z)/).map((part, index) => {
-  if (index % 2 === 0) return part;
+export const message = text => text.split(/(`(?:kittenfs |--)[^`]+`|\d{4}-\d\d-\d\dT[\d:.]+Z)/).map((part, index) => {
+  if (index % 2 === 0) return part.replace(BYTES, count => size(Number(count.replace(/\D/g, ''))));
   if (part.startsWith('`')) return h('code', {}, part.slice(1, -1));
   return Number.isNaN(Date.parse(part)) ? part : time(part);
 });

@@ -2,8 +2,9 @@
 
 import {h, every, show} from './dom.js';
 import {badge, bar, card} from './controls.js';
-import {duration, message, number, reason, size} from './format.js';
+import {duration, message, reason, size} from './format.js';
 import {icon} from './icons.js';
+import {remedyOf, withoutCommands} from './advice.js';
 
 /** @import {Children} from './dom.js' */
 /** @typedef {'good' | 'info' | 'warn' | 'bad'} Tone */
@@ -22,7 +23,11 @@ export const verdict = problems => {
 const banner = (tone, title, ...text) => h(`section.banner.${tone}`, {}, icon(tone), h('div', {}, h('h2', {}, title), text));
 
 /** @param {Problem} problem */
-const withRemedy = problem => h('p', {}, h('strong', {}, message(problem.text)), ' ', message(problem.remedy));
+function withRemedy(problem) {
+  const {text, page} = remedyOf(problem);
+  return h('p', {}, h('strong', {}, message(withoutCommands(problem.text) || problem.text)), ' ', message(text), ' ',
+    page && location.hash !== `#/${page[1]}` && h('a', {href: `#/${page[1]}`}, `Open ${page[0]}`));
+}
 
 /** @param {ClusterStatus} status */
 export function health({problems, replicas}) {
@@ -44,11 +49,18 @@ export function progress(rebalance) {
   const {state, slots_done: done, slots_total: total, eta_seconds: seconds, members = []} = rebalance;
   return (state === 'running' || members.length > 0) && card('Moving data',
     state === 'running' && [
-      h('progress', {max: total || 1, value: done, 'aria-label': 'Slots that have moved'}),
-      h('p.quiet', {}, `${number(done)} of ${number(total)} slots, ${size(rebalance.bytes_per_second)} a second`, seconds !== null && `, about ${duration(seconds)} left`)],
+      h('progress', {max: total || 1, value: done, 'aria-label': 'Share that has moved'}),
+      h('p.quiet', {}, `${Math.floor(100 * done / (total || 1))} % done, ${size(rebalance.bytes_per_second)} a second`, seconds !== null && `, about ${duration(seconds)} left`)],
     members.map(({add, remove}) => h('p.quiet', {}, add === undefined ? `Disk ${remove} is giving up a copy.` : `Disk ${add} is getting a copy.`)),
-    rebalance.waiting_for && h('p', {}, message(rebalance.waiting_for)));
+    rebalance.waiting_for && h('p', {}, message(withoutCommands(rebalance.waiting_for) || 'It waits for a disk.')));
 }
+
+/** @param {WorkerStatus[]} workers */
+export const countMachines = workers => new Set(workers.map(worker => new URL(worker.url).hostname)).size;
+
+/** @type {(worker: WorkerStatus, all: WorkerStatus[]) => Children} its name, its directory, and its machine if there are several */
+export const label = (worker, all) => [h('strong', {}, `Disk ${worker.index}`),
+  h('small', {}, countMachines(all) > 1 && `${new URL(worker.url).hostname}: `, worker.directory ?? 'directory unknown')];
 
 /** @param {WorkerStatus} worker */
 export const isUp = worker => worker.state === 'up' || worker.state === 'draining';

@@ -4,11 +4,15 @@ import {h, show} from './dom.js';
 import {button, notice, table} from './controls.js';
 import {author, reason, size, time, timeText, visible} from './format.js';
 import {ask, send, url} from './api.js';
-import {may, mayDestroy} from './login.js';
+import {may} from './login.js';
 import {nameOf} from './folder.js';
 import {changed} from './live.js';
+import {mayRewrite} from './rights.js';
 
 const PAGE = 20;
+
+/** @type {[string]} the column that only admins get */
+const BY = ['By'];
 
 /** @type {(key: string, etag: string, version?: string) => Promise<{etag: string}>} */
 const restore = (key, etag, version) => ask('POST', url('/kv:undo', {key, version}), undefined, {headers: {'If-Match': etag}});
@@ -57,9 +61,9 @@ export const history = ({key, etag}, caller, close) => {
   /** @param {Version} entry */
   const row = entry => {
     const isFormer = Boolean(entry.value) && !entry.latest;
-    return [time(entry.stored_at), describe(entry) + locked(entry), author(entry.stored_by ?? ''), h('div.row', {},
+    return [time(entry.stored_at), describe(entry) + locked(entry), ...isAdmin ? [author(entry.stored_by ?? '')] : [], h('div.row', {},
       isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => downloadVersion(entry)),
-      isFormer && may(caller, 'write') && mayDestroy(caller) && button('Restore that version', () => bringBack(entry)))];
+      isFormer && mayRewrite(caller, key) && button('Restore that version', () => bringBack(entry)))];
   };
   /** @type {(after?: string) => Promise<void>} */
   const load = async after => {
@@ -67,7 +71,7 @@ export const history = ({key, etag}, caller, close) => {
     const page = await ask('GET', url('/kv:versions', {key, after_version: after, limit: PAGE}));
     entries.push(...page.versions);
     const older = page.next_version;
-    show(element, (entries.length > 1 || Boolean(entries[0]?.lock)) && [h('h3', {}, 'History'), table([['Stored'], ['Version'], [isAdmin ? 'By' : ''], ['Actions', 'actions']], entries.map(row)),
+    show(element, (entries.length > 1 || Boolean(entries[0]?.lock)) && [h('h3', {}, 'History'), table([['Stored'], ['Version'], ...isAdmin ? [BY] : [], ['Actions', 'actions']], entries.map(row)),
       older && button('Show older ones', () => load(older))]);
   };
   load().catch(failure => show(element, h('small', {}, `Former versions are unknown: ${reason(failure)}`)));

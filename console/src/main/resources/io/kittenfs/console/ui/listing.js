@@ -104,7 +104,7 @@ export class Listing {
    */
   set(items, isComplete) {
     const measured = new Map(this.#items.filter(item => item.usage).map(item => [item.key, item.usage]));
-    if (measured.size) items.forEach(item => Object.assign(item, {usage: measured.get(item.key)}));
+    if (measured.size) items.forEach(item => Object.assign(item, {usage: item.usage ?? measured.get(item.key)}));
     this.#items = sorted(items, this.#order);
     this.#isComplete = isComplete;
     this.#match(this.#first);
@@ -194,9 +194,16 @@ export class Listing {
   /** @param {Item} item */
   #size(item) {
     if (item.value) return size(item.value.size);
+    if (item.deleted) return size(item.usage?.bytes ?? 0);
     const label = item.usage ? size(item.usage.bytes) : 'Measure';
     return button(label, () => this.#measure(item.key),
       {className: item.usage ? 'text' : 'text dotted', title: item.usage && counted(item.usage.keys, 'object'), 'aria-label': `Measure ${this.#name(item)}`, 'aria-description': item.usage && label});
+  }
+
+  /** @param {Item} item */
+  #author(item) {
+    const value = item.value ?? item.deleted?.[0];
+    return value && this.#behaviour.author?.(value);
   }
 
   /** @param {Item[]} shown */
@@ -206,8 +213,9 @@ export class Listing {
       h('thead', {}, h('tr', {}, actions && h('td.check', {}, this.#selectAll()),
         this.#header('name', 'Name'), this.#header('size', 'Size'), this.#header('time', isDeleted ? 'Deleted' : 'Modified'))),
       h('tbody', {}, shown.map(item => h('tr', {}, actions && h('td.check', {}, this.#select(item)),
-        h('td.name', {}, opener(item, [icon(kindOf(item)), h('span', {}, visible(this.#name(item))), isPublic(item) && badge('info', 'public')])),
-        h('td.size', {}, this.#size(item)), h('td.time', {}, time(timeOf(item)), item.value && this.#behaviour.author?.(item.value)))))));
+        h('td.name', {}, opener(item, [icon(kindOf(item)), h('span', {}, visible(this.#name(item))), isPublic(item) && badge('info', 'public'),
+          item.deleted && badge('neutral', counted(item.usage?.keys ?? 0, 'object'))])),
+        h('td.size', {}, this.#size(item)), h('td.time', {}, time(timeOf(item)), this.#author(item)))))));
   }
 
   /** @param {Item[]} shown */

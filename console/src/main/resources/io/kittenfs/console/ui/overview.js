@@ -1,11 +1,12 @@
-// The overview: whether the data is safe, how much room is left, what takes it, and which machines there are.
+// The overview: whether the data is safe, how much room is left, what takes it, and which disks there are.
 
 import {h, show} from './dom.js';
 import {attempt, bar, button, card, heading, legend} from './controls.js';
 import {counted, duration, message, number, size, time, visible} from './format.js';
+import {withoutCommands} from './advice.js';
 import {ask, inParallel, pages} from './api.js';
 import {MILLISECONDS, PER_SECOND, chart} from './charts.js';
-import {disk, health, isUp, keepDrawing, progress, risks, state} from './health.js';
+import {countMachines, disk, health, isUp, keepDrawing, label, progress, risks, state} from './health.js';
 import {linkTo} from './address.js';
 import {listBuckets} from './directory.js';
 import {isBucket, isInternal, usage, usageOf} from './folder.js';
@@ -18,6 +19,8 @@ const STEP_SECONDS = 10;
 /** Measuring more keys than this takes long enough to wait for a click. */
 const MEASURED_UNASKED = 20_000;
 
+const COUNTED_EXACTLY = 5000;
+
 /** @type {(workers: WorkerStatus[], part: (worker: WorkerStatus) => number) => number} */
 const sum = (workers, part) => workers.reduce((all, worker) => all + part(worker), 0);
 
@@ -27,29 +30,56 @@ function limitingDisk(status, workers) {
   return worker && workers.length > 1 ? `; disk ${worker.index} fills first` : '';
 }
 
-/** @type {(status: ClusterStatus, workers: WorkerStatus[], version: string) => HTMLElement} */
-const figures = (status, workers, version) => h('dl.figures', {}, [
+/**
+ * Returns a function that says how many objects there are. The disks also count the markers of buckets and folders, and the parts of uploads.
+ * So a small store is listed whenever their figures change, and a large one gets an estimate.
+ * @type {(left: AbortSignal) => (workers: WorkerStatus[]) => Promise<string>}
+ */
+const objectCounter = left => {
+  let last = {keys: -1, bytes: -1, text: ''};
+  return async workers => {
+    const [keys, bytes] = [sum(workers, worker => worker.cluster_keys), sum(workers, worker => worker.cluster_bytes)];
+    if (keys === last.keys && bytes === last.bytes) return last.text;
+    const estimate = `about ${counted(Number(keys.toPrecision(2)), 'object')}`;
+    if (keys > COUNTED_EXACTLY) return estimate;
+    let [seen, objects] = [0, 0];
+    try {
+      for await (const page of pages({}, AbortSignal.any([left, AbortSignal.timeout(2000)]))) {
+        seen += page.keys.length;
+        objects += usageOf(page.keys.filter(({key}) => !isInternal(key))).keys;
+        if (page.next && seen > COUNTED_EXACTLY) return estimate;
+      }
+    } catch {
+      return estimate;
+    }
+    last = {keys, bytes, text: counted(objects, 'object')};
+    return last.text;
+  };
+};
+
+/** @type {(status: ClusterStatus, workers: WorkerStatus[], objects: string, version: string) => HTMLElement} */
+const figures = (status, workers, objects, version) => h('dl.figures', {}, [
   // Only the leader of a group counts its files.
   status.problems.some(problem => problem.type === 'not-ready') ? ['Stored', 'unknown', 'until all objects can be read']
-    : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${counted(sum(workers, worker => worker.cluster_keys), 'object')}`],
+    : ['Stored', size(sum(workers, worker => worker.cluster_bytes)), `in ${objects}`],
   ['Room left', status.usable_bytes === undefined ? 'unknown' : size(status.usable_bytes),
     (status.replicas === 1 ? 'with one copy' : 'with three copies') + limitingDisk(status, workers)],
   workers.length === 1 ? ['Version', version.split('+')[0], 'on one machine']
-    : ['Disks up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(new Set(workers.map(worker => new URL(worker.url).hostname)).size, 'machine')}`],
+    : ['Disks up', `${workers.filter(isUp).length} of ${workers.length}`, `on ${counted(countMachines(workers), 'machine')}`],
   ['Undo', status.keep_deleted_seconds ? duration(status.keep_deleted_seconds) : 'off', 'for deleted objects'],
 ].map(([name, value, remark]) => h('div.card', {}, h('dt', {}, name), h('dd.figure', {}, value), h('dd', {}, remark))));
 
 /** @param {WorkerStatus[]} workers */
 function spaceOnDisks(workers) {
-  /** @type {(label: string, colour: string, of: (space: Space) => number) => {label: string, colour: string, bytes: number}} */
-  const part = (label, colour, of) => ({label, colour: `var(--${colour})`, bytes: sum(workers, ({space}) => (space ? of(space) : 0))});
+  /** @type {(name: string, colour: string, of: (space: Space) => number) => {name: string, colour: string, bytes: number}} */
+  const part = (name, colour, of) => ({name, colour: `var(--${colour})`, bytes: sum(workers, ({space}) => (space ? of(space) : 0))});
   const parts = [
     part('All copies', 'orange', space => space.values),
     part('Kept for undo', 'blue', space => space.kept),
     part('Other', 'grey', space => space.logs + space.other + space.reclaiming),
   ];
   const total = parts.reduce((all, {bytes}) => all + bytes, 0);
-  return [bar(parts.map(({bytes, colour}) => [bytes / total, colour])), legend(parts.map(({label, bytes, colour}) => [`${label} ${size(bytes)}`, colour]))];
+  return [bar(parts.map(({bytes, colour}) => [bytes / total, colour])), legend(parts.map(({name, bytes, colour}) => [`${name} ${size(bytes)}`, colour]))];
 }
 
 /**
@@ -88,7 +118,7 @@ function ranking(folders) {
 
 /** @param {WorkerStatus[]} workers */
 const machines = workers => h('ul.machines', {}, workers.map(worker => h('li', {},
-  h('div', {}, h('strong', {}, new URL(worker.url).hostname), workers.length > 1 && h('small', {}, `Disk ${worker.index}`)), disk(worker), state(worker))));
+  h('div', {}, label(worker, workers)), disk(worker), state(worker))));
 
 /** @param {ClusterEvent} event */
 const mattersOnOneMachine = ({type, level}) => !type.startsWith('slots-') && (level === 'warn' || !/^(worker|master)-/.test(type));
@@ -96,7 +126,7 @@ const mattersOnOneMachine = ({type, level}) => !type.startsWith('slots-') && (le
 /** @param {ClusterEvent[]} all */
 const events = all => (all.length === 0 ? h('p.quiet', {}, 'Nothing has happened since the start.')
   : h('ul.events', {}, all.slice(-6).reverse().map(event =>
-    h('li', {}, h('small', {}, time(event.time)), h(event.level === 'warn' ? 'span.warn' : 'span', {}, message(event.text))))));
+    h('li', {}, h('small', {}, time(event.time)), h(event.level === 'warn' ? 'span.warn' : 'span', {}, message(withoutCommands(event.text) || event.type))))));
 
 /** @param {import('./console.js').Visit} visit */
 export async function overview({page, caller, left}) {
@@ -111,21 +141,22 @@ export async function overview({page, caller, left}) {
       {label: 'Median', colour: 'blue', of: step => step.p50_ms || null},
       {label: '99th percentile', colour: 'orange', of: step => step.p99_ms || null},
     ], left)]);
+  const countObjects = objectCounter(left);
   let keys = 0;
   await keepDrawing(verdict, left, async () => {
     const [status, workers, rebalance, happened, history] = await Promise.all(
       ['/', '/workers', '/rebalance', '/events', '/history'].map(route => ask('GET', route)));
     keys = sum(workers, worker => worker.cluster_keys);
     show(verdict, health(status));
-    show(top, progress(rebalance), figures(status, workers, caller.version), risks(status));
+    show(top, progress(rebalance), figures(status, workers, await countObjects(workers), caller.version), risks(status));
     show(space, spaceOnDisks(workers));
     show(hosts, machines(workers));
-    show(latest, events(workers.length > 1 ? happened : happened.filter(mattersOnOneMachine)));
+    show(latest, events(countMachines(workers) > 1 ? happened : happened.filter(mattersOnOneMachine)));
     // The latest step is not over yet.
     charts.forEach(each => each.update(history.slice(0, -1)));
   });
   show(page, heading('Overview'), verdict, top,
-    h('div.columns', {}, card('What takes the space', space, folders), card('Machines', hosts), charts.map(each => each.element)),
+    h('div.columns', {}, card('What takes the space', space, folders), card('Disks', hosts), charts.map(each => each.element)),
     card('Latest events', latest));
   if (!covers(caller, '')) return;
   const measure = () => showLargest(folders, left, keys, MEASURED_UNASKED);

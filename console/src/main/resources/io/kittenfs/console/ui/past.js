@@ -8,8 +8,9 @@ import {ask, url} from './api.js';
 import {address, linkTo} from './address.js';
 import {kindOf, nameOf} from './folder.js';
 import {downloadVersion} from './history.js';
-import {may, mayDestroy} from './login.js';
+import {may} from './login.js';
 import {planOf, runSteps} from './plan.js';
+import {mayRewrite} from './rights.js';
 import {typed} from './typed.js';
 
 const NAMES_SHOWN = 8;
@@ -74,7 +75,7 @@ export async function past({page, caller, path}) {
         entry.latest ? 'The same' : badge('warn', entry.value ? 'Changed or deleted' : 'No longer kept'),
         entry.value && (entry.kind !== 'undo' || may(caller, 'admin')) && button('Download', () => downloadVersion(entry), {'aria-label': `Download ${nameOf(entry.key)}`})]));
     show(page, heading([visible(path), h('span', {}, ' on ', time(at))], h('a.button', {href: linkTo(path)}, 'Now'), button('Another time', () => askWhen(path)),
-      may(caller, 'write') && mayDestroy(caller) && button([icon('undo'), 'Put back'], () => putBack(path, at), {className: 'primary'})),
+      mayRewrite(caller, path) && button([icon('undo'), 'Put back'], () => putBack(path, at), {className: 'primary'})),
     incomplete(gaps),
     rows.length ? table([['Name', 'name'], ['Size', 'number'], ['Today'], ['Actions', 'actions']], rows) : empty('folder', gaps.length ? 'Nothing is known of that time' : 'It was empty then'),
     next && h('div', {}, button('Show more', () => draw(next))));

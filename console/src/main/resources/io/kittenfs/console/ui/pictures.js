@@ -9,14 +9,18 @@ import {kindOf} from './folder.js';
 /** @import {Item} from './folder.js' */
 
 const MAX_BYTES = 30 << 20;
-const MAX_TILE_BYTES = 300_000;
+const MAX_BYTES_WITHOUT_PREVIEW = 300_000;
+const MAX_LOADING = 3;
 const TILE_PIXELS = 400;
 
 /** The matrix for each orientation of Exif. */
 const TURNS = [[1, 0, 0, 1], [-1, 0, 0, 1], [-1, 0, 0, -1], [1, 0, 0, -1], [0, 1, 1, 0], [0, 1, -1, 0], [0, -1, -1, 0], [0, -1, 1, 0]];
 
 /** @param {Value} value */
-export const isPicture = value => /^image\/(png|jpeg|gif|webp|avif|bmp)/.test(value.content_type) && value.size <= MAX_BYTES;
+export const isPicture = value => kindOf({key: value.key, value}) === 'image' && /\/(png|jpeg|gif|webp|avif|bmp|octet-stream)/.test(value.content_type) && value.size <= MAX_BYTES;
+
+/** @param {Value} value */
+const isJpeg = value => /^image\/jpeg/.test(value.content_type) || (/\.jpe?g$/i.test(value.key) && value.content_type.endsWith('/octet-stream'));
 
 /** @type {(bytes: Blob, pixels: number, orientation?: number) => Promise<HTMLCanvasElement>} */
 const draw = async (bytes, pixels, orientation = 1) => {
@@ -38,42 +42,77 @@ const draw = async (bytes, pixels, orientation = 1) => {
 /** @type {(value: Value, pixels: number, signal?: AbortSignal) => Promise<HTMLCanvasElement>} */
 export const picture = async (value, pixels, signal) => draw(await (await send('GET', valueOf(value.key), {signal})).blob(), pixels);
 
-/** @param {Value} value */
-const hasTile = value => /^image\/jpeg/.test(value.content_type) || (isPicture(value) && value.size <= MAX_TILE_BYTES);
-
-/** @type {(value: Value, signal: AbortSignal) => Promise<HTMLCanvasElement>} */
-const tile = async (value, signal) => {
-  if (value.size <= MAX_TILE_BYTES) return picture(value, TILE_PIXELS, signal);
-  const head = await send('GET', valueOf(value.key), {signal, headers: {Range: `bytes=0-${HEAD_BYTES - 1}`}});
-  const {jpeg, orientation} = embeddedPreview(await head.arrayBuffer());
-  return draw(jpeg, TILE_PIXELS, orientation);
+/**
+ * The preview inside a photo spares its download.
+ * @type {(value: Value, signal: AbortSignal) => Promise<{bytes: Blob, orientation?: number}>}
+ */
+const sourceOfTile = async (value, signal) => {
+  if (isJpeg(value) && value.size > MAX_BYTES_WITHOUT_PREVIEW) {
+    const head = await (await send('GET', valueOf(value.key), {signal, headers: {Range: `bytes=0-${HEAD_BYTES - 1}`}})).arrayBuffer();
+    try {
+      const {jpeg, orientation} = embeddedPreview(head);
+      return {bytes: jpeg, orientation};
+    } catch (failure) {
+      if (!isPicture(value)) throw failure;
+    }
+  }
+  return {bytes: await (await send('GET', valueOf(value.key), {signal})).blob()};
 };
 
 /** @param {Item} item */
 const versionOf = item => `${item.value?.etag} ${item.key}`;
 
-/** Loads the pictures of a grid when they come into view, three at a time. */
+/** Loads the pictures of a grid while they are in view. To bound the memory, three are loaded at a time, one is decoded, and only tiles are kept. */
 export class Thumbnails {
   /** @type {Map<string, HTMLElement>} */
   #places = new Map();
   /** @type {WeakMap<Element, Value>} */
   #values = new WeakMap();
+  /** @type {Set<Element>} those in view that have no picture yet */
+  #wanted = new Set();
+  /** @type {Map<Element, AbortController>} */
+  #loading = new Map();
+  /** @type {Promise<unknown>} */
+  #decoded = Promise.resolve();
   #observer;
 
   /** @param {AbortSignal} left */
   constructor(left) {
-    const lanes = [0, 1, 2].map(() => Promise.resolve());
-    let next = 0;
-    this.#observer = new IntersectionObserver((entries, observer) => entries.filter(entry => entry.isIntersecting).forEach(({target}) => {
-      const value = this.#values.get(target);
-      const lane = next++ % lanes.length;
-      observer.unobserve(target);
-      lanes[lane] = lanes[lane].then(async () => {
-        // One that cannot be read keeps its icon.
-        if (value && target.isConnected) await tile(value, left).then(canvas => show(target, canvas), () => {});
-      });
-    }), {rootMargin: '200px'});
-    left.addEventListener('abort', () => this.#observer.disconnect());
+    this.#observer = new IntersectionObserver(entries => {
+      entries.forEach(({target, isIntersecting}) => (isIntersecting ? this.#wanted.add(target) : this.#drop(target)));
+      this.#loadNext();
+    }, {rootMargin: '200px'});
+    left.addEventListener('abort', () => this.keepOnly([]));
+  }
+
+  /** @param {Element} place */
+  #drop(place) {
+    this.#wanted.delete(place);
+    this.#loading.get(place)?.abort();
+  }
+
+  #loadNext() {
+    for (const place of this.#wanted) if (this.#loading.size < MAX_LOADING && !this.#loading.has(place)) void this.#load(place);
+  }
+
+  /** @param {Element} place */
+  async #load(place) {
+    const stop = new AbortController();
+    this.#loading.set(place, stop);
+    try {
+      const {bytes, orientation} = await sourceOfTile(/** @type {Value} */ (this.#values.get(place)), stop.signal);
+      const drawn = this.#decoded.then(async () => stop.signal.aborted || show(place, await draw(bytes, TILE_PIXELS, orientation)));
+      this.#decoded = drawn.catch(() => {});
+      await drawn;
+    } catch {
+      // One that cannot be read keeps its icon.
+    }
+    if (!stop.signal.aborted || place.querySelector('canvas')) {
+      this.#observer.unobserve(place);
+      this.#wanted.delete(place);
+    }
+    this.#loading.delete(place);
+    this.#loadNext();
   }
 
   /** @param {Item} item */
@@ -82,7 +121,7 @@ export class Thumbnails {
     if (!place) {
       place = h('div.thumbnail', {}, icon(kindOf(item)));
       this.#places.set(versionOf(item), place);
-      if (item.value && hasTile(item.value)) {
+      if (item.value && (isPicture(item.value) || isJpeg(item.value))) {
         this.#values.set(place, item.value);
         this.#observer.observe(place);
       }
@@ -96,6 +135,7 @@ export class Thumbnails {
     for (const [version, place] of this.#places) {
       if (wanted.has(version)) continue;
       this.#observer.unobserve(place);
+      this.#drop(place);
       this.#places.delete(version);
     }
   }

@@ -24,7 +24,7 @@ export const planOf = async (method, path, parameters) => {
     for (const text of texts) lines.push(JSON.parse(text));
     if (lines.length > MAX_ITEMS + 1) {
       await reader.cancel();
-      throw new Error(`That is more than ${number(MAX_ITEMS)} objects. Take a folder inside it, or use \`kittenfs\`. Nothing was changed.`);
+      throw new Error(`That is more than ${number(MAX_ITEMS)} objects. Take a folder inside it. Nothing was changed.`);
     }
   }
   const totals = lines.pop();
@@ -62,7 +62,7 @@ export const runSteps = async steps => {
       answers.forEach(({status, etag}, index) => {
         const step = batch[index];
         if (status < 300) result.done.push(step);
-        else if (etag || step.line?.undo || step.note) result.left.push(step);
+        else if (etag || (status === 412 && step.line?.if_none_match) || step.line?.undo || step.note) result.left.push(step);
       });
       const failed = answers.find(({status}) => status >= 300 && status !== 404 && status !== 412);
       if (failed) throw new Error(`${visible(failed.key)}: ${new Refusal(failed.status, JSON.stringify(failed)).message}`);

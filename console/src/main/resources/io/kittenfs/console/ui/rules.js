@@ -3,13 +3,13 @@
 import {h} from './dom.js';
 import {button, confirm, dialog, field, notice, select} from './controls.js';
 import {counted, number, size, visible} from './format.js';
-import {Refusal, transmit} from './api.js';
 import {changed} from './live.js';
+import {append, exchange, xmlOf} from './documents.js';
 import {typed} from './typed.js';
 import {askIfDue} from './versions.js';
 
 /** @typedef {'lifecycle' | 'events'} Kind */
-/** @typedef {[name: string, content: string | Tree][]} Tree elements of XML */
+/** @import {Tree} from './documents.js' */
 
 /** @param {LifecycleRule} rule */
 const selection = ({refinement}) => [
@@ -35,35 +35,20 @@ const EVENTS = {'s3:ObjectCreated:*': 'uploads', 's3:ObjectRemoved:*': 'deletion
 export const describeEvents = ({events, prefix, suffix, arn}) =>
   `Send ${events.map(event => EVENTS[event] ?? event).filter(Boolean).join(' and ')}${prefix || suffix ? ` of ${prefix}*${suffix}` : ''} to ${arn.split(':')[4]}`;
 
-/** @type {(method: string, bucket: string, kind: Kind, body?: string) => Promise<Element>} */
-const exchange = async (method, bucket, kind, body) => {
-  const {status, responseXML: answer, responseText} = await transmit(method, `/ui/rules/${bucket}/${kind}`, {headers: {}, body, signal: AbortSignal.timeout(60_000)});
-  const isDone = status >= 200 && status < 300;
-  if (!isDone && answer?.querySelector('Code')?.textContent !== 'NoSuchLifecycleConfiguration') {
-    throw answer ? new Error(answer.querySelector('Message')?.textContent) : new Refusal(status, responseText, false);
-  }
-  return ((isDone && answer) || document.implementation.createDocument(null, 'LifecycleConfiguration')).documentElement;
-};
-
-/** @type {(parent: Element, tree: Tree) => void} */
-const append = (parent, tree) => tree.forEach(([name, content]) => {
-  const element = parent.appendChild(parent.ownerDocument.createElementNS(parent.namespaceURI, name));
-  if (typeof content === 'string') element.textContent = content;
-  else append(element, content);
-});
-
 /**
  * Lists rules, each with a button that removes it, above the fields of a new one.
  * @type {(title: string, bucket: string, kind: Kind, rules: string[], fields: import('./dom.js').Child, submit?: (add: (rule: Tree) => Promise<void>) => Promise<unknown>) => Promise<void>}
  */
 const edit = async (title, bucket, kind, rules, fields, submit) => {
-  const shown = await exchange('GET', bucket, kind);
+  const path = `/ui/rules/${bucket}/${kind}`;
+  const read = async () => await exchange('GET', path) ?? xmlOf(['LifecycleConfiguration', []]);
+  const shown = await read();
   /** @param {(root: Element) => unknown} change */
   const save = async change => {
-    const root = await exchange('GET', bucket, kind);
+    const root = await read();
     if (!root.isEqualNode(shown) || root.childElementCount !== rules.length) throw new Error('The rules were changed meanwhile. Close this, and look again.');
     await change(root);
-    await (kind === 'lifecycle' && !root.childElementCount ? exchange('DELETE', bucket, kind) : exchange('PUT', bucket, kind, new XMLSerializer().serializeToString(root)));
+    await (kind === 'lifecycle' && !root.childElementCount ? exchange('DELETE', path) : exchange('PUT', path, root));
     box.close();
     notice(`Changed the rules of ${bucket}.`);
     await changed();
@@ -95,7 +80,7 @@ export function editLifecycle({name, settings}) {
 /** @type {(caller: Caller, bucket: Bucket) => Promise<void>} */
 export const editEvents = ({webhooks}, {name, settings}) => {
   const [title, rules] = [`Events of ${name}`, settings?.event_rules?.map(describeEvents) ?? []];
-  if (!webhooks) return edit(title, name, 'events', rules, h('p', {}, 'The store knows no receiver. Start it with ', h('code', {}, '--webhook NAME=URL'), '.'));
+  if (!webhooks) return edit(title, name, 'events', rules, h('p', {}, 'The store knows no receiver. Restart it with ', h('code', {}, '--webhook NAME=URL'), '.'));
   const target = select(Object.fromEntries(webhooks.map(each => [each, each])));
   const what = select({'Created Removed': 'Uploads and deletions', Created: 'Uploads', Removed: 'Deletions'});
   const [prefix, suffix] = ['inbox/', '.jpg'].map(placeholder => h('input', {placeholder, autocapitalize: 'none'}));

@@ -8,6 +8,7 @@ import {createBucket, deleteEmptied, findBucket} from './directory.js';
 import {MAX_ITEMS, isBucket, isMarker, isWholeBucket, lookUp, markerOf, nameOf} from './folder.js';
 import {changed} from './live.js';
 import {may, mayDestroy} from './login.js';
+import {mayMove} from './rights.js';
 
 /** @import {Item} from './folder.js' */
 /** @typedef {'Copy' | 'Move'} Verb */
@@ -23,7 +24,7 @@ const plan = async pairs => {
   const add = (value, wanted, buckets) => {
     const target = isMarker(value) && !steps.has(markerOf(wanted)) ? markerOf(wanted) : wanted;
     if (steps.has(target)) throw new Error(`Two objects would be named ${visible(target)}. Nothing was changed.`);
-    if (steps.size === MAX_ITEMS) throw new Error(`That is more than ${number(MAX_ITEMS)} objects. Use \`kittenfs mv\`. Nothing was changed.`);
+    if (steps.size === MAX_ITEMS) throw new Error(`That is more than ${number(MAX_ITEMS)} objects. Take a folder inside it. Nothing was changed.`);
     steps.set(target, {value, target, ...buckets});
   };
   for (const [item, target] of pairs) {
@@ -145,7 +146,7 @@ const run = async (caller, verb, steps, replaces) => {
   const trouble = `${failure} ${verb === 'Move' ? await deleteVacated(steps, [...rest], 'ends') : ''}`.trim();
   await changed().catch(() => {});
   const result = done.size ? `${verb === 'Move' ? 'Moved' : 'Copied'} ${done.size < steps.length ? 'only ' : ''}${amount([...done])}.` : '';
-  if (trouble || result) notice(result, verb === 'Move' && done.size ? () => moveBack(caller, done) : undefined, trouble);
+  if (trouble || result) notice(result, verb === 'Move' && done.size && [...done].every(({target}) => mayMove(caller, target)) ? () => moveBack(caller, done) : undefined, trouble);
   if (failure || blocked.length === 0) return;
   confirm({
     title: blocked.length === 1 ? 'The object exists already' : `${amount(blocked)} exist already`,
@@ -161,6 +162,8 @@ const run = async (caller, verb, steps, replaces) => {
  * @type {(caller: Caller, verb: Verb, pairs: [item: Item, target: string][]) => Promise<void>}
  */
 export const transfer = async (caller, verb, pairs) => {
+  const closed = pairs.find(([, wanted]) => !may(caller, 'put', wanted));
+  if (closed) throw new Error(`You may not store ${visible(closed[1])}. Choose another folder.`);
   const steps = await plan(pairs);
   const [[item, target]] = pairs;
   if (verb === 'Move' && isWholeBucket(item) && isBucket(target) && !await findBucket(target)) {

@@ -6,6 +6,7 @@ import {counted, number, reason, size, visible} from './format.js';
 import {icon} from './icons.js';
 import {Refusal, hasStatus, inParallel, sha256, transmit, valueOf} from './api.js';
 import {lookUp} from './folder.js';
+import {fullBucket} from './full.js';
 import {MIN_PART_BYTES, PART_BYTES, UploadInParts} from './parts.js';
 
 /** @typedef {{file: File, key: string, replaces?: boolean, isTwin?: boolean, parts?: UploadInParts}} Upload */
@@ -63,13 +64,16 @@ const store = async (upload, signal, progress) => {
   progress(file.size);
 };
 
+/** @param {unknown} cause */
+const exceedsQuota = cause => cause instanceof Refusal && cause.exceedsQuota;
+
 /** @param {{upload: Upload, cause: unknown}[]} failures */
 const describe = failures => failures.slice(0, MAX_NAMED_FAILURES)
-  .map(({upload, cause}) => `${visible(upload.key)}: ${hasStatus(cause, 412) ? 'exists already' : reason(cause)}`)
+  .map(({upload, cause}) => `${visible(upload.key)}: ${hasStatus(cause, 412) ? 'exists already' : exceedsQuota(cause) ? `its ${size(upload.file.size)} exceed the quota` : reason(cause)}`)
   .concat(failures.length > MAX_NAMED_FAILURES ? ['…'] : []).join('\n');
 
-/** @type {(uploads: Upload[], stored: () => Promise<void>) => Promise<void>} */
-const run = async (uploads, stored) => {
+/** @type {(caller: Caller, uploads: Upload[], stored: () => Promise<void>) => Promise<void>} */
+const run = async (caller, uploads, stored) => {
   const total = uploads.length > MAX_SUMMED_FILES ? 0 : uploads.reduce((sum, {file}) => sum + file.size, 0);
   /** @type {{upload: Upload, cause: unknown}[]} */
   const failures = [];
@@ -97,7 +101,7 @@ const run = async (uploads, stored) => {
       });
       done++;
     } catch (cause) {
-      if (cause instanceof Refusal && cause.exceedsQuota) refused.set(bucket, Math.min(upload.file.size, refused.get(bucket) ?? Infinity));
+      if (exceedsQuota(cause)) refused.set(bucket, Math.min(upload.file.size, refused.get(bucket) ?? Infinity));
       failures.push({upload, cause});
     }
   });
@@ -106,7 +110,7 @@ const run = async (uploads, stored) => {
   /** @param {boolean} replaces */
   const retry = replaces => {
     place.remove();
-    return run(failures.map(({upload, cause}) => ({...upload, replaces: upload.replaces || (replaces && hasStatus(cause, 412))})), stored);
+    return run(caller, failures.map(({upload, cause}) => ({...upload, replaces: upload.replaces || (replaces && hasStatus(cause, 412))})), stored);
   };
   const dismiss = () => {
     place.remove();
@@ -117,7 +121,7 @@ const run = async (uploads, stored) => {
     notice(`Stored ${counted(done, 'object')}.`);
   } else {
     show(place, h('strong.bad', {role: 'alert'}, `${number(failures.length)} of ${counted(uploads.length, 'object')} failed`),
-      h('pre.preview', {tabIndex: 0}, describe(failures)),
+      [...refused.keys()].map(bucket => fullBucket(caller, bucket)), h('pre.preview', {tabIndex: 0}, describe(failures)),
       h('div.row.end', {}, button('Dismiss', dismiss), button('Try again', () => retry(false)),
         failures.some(({cause}) => hasStatus(cause, 412)) && button('Replace', () => retry(true), {className: 'primary'})));
   }
@@ -126,11 +130,12 @@ const run = async (uploads, stored) => {
 
 /**
  * The buttons that upload to a folder.
+ * @param {Caller} caller
  * @param {string} folder
  * @param {HTMLElement} area takes dropped files
  * @param {() => Promise<void>} stored is called after each upload
  */
-export function uploadControls(folder, area, stored) {
+export function uploadControls(caller, folder, area, stored) {
   /** @param {Upload[]} uploads */
   const start = uploads => {
     const keys = new Set();
@@ -138,7 +143,7 @@ export function uploadControls(folder, area, stored) {
       upload.isTwin = keys.has(upload.key);
       keys.add(upload.key);
     }
-    if (uploads.length) run(uploads, stored).catch(failure => showFailure(reason(failure)));
+    if (uploads.length) run(caller, uploads, stored).catch(failure => showFailure(reason(failure)));
   };
   const [files, folders] = ['files', 'folder'].map(id => {
     const input = h('input', {id, type: 'file', multiple: true, hidden: true, webkitdirectory: id === 'folder'});

@@ -6,6 +6,7 @@ import {counted, size} from './format.js';
 import {ask, changeFolder, url} from './api.js';
 import {changed} from './live.js';
 import {bytesOf, planOf, runSteps} from './plan.js';
+import {mayReadHistory, mayRewrite} from './rights.js';
 import {typed} from './typed.js';
 
 /** @param {number} [count] */
@@ -47,6 +48,9 @@ export const askIfDue = async (name, rule, action) => {
   });
 };
 
+/** @type {(caller: Caller, bucket: Bucket) => boolean} also false if there is nothing to free */
+export const mayFreeSpace = (caller, {name, usage}) => Boolean(usage?.versions || usage?.held_bytes) && mayRewrite(caller, `${name}/`) && mayReadHistory(caller, `${name}/`);
+
 /** @param {Bucket} bucket */
 export async function freeSpace({name}) {
   const prefix = `${name}/`;
@@ -65,8 +69,8 @@ export async function freeSpace({name}) {
       const same = held.length ? (await planHeld()).filter(({key, version, bytes}) => version === counts.get(key)?.version && bytes <= (counts.get(key)?.bytes ?? 0)) : [];
       const {done, left} = await runSteps([...old.filter(({note}) => note !== 'locked'), ...same]).finally(changed);
       const locked = old.length + held.length - unlocked.length;
-      notice(`Removed ${counted(done.length, 'old version')}.`, undefined, [locked && `A lock still keeps ${counted(locked, 'version')}.`,
-        left.length && `The store still holds ${counted(left.length, 'version')}: for the time of undo after a change by a token with safe_write, or after a jump of the clock.`].filter(Boolean).join(' '));
+      notice(`Removed ${counted(done.length, 'old version')} with ${size(bytesOf(done))}.`, undefined, [locked && `A lock still keeps ${counted(locked, 'version')}.`,
+        left.length && `The store still holds ${counted(left.length, 'version')}: for the time of undo after a change by a user who may not destroy, or after a jump of the clock.`].filter(Boolean).join(' '));
     },
   });
 }

@@ -1,14 +1,19 @@
-// The workers page: workers, the number of copies, and slots.
+// The page of disks: their state, the number of copies, and the share of each.
 
 import {h, released, show} from './dom.js';
 import {button, card, confirm, copyable, dialog, heading, legend, notice, table} from './controls.js';
-import {counted, number, size, time} from './format.js';
+import {counted, size, time} from './format.js';
 import {icon} from './icons.js';
 import {ask} from './api.js';
 import {ROOT} from './root.js';
-import {disk, health, isUp, keepDrawing, progress, state} from './health.js';
+import {disk, health, isUp, keepDrawing, label, progress, state} from './health.js';
 
 /** @typedef {(method: string, path: string) => Promise<void>} Change sends a request, and draws the page again */
+
+const SLOTS = 1024;
+
+/** @param {number} slots */
+const percent = slots => `${Math.max(1, Math.round(100 * slots / SLOTS))} %`;
 
 /** @param {number} worker neighbours differ, whatever the number of workers */
 const colour = worker => `hsl(${(worker * 137.5 + 25) % 360} 60% 58%)`;
@@ -37,12 +42,12 @@ const remove = async (worker, change) => {
 /** @type {(worker: WorkerStatus, isAlone: boolean, change: Change) => HTMLElement} */
 const actions = (worker, isAlone, change) => {
   const path = `/workers/${worker.index}`;
-  /** @type {(label: string, action: () => unknown) => HTMLElement} */
-  const control = (label, action) => button(label, action, {'aria-label': `${label}: disk ${worker.index}`});
+  /** @type {(name: string, action: () => unknown) => HTMLElement} */
+  const control = (name, action) => button(name, action, {'aria-label': `${name}: disk ${worker.index}`});
   return h('div.row.end', {},
-    worker.keys > 0 && control('Adopt node-local keys', async () => {
+    worker.keys > 0 && control('Adopt its local objects', async () => {
       const {adopted, conflicts} = await ask('POST', `${path}/adopt`);
-      notice(`Adopted ${counted(adopted, 'key')}. ${conflicts} stayed, because the store has another value for them.`);
+      notice(`Adopted ${counted(adopted, 'object')}. ${conflicts} stayed, because the store has other objects of their names.`);
     }),
     (!isAlone || worker.draining) && control(worker.draining ? 'Cancel draining' : 'Drain', () => change(worker.draining ? 'DELETE' : 'POST', `${path}/drain`)),
     !isAlone && control('Remove', () => remove(worker, change)));
@@ -55,10 +60,10 @@ const copies = (status, all, change) => {
   const title = hasOne ? 'Keep three copies' : 'Keep one copy';
   return card('Copies',
     h('p', {}, hasOne ? 'The store keeps one copy of each object. With three, any one disk may fail.' : 'The store keeps three copies of each object, on different disks.'),
-    hasOne && lacking > 0 ? h('p.quiet', {}, `For three copies, add ${counted(lacking, 'machine')} first.`)
+    hasOne && lacking > 0 ? h('p.quiet', {}, `For three copies, add ${counted(lacking, 'disk')} first.`)
       : h('div', {}, button(title, () => confirm({
         title,
-        content: `All objects are copied once, while clients keep working. ${hasOne ? 'They need three times the space.' : 'After that, a lost disk loses files.'}`,
+        content: `All objects are copied once, while clients keep working. ${hasOne ? 'They need three times the space.' : 'After that, a lost disk loses objects.'}`,
         label: 'Start',
         isDangerous: !hasOne,
         action: () => change('PUT', `/replicas?n=${hasOne ? 3 : 1}`),
@@ -71,24 +76,27 @@ async function planRebalance(change) {
   if (slots === 0) return notice('Each disk has its share. Nothing would move.');
   confirm({
     title: 'Rebalance',
-    content: `${counted(slots, 'slot')} would move${bytes === null ? '' : `, with ${size(bytes)}`}. Clients can keep working.`,
+    content: `About ${percent(slots)} of the objects would move${bytes === null ? '' : `, with ${size(bytes)}`}. Clients can keep working.`,
     label: 'Start',
     action: () => change('POST', '/rebalance'),
   });
 }
 
 /** @type {(owners: (number | null)[], rebalance: Rebalance, change: Change) => HTMLElement} */
-const slots = (owners, rebalance, change) => card('Slots',
-  h('p', {}, 'Objects are spread over 1,024 slots. The colour shows the disk that answers for each.'),
-  h('div.slots', {role: 'img', 'aria-label': 'The disk that answers for each slot'},
+const slots = (owners, rebalance, change) => card('Shares',
+  h('p', {}, 'Each disk answers for a share of the objects.'),
+  h('div.slots', {role: 'img', 'aria-label': 'The share of each disk'},
     owners.map(owner => h('i', {style: owner !== null && {background: colour(owner)}}))),
   h('div.row.apart', {},
     legend([...new Set(owners)].filter(owner => owner !== null).sort((one, other) => one - other).map(worker =>
-      [`Disk ${worker}: ${number(owners.filter(owner => owner === worker).length)}`, colour(worker)])),
+      [`Disk ${worker}: ${percent(owners.filter(owner => owner === worker).length)}`, colour(worker)])),
     rebalance.state === 'running' ? button('Stop moving', () => change('DELETE', '/rebalance')) : button('Rebalance', () => planRebalance(change))));
 
 /** @param {Caller} caller */
-const explainJoining = caller => dialog('Add a machine', caller.kind === 'anybody'
+const explainJoining = caller => dialog('Add a disk',
+  h('h3', {}, 'On the same machine'),
+  h('p', {}, 'Restart KittenFS with the directory of the new disk after those that it has. Its share of the objects then moves there.'),
+  h('h3', {}, 'On another machine'), caller.kind === 'anybody'
   ? [h('p', {}, 'First restart KittenFS with an address that other machines reach. It prints the command for them.'), copyable('kittenfs serve --host ADDRESS', 'the command')]
   : [h('p', {}, 'Run this on the new machine. The secret is in the file cluster-secret, in the data directory of this one.'),
     copyable(`KITTEN_CLUSTER_SECRET=… kittenfs serve --join ${ROOT ? 'HOST:PORT' : location.host}${location.protocol === 'http:' ? ' --plain-http' : ''}`, 'the command')]);
@@ -104,11 +112,11 @@ export async function workers({page, caller, left}) {
     await released();
     show(verdict, status.problems.length > 0 && health(status));
     show(body, progress(rebalance),
-      table([['Disk', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Disk'], ['Actions', 'actions']], all.map(worker => [
-        [h('strong', {}, `Disk ${worker.index}`), h('small', {}, new URL(worker.url).host)], state(worker), time(worker.since),
+      table([['Disk', 'name'], ['State'], ['Since'], ['Data', 'number'], ['Space'], ['Actions', 'actions']], all.map(worker => [
+        h('div', {}, label(worker, all)), state(worker), time(worker.since),
         size(worker.space?.values ?? worker.cluster_bytes), disk(worker), actions(worker, all.length === 1, change)])),
       h('div.columns', {}, copies(status, all, change), all.length > 1 && slots(map.slots, rebalance, change)));
   }
   await keepDrawing(verdict, left, draw);
-  show(page, heading('Disks', button([icon('plus'), 'Add a machine'], () => explainJoining(caller), {className: 'primary'})), verdict, body);
+  show(page, heading('Disks', button([icon('plus'), 'Add a disk'], () => explainJoining(caller), {className: 'primary'})), verdict, body);
 }

@@ -59,7 +59,9 @@ final class Manual {
                 Parser.builder()
                     .extensions(extensions)
                     .build()
-                    .parse(Resources.toString(file, StandardCharsets.UTF_8)));
+                    .parse(Resources.toString(file, StandardCharsets.UTF_8)))
+            // A screen reader would announce an empty header for each cell of its column.
+            .replace("<th></th>", "<td></td>");
     exchange.begin(200, "text/html; charset=utf-8");
     exchange.header(
         "Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'");

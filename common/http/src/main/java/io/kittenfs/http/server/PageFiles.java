@@ -57,7 +57,7 @@ public final class PageFiles {
 
   private void answer(Exchange exchange, String name) throws IOException {
     String type = CONTENT_TYPES_BY_EXTENSION.get(name.substring(name.lastIndexOf('.') + 1));
-    if (type == null || !name.matches("[a-z]+\\.[a-z]+")) {
+    if (type == null || !name.matches("[a-z-]+\\.[a-z]+")) {
       throw missing();
     }
     byte[] content = exchange.rawPath().equals(path) ? fixRelativeLinks(read(name)) : read(name);
