@@ -52,22 +52,37 @@ class SameAsCommandsIT {
   private static final List<String> WITHOUT_OBJECTS =
       List.of(
           "access.access",
-          "access.changePassword PUT",
-          "access.create POST",
-          "access.list DELETE",
           "console.drawFrame",
           "console.open",
           "links.download",
           "links.linkToFile",
-          "links.qrCode POST",
-          "links.share",
           "links.sign POST",
-          "links.signForLonger POST POST POST",
+          "login.askAs POST",
           "login.login POST",
-          "person.addPerson POST",
+          "login.ownPassword",
+          "new-user.addUser POST",
           "provider.finishLogin POST",
           "provider.leaveForProvider POST",
           "rules.editEvents",
+          "shares.linkTable",
+          "shares.present",
+          "shares.qrCode POST",
+          "shares.share POST",
+          "shares.withdraw DELETE",
+          "tokens.createKey POST",
+          "tokens.createToken POST",
+          "tokens.deleteButton DELETE",
+          "tokens.deleteKey DELETE",
+          "tokens.ownKeys",
+          "tokens.tokenTable",
+          "user.askToChange POST",
+          "user.changePassword PUT",
+          "user.giveBucket",
+          "user.giveButtons",
+          "user.joinGroup",
+          "user.rightsTable",
+          "user.statusButton",
+          "user.userPage",
           "workers.actions POST DELETE POST",
           "workers.copies PUT",
           "workers.planRebalance POST POST",
@@ -108,7 +123,7 @@ class SameAsCommandsIT {
     RESTORE_VERSION("history.history, history.restore POST"),
     PUT_BACK("past.past, past.putBack POST"),
     EXPIRE("details.expire PATCH"),
-    FREE_SPACE("versions.freeSpace DELETE DELETE"),
+    FREE_SPACE("versions.freeSpace DELETE DELETE, full.fullBucket"),
     KEEP_VERSIONS("bucket.changeVersions, directory.setBucket PUT"),
     LOCK("versions.offerLock POST POST"),
     ADD_RULE("rules.edit DELETE PUT, rules.editLifecycle"),
@@ -186,7 +201,9 @@ class SameAsCommandsIT {
     type(action);
     click(action);
 
-    assertThat(state(typed)).isNotEqualTo(before);
+    assertThat(state(typed).equals(before))
+        .as("unchanged")
+        .isEqualTo(action == Action.FREE_DELETED && kind == Kind.LOCKED);
     await().untilAsserted(() -> assertThat(state(clicked)).isEqualTo(state(typed)));
   }
 
@@ -488,6 +505,12 @@ class SameAsCommandsIT {
                   entry.at("/lock/mode"),
                   entry.at("/lock/days_after")));
     }
+    lines.add(
+        "tags="
+            + cluster
+                .master()
+                .send("HEAD", "/kv/" + bucket + "/dir/a", GuardedRoutes.bearer(token))
+                .header("Kitten-Tags"));
     for (String name : List.of(bucket, bucket + "2")) {
       JsonNode found = get("/kv:buckets/" + name);
       lines.add(

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Finds the functions of the console that send a request which writes, and those that call one. */
 final class WritingCode {
   private static final Pattern IMPORT =
-      Pattern.compile("(?m)^import \\{(.*)\\} from '\\./(\\w+)\\.js'");
+      Pattern.compile("(?m)^import \\{(.*)\\} from '\\./([\\w-]+)\\.js'");
   private static final Pattern DECLARATION =
       Pattern.compile("(?m)^(?:export )?(?:async )?(?:const|let|function\\*?|class) (\\w+)");
   private static final Pattern METHOD = Pattern.compile("['\"`](PUT|POST|DELETE|PATCH)['\"`]");
@@ -42,7 +42,7 @@ final class WritingCode {
                     StandardCharsets.UTF_8)
                 .replaceAll("(?s)/\\*\\*.*?\\*/", "");
         files.addAll(
-            groups(Pattern.compile("['\"]\\./(\\w+)\\.js"), code).stream()
+            groups(Pattern.compile("['\"]\\./([\\w-]+)\\.js"), code).stream()
                 .filter(it -> !it.equals("uplot"))
                 .toList());
         all.addAll(declaredIn(file, code));
