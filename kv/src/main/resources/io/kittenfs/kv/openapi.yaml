@@ -441,7 +441,7 @@ paths:
   /kv:sign:
     post:
       tags: [keys]
-      summary: Make a URL that opens one key without a token
+      summary: Make a URL that opens one key or folder without a token
       requestBody:
         required: true
         content:
@@ -692,7 +692,7 @@ paths:
     put:
       tags: [cluster]
       x-node: master
-      summary: Set the number of copies of each value
+      summary: Set the number of copies of each object
       parameters:
         - {name: n, in: query, required: true, schema: {enum: [1, 3]}}
       responses:
@@ -1201,6 +1201,8 @@ components:
         status: {type: integer}
         detail: {type: string, description: what to do}
         request_id: {type: string, description: finds the request in the logs}
+        reason: {type: string, description: "tells some causes of one status apart, such as quota-exceeded"}
+        etag: {type: string, description: "of the present value, if a condition has failed"}
     Stored:
       type: object
       required: [key, hash, size, etag, created_at, modified_at]
@@ -1537,7 +1539,7 @@ components:
             hit_bytes: {type: integer, description: bytes that hits asked for}
             bytes: {type: integer, description: size of its files}
         open_streams: {type: integer, description: requests that use the store}
-        replicas: {type: integer, description: copies of each value that the cluster should keep}
+        replicas: {type: integer, description: copies of each object that the cluster should keep}
         clock_skew_ms: {type: [integer, "null"], description: how far the clock is ahead of the median of all workers}
         groups:
           type: array

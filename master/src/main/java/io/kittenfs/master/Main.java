@@ -50,8 +50,7 @@ public final class Main implements Callable<Integer> {
       fallbackValue = "true",
       paramLabel = "true|false",
       description =
-          "Move slots to new workers automatically. If false, slots move only after POST /rebalance"
-              + " or a drain. [KITTEN_AUTO_REBALANCE]")
+          "Move data to new disks automatically. If false, data moves only after POST /rebalance or a drain. [KITTEN_AUTO_REBALANCE]")
   private boolean autoRebalance;
 
   @Option(
@@ -70,9 +69,7 @@ public final class Main implements Callable<Integer> {
       names = "--replicas",
       paramLabel = "N",
       description =
-          "Number of copies of each value in a new cluster, each on another worker: 1 or 3."
-              + " By default 3 if --join names three or more masters, else 1."
-              + " Ignored in an existing cluster. [KITTEN_REPLICAS]")
+          "Number of copies of each object in a new store, each on another disk: 1 or 3. By default 3 if --join names three or more machines, else 1. Ignored in an existing store. [KITTEN_REPLICAS]")
   private Integer replicas;
 
   @Option(
@@ -81,16 +78,14 @@ public final class Main implements Callable<Integer> {
       defaultValue = "10min",
       converter = TimeSpan.class,
       description =
-          "Replace a member of a replicated group when its worker has sent no heartbeat for this"
-              + " long; not with --auto-rebalance=false. At least 10s. [KITTEN_REPLACE_AFTER]")
+          "With three copies, replace the copies of a disk that has not answered for this long; not with --auto-rebalance=false. At least 10s. [KITTEN_REPLACE_AFTER]")
   private Duration replaceAfter;
 
   @Option(
       names = "--max-groups",
       paramLabel = "N",
       description =
-          "With three copies, create at most this many groups. By default, three workers get one,"
-              + " and more get one each. Existing groups stay. [KITTEN_MAX_GROUPS]")
+          "With three copies, create at most this many disk sets. By default, three disks form one, and more disks get one each. Existing sets stay. [KITTEN_MAX_GROUPS]")
   private Integer maxGroups;
 
   @Option(
@@ -99,8 +94,7 @@ public final class Main implements Callable<Integer> {
       defaultValue = "24h",
       converter = TimeSpan.class,
       description =
-          "Keep deleted and replaced values for this long, so that POST /kv:undo can bring them"
-              + " back. 0 deletes them at once. [KITTEN_KEEP_DELETED]")
+          "Keep deleted and replaced objects for this long, so that undo can bring them back. 0 deletes them at once. [KITTEN_KEEP_DELETED]")
   private Duration keepDeleted;
 
   @Option(
@@ -179,7 +173,7 @@ public final class Main implements Callable<Integer> {
       return RebalanceRules.DEFAULT_GROUPS;
     }
     if (maxGroups < 1) {
-      throw invalid("A cluster needs at least one group.");
+      throw invalid("A store needs at least one disk set.");
     }
     return maxGroups;
   }
@@ -197,9 +191,9 @@ public final class Main implements Callable<Integer> {
   private Duration checkedReplaceAfter() {
     if (replaceAfter.compareTo(Liveness.DOWN_AFTER) < 0) {
       throw invalid(
-          "A worker is down after "
+          "A disk is down after "
               + Liveness.DOWN_AFTER.toSeconds()
-              + "s without a heartbeat, and cannot be replaced earlier. Use "
+              + "s without an answer, and cannot be replaced earlier. Use "
               + Liveness.DOWN_AFTER.toSeconds()
               + "s or more.");
     }

@@ -116,7 +116,7 @@ class NeighboursIT {
             byte[] noise = new byte[1_400];
             store.random().nextBytes(noise);
             tenant.setMetadata(HexFormat.of().formatHex(noise));
-            if (tenant.send(request, target).text().contains("for keys and headers")) {
+            if (tenant.send(request, target).text().contains("for names and headers")) {
               stopped.add(request);
             }
           }

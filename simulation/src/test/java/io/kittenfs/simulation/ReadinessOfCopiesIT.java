@@ -38,7 +38,7 @@ class ReadinessOfCopiesIT {
           assertThat(ready.json().path("short").asText()).startsWith("Disk 2 is down");
           assertThat(sentence(test, "copies-missing"))
               .startsWith(
-                  "Disk 2 is down, so some objects lack a copy. Bring it back, or add as many");
+                  "Disk 2 is down, so some objects lack a copy. Bring it back, or add a new");
           test.start(2);
           test.await("the end of all problems", () -> test.problems().isEmpty());
         });

@@ -73,8 +73,7 @@ final class WorkerOptions {
       paramLabel = "SIZE",
       converter = ByteSize.class,
       description =
-          "The largest value that is accepted; by default only the disk limits it."
-              + " [KITTEN_MAX_VALUE]")
+          "The largest object that is accepted; by default only the disk limits it. [KITTEN_MAX_VALUE]")
   private Long maxValue;
 
   @Option(
@@ -83,8 +82,7 @@ final class WorkerOptions {
       defaultValue = "64MB",
       converter = ByteSize.class,
       description =
-          "Maximum bytes per second that are copied when cluster keys move to another worker."
-              + " [KITTEN_MOVE_RATE]")
+          "Maximum bytes per second that are copied when objects move to another disk. [KITTEN_MOVE_RATE]")
   private long moveRate;
 
   @Option(
@@ -93,8 +91,7 @@ final class WorkerOptions {
       defaultValue = "300ms",
       converter = TimeSpan.class,
       description =
-          "Pause of moves after each slot with keys while clients read or write keys on this"
-              + " worker; 0s turns it off. A drained worker never pauses. [KITTEN_MOVE_PAUSE]")
+          "While clients use a disk, pause this long after each part of the store that moves away from it; 0s turns that off. A drain never pauses. [KITTEN_MOVE_PAUSE]")
   private Duration movePause;
 
   @Option(
@@ -102,8 +99,7 @@ final class WorkerOptions {
       paramLabel = "PORT",
       defaultValue = "0",
       description =
-          "Port for the other members of this worker's replicated groups, on the same host; 0 picks"
-              + " a free one and keeps it. [KITTEN_RAFT_PORT]")
+          "Port on which the other disks of a disk set reach this one; 0 picks a free port and keeps it. [KITTEN_RAFT_PORT]")
   private int raftPort;
 
   @Option(
@@ -112,8 +108,7 @@ final class WorkerOptions {
       defaultValue = "8GiB",
       converter = ByteSize.class,
       description =
-          "Maximum size of a replicated group's log that is kept for members that are away; a"
-              + " member that missed more gets a full copy. [KITTEN_LOG_KEPT]")
+          "With three copies, how much of the log of changes is kept for a disk that is away. A disk that has missed more gets a full copy. [KITTEN_LOG_KEPT]")
   private long logKept;
 
   @Option(
@@ -122,9 +117,7 @@ final class WorkerOptions {
       defaultValue = "20MiB",
       converter = ByteSize.class,
       description =
-          "Maximum bytes per second that the daily disk check reads from each store: each copy of a"
-              + " replicated group, the cluster keys with one copy, and the node-local keys; 0"
-              + " turns it off. [KITTEN_VERIFY_RATE]")
+          "Maximum bytes per second that the daily check of all data reads from each database of a disk; 0 turns the check off. [KITTEN_VERIFY_RATE]")
   private long verifyRate;
 
   @Option(
@@ -133,8 +126,7 @@ final class WorkerOptions {
       defaultValue = "1GiB",
       converter = ByteSize.class,
       description =
-          "Maximum size of the cache on disk for large values that only other machines store; 0"
-              + " turns it off. [KITTEN_CACHE_SIZE]")
+          "Maximum size of the cache on disk for large objects that only other machines store; 0 turns it off. [KITTEN_CACHE_SIZE]")
   private long cacheSize;
 
   @Option(
@@ -144,16 +136,14 @@ final class WorkerOptions {
       fallbackValue = "true",
       paramLabel = "true|false",
       description =
-          "Open the copies of replicated groups at once, even if no master answers. Never use it"
-              + " with a directory from a backup. [KITTEN_START_WITHOUT_MASTER]")
+          "With three copies, open them at once, even if no server in charge answers. Never use it with a directory from a backup. [KITTEN_START_WITHOUT_MASTER]")
   private boolean startWithoutMaster;
 
   @Option(
       names = "--zone",
       paramLabel = "NAME",
       description =
-          "What fails together with this worker, such as its rack. Copies of a value lie in"
-              + " different zones. Default: the host of its URL. [KITTEN_ZONE]")
+          "What fails together with this disk, such as its rack. The copies of an object lie in different zones. Default: the host of its URL. [KITTEN_ZONE]")
   private String zone;
 
   /**
@@ -240,6 +230,6 @@ final class WorkerOptions {
         directory
             + " cannot be used: "
             + why
-            + ". It must be a directory that the user of this node may read.");
+            + ". It must be a directory that the user of this server may read.");
   }
 }

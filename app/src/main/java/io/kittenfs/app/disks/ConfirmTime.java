@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "confirm-time",
     description = {
-      "Confirms that the clock of this machine is right. Locks and held versions then end on time again after it was off, and the history follows a clock that has gone back.",
+      "Confirms that this machine's clock is right, when kittenfs status doubts it. Locks then end on time again.",
       "Run it on the machine, as a user who may write its data directory."
     },
     mixinStandardHelpOptions = true)

@@ -241,7 +241,8 @@ public final class MinioImport {
     }
     if (failures.count() > 0) {
       throw new CommandFailure(
-          "%,d keys failed. %s".formatted(failures.count(), outcomeMessage), failures.exitCode());
+          "%,d objects failed. %s".formatted(failures.count(), outcomeMessage),
+          failures.exitCode());
     }
     losses.requireAccepted(outcomeMessage);
   }

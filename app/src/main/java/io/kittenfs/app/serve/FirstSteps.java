@@ -84,11 +84,11 @@ final class FirstSteps {
    */
   void printCopies(ClusterView view, String masterUrl) {
     if (view.copies() > 1) {
-      out.printf("The store keeps %d copies of each value.%n%n", view.copies());
+      out.printf("The store keeps %d copies of each object.%n%n", view.copies());
       return;
     }
-    out.println("The store keeps one copy of each value: while a machine is stopped, its share");
-    out.println("of the keys is unavailable. Drain it before you remove it for good.");
+    out.println("The store keeps one copy of each object: while a machine is stopped, its share");
+    out.println("of the objects is unavailable. Drain it before you remove it for good.");
     out.println("With three machines, any one may fail after: kittenfs cluster copies 3");
     out.printf("See kittenfs cluster --help, or %s/ui#/workers%n%n", masterUrl);
   }

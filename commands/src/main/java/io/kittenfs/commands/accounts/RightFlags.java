@@ -28,20 +28,21 @@ final class RightFlags {
   @Option(
       names = {"--bucket", "--folder"},
       paramLabel = "NAME",
-      description = "Limit it to this bucket or folder; may be repeated.")
+      description = "The bucket or folder to which the rights apply; may be repeated.")
   private List<String> folders = new ArrayList<>();
 
   @Option(
       names = "--rights",
       split = ",",
       paramLabel = "RIGHT",
-      description = "Of read, write, safe_write and admin; read,write by default.")
+      description = "Any of read, write, safe_write and admin. The default is read,write.")
   private List<String> rights;
 
   @Option(
       names = "--grant",
       paramLabel = "ACTIONS:FOLDER",
-      description = "Instead of both, such as list,get,put,delete:inbox; may be repeated.")
+      description =
+          "Allow single actions in a folder, such as list,get:inbox, instead of --bucket and --rights; may be repeated.")
   private List<String> grants = new ArrayList<>();
 
   /** The folders that the flags name, each with its slash. */

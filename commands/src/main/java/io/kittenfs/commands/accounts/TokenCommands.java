@@ -203,7 +203,8 @@ public final class TokenCommands {
     @Option(
         names = "--parent",
         paramLabel = "NAME",
-        description = "A user or token that it never exceeds, and ends with.")
+        description =
+            "The new token has at most the rights of this user or token, and is deleted with it.")
     private String parentUserOrToken;
 
     Create(CommandContext context) {

@@ -70,7 +70,7 @@ public final class UserCommands {
         keys,
         it -> isUser(it, name),
         "There is no user " + name + ". kittenfs user ls lists all.",
-        "people");
+        "users");
   }
 
   /** Joins the phrases of {@link TokenInfo#may}, so that they continue "ann may". */
@@ -148,7 +148,7 @@ public final class UserCommands {
     }
   }
 
-  @Command(name = "ls", description = "Lists the users, and the people who have signed on.")
+  @Command(name = "ls", description = "Lists the users, including those who sign on.")
   private static final class Show extends ClientCommand {
     Show(CommandContext context) {
       super(context);
@@ -239,8 +239,7 @@ public final class UserCommands {
 
   @Command(
       name = "rm",
-      description =
-          "Deletes a user or a person, and ends their sessions, keys and links. Their objects stay.")
+      description = "Deletes a user, and ends their sessions, keys and links. Their objects stay.")
   private static final class Remove extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "As user ls shows it, such as ann or sso:ann.")
     private String name;

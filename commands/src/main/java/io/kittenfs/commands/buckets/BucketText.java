@@ -58,7 +58,7 @@ final class BucketText {
                     Display.size(it.overheadBytes())
                         + " of "
                         + Display.size(settings.quota().maxOverhead())
-                        + " for keys and headers"));
+                        + " for names and headers"));
     if (settings.versioning() != Versioning.OFF) {
       lines.put(
           "versions",

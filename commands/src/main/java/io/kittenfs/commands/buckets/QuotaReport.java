@@ -41,7 +41,7 @@ final class QuotaReport {
           Display.size(used.overheadBytes())
               + " of "
               + Display.size(quota.maxOverhead())
-              + " for keys and headers",
+              + " for names and headers",
           "new objects");
     }
     return Optional.empty();

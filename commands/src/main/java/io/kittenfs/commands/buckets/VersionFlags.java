@@ -14,7 +14,7 @@ final class VersionFlags {
       names = "--versions",
       negatable = true,
       description =
-          "Keep each object that is deleted or replaced, as an old version; or keep no further ones.")
+          "Keep deleted and replaced objects as old versions. --no-versions stops keeping new ones.")
   private Boolean isEnabled;
 
   @Option(

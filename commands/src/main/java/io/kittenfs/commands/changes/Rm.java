@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rm",
     description =
-        "Deletes objects. If one ends in a slash, deletes all objects below it after confirmation."
+        "Deletes objects. If a name ends in a slash, asks, and then deletes all objects in that folder."
             + " kittenfs undo brings them back for a day.")
 public final class Rm extends ClientCommand {
   @Parameters(
@@ -70,15 +70,13 @@ public final class Rm extends ClientCommand {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Only versions below a folder that were stored in this time, such as 10m, or since one such"
-              + " as 2026-03-01T12:00:00Z.")
+          "In a folder, delete only what was stored since this time, such as 10m or 2026-03-01T12:00:00Z.")
   private TimeOption since;
 
   @Option(
       names = "--held",
       description =
-          "Delete no objects, but the versions below a folder that tokens with safe_write have deleted or"
-              + " replaced, or that undo --at or --by has deleted. This cannot be undone.")
+          "Destroy the held objects of a folder, and keep the present ones. This cannot be undone.")
   private boolean isOnlyHeld;
 
   @Option(

@@ -59,8 +59,7 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--replaced",
       description =
-          "Also replaced versions below a folder, if they are older than the present ones. With"
-              + " --since, only versions from before that time.")
+          "In a folder, also bring back replaced objects, if they are older than the present ones.")
   private boolean includesReplacedVersions;
 
   @Option(

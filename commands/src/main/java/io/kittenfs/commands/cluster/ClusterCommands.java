@@ -59,7 +59,7 @@ public final class ClusterCommands {
     @Parameters(paramLabel = "DISK", description = "Its number in kittenfs cluster ls.")
     private int index;
 
-    @Option(names = "--cancel", description = "Let it take its share again.")
+    @Option(names = "--cancel", description = "Stop draining, and move data back to the disk.")
     private boolean isCancelled;
 
     Drain(CommandContext context) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
       "Copies each object with its times, and then deletes it, unless it has changed meanwhile.",
-      "An object gets the time of the move if it replaces a newer one, or with the right safe_write."
+      "An object gets the time of the move if it replaces a newer object, or if your token has safe_write."
     })
 public final class Mv extends ClientCommand {
   @Parameters(

@@ -39,7 +39,7 @@ public final class Ls extends ClientCommand {
       arity = "0..1",
       paramLabel = "kv:PREFIX",
       defaultValue = "kv:",
-      description = "Prefix of the keys, such as kv:photos/.")
+      description = "A bucket, a folder or the start of a name, such as kv:photos/.")
   private String prefixArgument;
 
   @Option(

@@ -107,7 +107,7 @@ public record NodeProtection(
     return given;
   }
 
-  /** Applies the rules of docs/security.md. */
+  /** Applies the rules of docs/access.md. */
   public static NodeProtection decide(Set<StartupFact> facts) {
     boolean asksForSecret =
         hasAny(facts, StartupFact.SECRET, StartupFact.SECRET_FILE, StartupFact.PLAIN_HTTP);

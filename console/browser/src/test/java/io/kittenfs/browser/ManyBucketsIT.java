@@ -40,7 +40,7 @@ class ManyBucketsIT {
                   assertThat(page.texts(".ranking li"))
                       .startsWith("last/11 B", "No bucket/6 B", "In no folder4 B"));
       assertThat(page.requests())
-          .filteredOn(url -> url.contains("/kv?") && !url.contains("delimiter="))
+          .filteredOn(url -> url.contains("/kv?prefix=") && !url.contains("delimiter="))
           .singleElement()
           .asString()
           .contains("prefix=No+bucket");

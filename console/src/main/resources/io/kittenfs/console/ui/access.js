@@ -2,6 +2,7 @@
 
 import {h, show} from './dom.js';
 import {button, card, copyable, empty, heading, table} from './controls.js';
+import {day} from './format.js';
 import {icon} from './icons.js';
 import {ask} from './api.js';
 import {linkTo} from './address.js';
@@ -19,7 +20,7 @@ const lastUseOf = (user, all) => all.filter(token => token === user || token.acc
 const userTable = (users, all, caller) => table([['User', 'name'], ['May'], ['Last used'], ['Actions', 'actions']], users.map(user => [
   h('div.row', {}, h('strong', {}, user.name), badges(user, caller)),
   rightsOf(user),
-  lastUseOf(user, all) ?? '–',
+  day(lastUseOf(user, all)) ?? '–',
   h('a.button', {href: linkTo(user.id, 'access'), 'aria-label': `Manage ${user.name}`}, 'Manage'),
 ]));
 

@@ -4,6 +4,7 @@ import {h} from './dom.js';
 
 const NUMBERS = new Intl.NumberFormat('en');
 const TIMES = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeStyle: 'short'});
+const DAYS = new Intl.DateTimeFormat('en-GB', {dateStyle: 'medium', timeZone: 'UTC'});
 
 /** @param {number} value */
 export const number = value => NUMBERS.format(value);
@@ -41,6 +42,9 @@ export const visible = name => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu,
 
 /** @param {string} text a time in RFC 3339 */
 export const timeText = text => TIMES.format(new Date(text));
+
+/** @param {string | undefined} text a day in UTC, such as 2026-12-30 */
+export const day = text => text && DAYS.format(new Date(text));
 
 /** @param {string | undefined} text a time in RFC 3339 */
 export const time = text => text && h('time', {dateTime: text, title: text}, timeText(text));

@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {badge, button, confirm, copyable, dialog, empty, field, form, heading, notice, select, table} from './controls.js';
-import {time, visible} from './format.js';
+import {day, time, visible} from './format.js';
 import {ask, url} from './api.js';
 import {ROOT} from './root.js';
 import {pathOf} from './links.js';
@@ -85,9 +85,9 @@ export const linkTable = (links, caller, draw) => table([['Object or folder', 'n
   h('div.row', {}, h('strong', {}, visible(link.key)), link.suspended && badge('warn', 'suspended')),
   link.shared_by ?? 'Store secret',
   time(link.created_at),
-  link.last_used_on ?? '–',
+  day(link.last_used_on) ?? '–',
   time(link.expires_at),
-  h('div.row', {}, button('Show', () => showAgain(link, caller), {'aria-label': `Show the link to ${visible(link.key)}`}),
+  h('div.row.end', {}, button('Show', () => showAgain(link, caller), {'aria-label': `Show the link to ${visible(link.key)}`}),
     button('Withdraw', () => withdraw(link, draw), {'aria-label': `Withdraw the link to ${visible(link.key)}`})),
 ]));
 

@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {badge, button, confirm, copyable, dialog, empty, field, heading, select, table} from './controls.js';
-import {time, visible} from './format.js';
+import {day, time, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask, url} from './api.js';
 import {asOwner, ownPassword} from './login.js';
@@ -106,7 +106,7 @@ const tableWith = (tokens, caller, actions) => table([['Name', 'name'], ['Access
   h('div.row', {}, h('strong', {title: `Created ${token.created_at}`}, token.name), badges(token, caller)),
   h('code', {}, token.access_key ?? token.id),
   rightsOf(token),
-  token.last_used_on ?? '–',
+  day(token.last_used_on) ?? '–',
   time(token.expires_at) ?? 'Never',
   actions(token),
 ]));

@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {button, confirm, field, heading, notice, select, table} from './controls.js';
-import {visible} from './format.js';
+import {day, visible} from './format.js';
 import {ask} from './api.js';
 import {listBuckets} from './directory.js';
 import {logOut, newPassword, ownPassword} from './login.js';
@@ -128,7 +128,7 @@ export async function userPage({page, caller, path}) {
         !isSignedOnUser(user) && button('New password', () => changePassword(user.id, caller)),
         user.id !== caller.id && statusButton(managed),
         deleteButton(user, consequence, caller, () => location.assign('#/access'))),
-      h('p.row', {}, badges(user, caller), `${user.name} may ${rightsOf(user)}. Last used: ${user.last_used_on ?? 'not known'}.`),
+      h('p.row', {}, badges(user, caller), `${user.name} may ${rightsOf(user)}. Last used: ${day(user.last_used_on) ?? 'not known'}.`),
       isSignedOnUser(user) ? h('p.quiet', {}, 'These rights come from the user’s groups at the provider.')
         : [rightsTable(managed, groups), giveButtons(managed, Object.keys(groups).filter(name => !user.account?.groups?.includes(name)))],
       h('h2', {}, 'Keys'),

@@ -477,7 +477,7 @@ public final class ClusterProblems {
                   ? ""
                   : "Wait: about "
                       + disk.use().reclaiming() / MEBIBYTE
-                      + " MiB of deleted values are being freed. If that is not enough: ")
+                      + " MiB of deleted objects are being freed. If that is not enough: ")
               + "Add a disk: data moves to disks with room. To give this disk up, run `kittenfs cluster drain "
               + index
               + "`. Or delete objects or other files until three times --min-free is free. In a bucket with versions, that frees nothing."

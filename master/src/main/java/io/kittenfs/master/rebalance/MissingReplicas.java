@@ -170,8 +170,9 @@ public final class MissingReplicas {
                 + Joiner.on(", ").join(down)
                 + (down.size() == 1 ? " is" : " are")
                 + " down, so some objects lack a copy. Bring "
-                + (down.size() == 1 ? "it" : "them")
-                + " back, or add as many new disks.");
+                + (down.size() == 1
+                    ? "it back, or add a new disk."
+                    : "them back, or add as many new disks."));
   }
 
   private static Optional<String> ofGroupsThatAreShort(ClusterFacts facts) {
@@ -179,9 +180,9 @@ public final class MissingReplicas {
     return groups.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The disk sets "
-                + groups
-                + " lack a disk each. A new one joins as soon as another disk is available.");
+            "A disk is missing in disk set "
+                + Joiner.on(" and in ").join(groups)
+                + ". Another one joins as soon as it is available.");
   }
 
   private static List<Integer> groups(ClusterFacts facts, Predicate<Group> condition) {

@@ -133,7 +133,7 @@ public final class MoveObstacles {
             && moves.stream().allMatch(move -> disks.lackRoomFor(List.of(move))))) {
       return Optional.of(
           "No other disk has room for the data that should move, or is in a zone without a copy of"
-              + " it. Add a disk, delete keys, or cancel a drain.");
+              + " it. Add a disk, delete objects, or cancel a drain.");
     }
     return facts.members().values().stream()
         .filter(worker -> facts.snapshot().rebalance().isRunning() && !disks.areEqual())

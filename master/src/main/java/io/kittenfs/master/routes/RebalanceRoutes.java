@@ -76,7 +76,7 @@ public final class RebalanceRoutes {
   private void setCopies(Exchange exchange) throws IOException {
     String text = exchange.query().get("n").orElse("");
     if (!text.matches("[0-9]{1,6}")) {
-      throw invalid("Set the number of copies of each value with ?n=1 or ?n=3.");
+      throw invalid("Set the number of copies of each object with ?n=1 or ?n=3.");
     }
     int copies = checkedCopies(Integer.parseInt(text));
     change(exchange, rebalancer -> rebalancer.setCopies(copies));
@@ -94,7 +94,7 @@ public final class RebalanceRoutes {
     throw invalid(
         requestedCopies > 0 && requestedCopies % 2 == 0
             ? "An even number of copies survives no more failures than one copy fewer. Use 1 or 3."
-            : "This version supports 1 or 3 copies of each value.");
+            : "This version supports 1 or 3 copies of each object.");
   }
 
   private DryRun dryRun() {

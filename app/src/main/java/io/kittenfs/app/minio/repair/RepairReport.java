@@ -93,7 +93,7 @@ final class RepairReport {
   void requireNoFailure() throws CommandFailure {
     if (failures.count() > 0) {
       throw new CommandFailure(
-          "%,d keys failed. Repeat this command to continue.".formatted(failures.count()),
+          "%,d objects failed. Repeat this command to continue.".formatted(failures.count()),
           failures.exitCode());
     }
   }

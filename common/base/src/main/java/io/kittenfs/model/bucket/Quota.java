@@ -197,7 +197,7 @@ public record Quota(Long bytes, Long objects) {
     return formatNumber(used.overheadBytes())
         + " of the "
         + formatNumber(maxOverhead())
-        + " bytes that its quota allows for keys and headers";
+        + " bytes that its quota allows for names and headers";
   }
 
   private static boolean isNearLimit(long used, Long limit) {

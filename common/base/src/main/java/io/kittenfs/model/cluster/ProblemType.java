@@ -4,7 +4,7 @@ import com.google.common.base.Ascii;
 import java.util.stream.Stream;
 
 /**
- * The types of problems that a store reports. Each has a row in {@code docs/monitoring.md} and in
+ * The types of problems that a store reports. Each has an entry in {@code docs/problems.md} and in
  * the table of tests; {@code ProblemTypesTest} checks that.
  */
 public enum ProblemType {

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * The signature in the query of a URL that opens one key to anyone with the URL. The owner of a
- * token can make it without a request to a node; see docs/security.md. Immutable.
+ * token can make it without a request to a node; see docs/access.md. Immutable.
  *
  * @param token the id of the token that signed, or the token of a session
  * @param until when it expires, in whole seconds since 1970
