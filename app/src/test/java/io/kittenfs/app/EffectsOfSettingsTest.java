@@ -29,7 +29,7 @@ class EffectsOfSettingsTest {
           """
   over   | --quota 5kB       | is over its quota (10 kB of 5.0 kB), and takes no writes | false
   full   | --quota 10kB      | is at its quota                                          | false
-  many   | --quota-objects 1 | is over its quota (2 of 1 objects)                       | false
+  many   | --quota-objects 1 | is over its quota (2 of 1 object)                        | false
   roomy  | --quota 11kB      |                                                          | true
   kept   | --keep-versions 3 | keeps a version of each object                           | true
   paused | --no-versions     | keeps no further versions                                | true

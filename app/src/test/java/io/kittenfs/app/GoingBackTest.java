@@ -115,7 +115,7 @@ class GoingBackTest {
     person.isAtTerminal = true;
 
     assertThat(person.run("undo", "--at", then, "kv:asked/")).isOne();
-    assertThat(person.messages).contains("Delete 1 objects");
+    assertThat(person.messages).contains("Delete 1 object ");
     assertThat(owner.machine.get("asked/a")).isEqualTo("a");
     person.input = "y\n";
     assertThat(person.run("undo", "--at", then, "kv:asked/")).isZero();

@@ -223,7 +223,7 @@ class OnePlanIT {
     owner.send(safe, "PUT", "/kv/blame/a", "junk");
 
     assertThat(owner.run(1, "rm --old-versions --yes kv:blame/"))
-        .contains("they are held")
+        .contains("1 old version stays, because it is held")
         .doesNotContain("locked");
   }
 
@@ -306,11 +306,11 @@ class OnePlanIT {
     assertThat(person.run("bucket", "set", "papers", "--keep-versions", "30d")).isZero();
     assertThat(person.run("bucket", "set", "papers", "--keep-versions", "3d")).isOne();
 
-    assertThat(person.messages).contains("Destroy 1 old versions with 5 bytes");
+    assertThat(person.messages).contains("Destroy 1 old version with 5 bytes");
     assertThat(owner.run("bucket info --json papers")).contains("\"noncurrent_days\":30");
     assertThat(history("papers")).hasSize(2);
     assertThat(owner.run("bucket set papers --keep-versions 3d"))
-        .contains("now destroys 1 old versions with 5 bytes");
+        .contains("now destroys 1 old version with 5 bytes");
     await().untilAsserted(() -> assertThat(history("papers")).containsExactly("a version 9"));
   }
 

@@ -25,4 +25,14 @@ public final class Display {
   public static String timeInSeconds(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }
+
+  /** A number with a noun whose plural ends in "s", such as "1 object" or "1,200 objects". */
+  public static String count(long number, String noun) {
+    return count(number, noun, noun + "s");
+  }
+
+  /** A number with the words that agree with it, such as "1 object is" or "2 objects are". */
+  public static String count(long number, String singular, String plural) {
+    return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? singular : plural);
+  }
 }

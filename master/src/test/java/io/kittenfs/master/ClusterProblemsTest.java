@@ -82,9 +82,7 @@ class ClusterProblemsTest {
     assertThat(sentences("not-ready"))
         .singleElement()
         .asString()
-        .startsWith(
-            "512 of 1024 parts of the store take no writes: the disk that answers for disk"
-                + " set 1 failed.");
+        .startsWith("512 of 1024 parts of the store take no writes: disk 1 failed.");
   }
 
   @Test

@@ -145,7 +145,10 @@ class FoundingWithCopiesIT {
       workers.heartbeat(0);
 
       assertThat(single.get("/rebalance").body().path("waiting_for").asText())
-          .contains("2 disks can have copies so far", "The logs of the others", "cluster copies 1");
+          .contains(
+              "prepare for copies: 2 of 3 are ready",
+              "the logs of their servers",
+              "cluster copies 1");
       assertThat(single.client().send("PUT", "/replicas?n=1").status()).isEqualTo(200);
       assertThat(single.get("/rebalance").body().path("waiting_for").isNull()).isTrue();
     }

@@ -129,4 +129,17 @@ class ProblemEventsTest {
 
     assertThat(types()).containsExactly(type.wireName(), end);
   }
+
+  @Test
+  void aFirstStartIsAWarningOnlyIfItLasts() {
+    FoundProblem starting = problem(ProblemType.NOT_READY, "", "The store is starting: no disk.");
+    for (int minutes : List.of(0, 1, 4, 5)) {
+      time = Duration.ofMinutes(minutes);
+      observe(starting);
+    }
+
+    assertThat(history.after(0))
+        .map(EventHistory.Event::level)
+        .containsExactly(EventHistory.Level.INFO, EventHistory.Level.WARN);
+  }
 }

@@ -24,12 +24,12 @@ class ReadinessOfAMasterTest {
       clock.move(Duration.ofSeconds(3));
       cluster.workers.get(1).register(master.server());
       assertThat(problem(master))
-          .contains("512 of 1024 parts of the store cannot be reached", "disk set 0");
+          .contains("512 of 1024 parts of the store cannot be reached", "disk 0 does not answer");
 
       cluster.workers.get(0).disk = new DiskReport(5, 900, true, true);
       cluster.heartbeat(0);
       assertThat(problem(master))
-          .contains("512 of 1024 parts of the store take no writes", "disk set 0");
+          .contains("512 of 1024 parts of the store take no writes", "disk 0");
 
       cluster.workers.get(0).disk = Samples.diskSpace(50, 900, true);
       cluster.heartbeat(0);

@@ -3,6 +3,7 @@ package io.kittenfs.app.disks;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.TimeOption;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
@@ -116,12 +117,13 @@ public final class PurgeToken implements Callable<Integer> {
   }
 
   private static String describe(TokenPurge.Result result) {
-    return "%,d versions and delete markers of %s with %,d bytes, among them %,d present objects"
+    return "%s of %s with %s, among them %s"
         .formatted(
-            result.entries(),
+            Display.count(
+                result.entries(), "version or delete marker", "versions and delete markers"),
             String.join(" and ", result.tokens()),
-            result.bytes(),
-            result.present());
+            Display.count(result.bytes(), "byte"),
+            Display.count(result.present(), "present object"));
   }
 
   private TokenPurge.Result sendOrderAndWait(Path workerDirectory, TokenPurge.Order order)

@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
+import io.kittenfs.commands.Display;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ record MinioConfig(MinioDrives drives, Findings findings) {
     reportIfStored("config/site-replication/state.json", "the replication to other sites");
     long uploads = drives.countDirectories("multipart", DEPTH_OF_UPLOADS);
     if (uploads > 0) {
-      findings.note("unfinished uploads", "%,d stay behind.".formatted(uploads));
+      findings.note("unfinished uploads", Display.count(uploads, "stays", "stay") + " behind.");
     }
   }
 

@@ -95,7 +95,10 @@ public final class MinioImport {
     new MinioConfig(drives, losses).report();
     losses.printCounts();
     messages.printf(
-        "MinIO has %,d users and service accounts, %s%n", users.tokens().size(), survey.describe());
+        "MinIO has %s, %s%n",
+        Display.count(
+            users.tokens().size(), "user or service account", "users and service accounts"),
+        survey.describe());
   }
 
   /**
@@ -156,9 +159,14 @@ public final class MinioImport {
 
   private String result() {
     return progress()
-        + " %,d match MinIO's MD5 or checksum".formatted(proofs.count(Proof.DIGEST))
+        + " %s MinIO's MD5 or checksum"
+            .formatted(Display.count(proofs.count(Proof.DIGEST), "matches", "match"))
         + (proofs.contains(Proof.PARITY)
-            ? ", and %,d have none but match their parity".formatted(proofs.count(Proof.PARITY))
+            ? ", and "
+                + Display.count(
+                    proofs.count(Proof.PARITY),
+                    "has none but matches its parity",
+                    "have none but match their parity")
             : "")
         + "."
         + (unverifiedCount() == 0
@@ -195,10 +203,10 @@ public final class MinioImport {
 
   /** The progress as a sentence. May be called on any thread. */
   public String progress() {
-    return "%,d of %,d versions, %s of %s."
+    return "%,d of %s, %s of %s."
         .formatted(
             doneVersions.get(),
-            survey.versionCount,
+            Display.count(survey.versionCount, "version"),
             Display.size(doneBytes.get()),
             Display.size(survey.bytes));
   }
@@ -241,7 +249,7 @@ public final class MinioImport {
     }
     if (failures.count() > 0) {
       throw new CommandFailure(
-          "%,d objects failed. %s".formatted(failures.count(), outcomeMessage),
+          "%s failed. %s".formatted(Display.count(failures.count(), "object"), outcomeMessage),
           failures.exitCode());
     }
     losses.requireAccepted(outcomeMessage);

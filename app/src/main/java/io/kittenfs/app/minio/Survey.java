@@ -121,11 +121,14 @@ final class Survey {
   }
 
   String describe() {
-    return "%,d buckets, %,d objects, %,d old versions and deletions: %s, which need %s for each copy.%s"
+    return "%s, %s, %s: %s, which need %s for each copy.%s"
         .formatted(
-            buckets.size(),
-            objectCount,
-            versionCount - objectCount,
+            Display.count(buckets.size(), "bucket"),
+            Display.count(objectCount, "object"),
+            Display.count(
+                versionCount - objectCount,
+                "old version or deletion",
+                "old versions and deletions"),
             Display.size(bytes),
             Display.size(neededBytes()),
             longestLock.compareTo(LockRule.DEFAULT_MAX_RETENTION) > 0

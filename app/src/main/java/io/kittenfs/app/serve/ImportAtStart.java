@@ -8,6 +8,7 @@ import io.kittenfs.app.minio.MinioImport;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.http.settings.S3Settings;
@@ -215,7 +216,8 @@ final class ImportAtStart implements ImportState {
         text
             + (saved.lacksProofs() || saved.unproved() == 0
                 ? ""
-                : " The import could not prove %,d versions.".formatted(saved.unproved())),
+                : " The import could not prove %s."
+                    .formatted(Display.count(saved.unproved(), "version"))),
         "When you have a backup and no longer need to go back, delete "
             + MinioDrives.SYSTEM_DIRECTORY
             + " and the directories of the buckets there."

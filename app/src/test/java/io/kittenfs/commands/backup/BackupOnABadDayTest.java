@@ -73,7 +73,7 @@ class BackupOnABadDayTest {
 
     assertThat(cluster.run("restore", backup.toString())).isEqualTo(CommandFailure.FAILED);
     assertThat(cluster.messages())
-        .contains("kv:a: its version is damaged", "1 objects restored, 1 failed");
+        .contains("kv:a: its version is damaged", "1 object restored, 1 failed");
     assertThat(keys()).containsExactly("b");
   }
 
@@ -90,7 +90,7 @@ class BackupOnABadDayTest {
     String partial = directory.resolve("partial.tar").toString();
 
     assertThat(cluster.run("backup", partial)).isNotZero();
-    assertThat(cluster.messages()).contains("kv:a: ", "1 objects saved", "1 failed");
+    assertThat(cluster.messages()).contains("kv:a: ", "1 object saved", "1 failed");
     assertThat(cluster.run("restore", whole.toString())).isZero();
     assertThat(cluster.get("a").equals(LARGE)).as("repaired").isTrue();
 
@@ -141,7 +141,7 @@ class BackupOnABadDayTest {
     cluster.clear();
 
     assertThat(cluster.run("restore", backup.toString())).isZero();
-    assertThat(cluster.messages()).contains("0 objects restored, 1 have expired");
+    assertThat(cluster.messages()).contains("0 objects restored, 1 has expired");
   }
 
   @Test

@@ -96,7 +96,7 @@ class BackupTest {
     first.put("newer/large", "new");
 
     assertThat(first.run("restore", "--missing", backup)).as(first.messages()).isZero();
-    assertThat(first.messages()).contains("1 objects restored");
+    assertThat(first.messages()).contains("1 object restored");
     assertThat(first.get("lost")).isEqualTo(LARGE);
     assertThat(first.get("newer/small")).isEqualTo("new");
     assertThat(first.get("newer/large")).isEqualTo("new");

@@ -84,7 +84,9 @@ public final class Backup extends ClientCommand {
             file.isPresent() ? create(run, file.get()) : write(run, new StandardOutput());
         messages().println(run.summary());
         if (manifest.settings().filter(SettingsDocument::hasTokens).isPresent()) {
-          messages().println("Keep a copy of the store's secret: only it opens the saved tokens.");
+          messages()
+              .println(
+                  "Keep a copy of the store's secret: only it opens the saved tokens. It is the file cluster-secret in the server's data directory, unless a variable or flag gives the server its secret.");
         }
         messages().println(printable(manifest.omissionsMessage(List.of())));
       }

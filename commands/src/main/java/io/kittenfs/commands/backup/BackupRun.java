@@ -5,6 +5,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.ExcludePattern;
@@ -13,6 +14,7 @@ import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -268,7 +270,11 @@ final class BackupRun {
   private Optional<SettingsDocument> settings() throws IOException {
     if (history.unreadableHeldCount() > 0) {
       omissions.add(
-          "%,d held versions (they need the admin right)".formatted(history.unreadableHeldCount()));
+          Display.count(
+                  history.unreadableHeldCount(),
+                  "held version (it needs",
+                  "held versions (they need")
+              + " the admin right)");
     }
     if (selection.excludesAny()) {
       omissions.add("objects that the backup's --exclude matches");
@@ -293,7 +299,18 @@ final class BackupRun {
         earlierBackup.isPresent(),
         settings,
         List.copyOf(omissions),
-        isWhole ? history.gaps(startedAt) : Map.of());
+        isWhole ? history.gaps(startedAt) : Map.of(),
+        hasNoNodeLocalKeys());
+  }
+
+  /** Whether every disk is up and reports no node-local keys; false if that is unknown. */
+  private boolean hasNoNodeLocalKeys() {
+    try {
+      return keys.workers().stream()
+          .allMatch(it -> it.state() == MemberState.UP && it.lastSeen() != null && it.keys() == 0);
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private String cluster() {
@@ -308,16 +325,19 @@ final class BackupRun {
 
   /** The line for the user that sums up the backup. */
   String summary() {
-    return "%,d objects %s, %,d unchanged (earlier backup: %s)%s%s"
+    return "%s %s, %,d unchanged (earlier backup: %s)%s%s%s"
         .formatted(
-            savedObjectCount,
+            Display.count(savedObjectCount, "object"),
             selection.isDryRun()
                 ? "would be saved"
-                : "saved (%,d bytes)".formatted(bytes + history.bytes()),
+                : "saved (%s)".formatted(Display.count(bytes, "byte")),
             unchangedObjectCount,
             earlierBackup.map(Archive::toString).orElse("none"),
             Restore.countUnlessZero(failures.count(), "failed"),
-            Restore.countUnlessZero(history.heldValueCount(), "held versions")
-                + Restore.countUnlessZero(history.versionCount(), "old versions"));
+            Restore.versionCounts(history.heldValueCount(), history.versionCount()),
+            history.bytes() == 0
+                ? ""
+                : "; %s of earlier versions saved"
+                    .formatted(Display.count(history.bytes(), "byte")));
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.model.history.GivenVersion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -158,9 +159,9 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
         });
     if (missing.get() > 0) {
       throw new CommandFailure(
-          ("%s needs earlier backups for %,d of its %,d %s. Nothing was restored. Name them"
+          ("%s needs earlier backups for %,d of its %s. Nothing was restored. Name them"
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
-              .formatted(last(), missing.get(), all.get(), part.pluralNoun()));
+              .formatted(last(), missing.get(), Display.count(all.get(), part.noun())));
     }
     return all.get();
   }

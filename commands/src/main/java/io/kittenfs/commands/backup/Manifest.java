@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *     could contain it
  * @param gaps for each bucket with versions that was saved whole, the time spans that are missing
  *     from its saved history
+ * @param noNodeLocalKeys whether the store is known to have had no node-local keys
  */
 record Manifest(
     String cluster,
@@ -35,7 +36,8 @@ record Manifest(
     boolean continues,
     Optional<SettingsDocument> settings,
     List<String> omissions,
-    Map<String, List<Gap>> gaps) {
+    Map<String, List<Gap>> gaps,
+    boolean noNodeLocalKeys) {
   static final Manifest OF_EARLIER_RELEASE =
       new Manifest(
           "",
@@ -44,11 +46,13 @@ record Manifest(
           false,
           Optional.empty(),
           List.of(Settings.NAME + ", and held versions (an earlier release made the backup)"),
-          Map.of());
+          Map.of(),
+          false);
 
   /** Stands for a manifest that cannot be read. */
   static final Manifest DAMAGED =
-      new Manifest("", "", List.of(), false, Optional.empty(), List.of(Settings.NAME), Map.of());
+      new Manifest(
+          "", "", List.of(), false, Optional.empty(), List.of(Settings.NAME), Map.of(), false);
 
   /** A manifest as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -59,7 +63,8 @@ record Manifest(
       boolean continues,
       SettingsDocument settings,
       List<String> omissions,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Gap>> gaps) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Gap>> gaps,
+      Boolean noNodeLocalKeys) {}
 
   /** Parses a manifest; empty if the bytes do not have this digest. */
   static Optional<Manifest> read(byte[] bytes, String digest) throws IOException {
@@ -75,7 +80,8 @@ record Manifest(
             json.continues(),
             Optional.ofNullable(json.settings()),
             json.omissions(),
-            Objects.requireNonNullElse(json.gaps(), Map.of())));
+            Objects.requireNonNullElse(json.gaps(), Map.of()),
+            Objects.requireNonNullElse(json.noNodeLocalKeys(), false)));
   }
 
   static String digest(byte[] bytes) {
@@ -84,7 +90,15 @@ record Manifest(
 
   byte[] json() {
     return WireJson.write(
-        new Json(cluster, folder, excluded, continues, settings.orElse(null), omissions, gaps));
+        new Json(
+            cluster,
+            folder,
+            excluded,
+            continues,
+            settings.orElse(null),
+            omissions,
+            gaps,
+            noNodeLocalKeys));
   }
 
   /** Whether this backup is known to be of another cluster or folder than an earlier one. */
@@ -111,6 +125,10 @@ record Manifest(
     return "Not included: "
         + String.join("; ", Stream.concat(omissions.stream(), extraOmissions.stream()).toList())
         + (omissions.isEmpty() && extraOmissions.isEmpty() ? "" : "; ")
-        + "the store's secret and certificates; what was stored with /put; what undo keeps without holding it.";
+        + "the store's secret and certificates; "
+        + (noNodeLocalKeys
+            ? ""
+            : "any data that a program has written to a single disk with the route /put; ")
+        + "deleted or replaced data that the store keeps only for `kittenfs undo`.";
   }
 }

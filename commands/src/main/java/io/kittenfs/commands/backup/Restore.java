@@ -6,6 +6,7 @@ import com.google.common.io.Closer;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
@@ -287,10 +288,9 @@ public final class Restore extends ClientCommand {
     }
     messages()
         .printf(
-            "%,d objects checked%s%s%n",
-            contents.keys(),
-            countUnlessZero(contents.held(), "held versions")
-                + countUnlessZero(contents.versions(), "old versions"),
+            "%s checked%s%s%n",
+            Display.count(contents.keys(), "object"),
+            versionCounts(contents.held(), contents.versions()),
             countUnlessZero(failures.count(), "failed"));
   }
 
@@ -353,19 +353,18 @@ public final class Restore extends ClientCommand {
             target::addFormerValue);
     messages()
         .printf(
-            "%,d objects %s%s%s%s%s%s%n",
-            present.count(Outcome.RESTORED),
+            "%s %s%s%s%s%s%s%n",
+            Display.count(present.count(Outcome.RESTORED), "object"),
             isDryRun ? "would be restored" : "restored",
-            countUnlessZero(present.count(Outcome.THERE), "were there"),
-            countUnlessZero(present.count(Outcome.EXPIRED), "have expired"),
+            countUnlessZero(present.count(Outcome.THERE), "was there", "were there"),
+            countUnlessZero(present.count(Outcome.EXPIRED), "has expired", "have expired"),
             countUnlessZero(failures.count(), "failed"),
-            countUnlessZero(held.count(Outcome.RESTORED), "held versions")
-                + countUnlessZero(versions.count(Outcome.RESTORED), "old versions"),
+            versionCounts(held.count(Outcome.RESTORED), versions.count(Outcome.RESTORED)),
             failures.isStopped() ? "; any others were not tried" : "");
     int leftOut = versions.count(Outcome.LEFT_OUT) + markers.count(Outcome.LEFT_OUT);
     if (leftOut > 0) {
       failures.add(
-          "%,d old versions and deletions".formatted(leftOut),
+          Display.count(leftOut, "old version or deletion", "old versions and deletions"),
           "their objects have other versions in their place. Restore into an empty store.");
     }
     if (target.hasLostIds()) {
@@ -382,8 +381,11 @@ public final class Restore extends ClientCommand {
     }
     if (held.contains(Outcome.LEFT_OUT)) {
       omissions.add(
-          "%,d held versions (they need the admin right, undo, and objects that are not in use)"
-              .formatted(held.count(Outcome.LEFT_OUT)));
+          Display.count(
+                  held.count(Outcome.LEFT_OUT),
+                  "held version (it needs",
+                  "held versions (they need")
+              + " the admin right, undo, and objects that are not in use)");
     }
     return !isWithoutVersions
         && failures.count() == 0
@@ -392,8 +394,17 @@ public final class Restore extends ClientCommand {
         && !held.contains(Outcome.LEFT_OUT);
   }
 
-  static String countUnlessZero(long count, String pluralNoun) {
-    return count == 0 ? "" : ", %,d %s".formatted(count, pluralNoun);
+  static String versionCounts(long held, long old) {
+    return countUnlessZero(held, "held version", "held versions")
+        + countUnlessZero(old, "old version", "old versions");
+  }
+
+  static String countUnlessZero(long count, String participle) {
+    return countUnlessZero(count, participle, participle);
+  }
+
+  private static String countUnlessZero(long count, String singular, String plural) {
+    return count == 0 ? "" : ", " + Display.count(count, singular, plural);
   }
 
   /**

@@ -5,23 +5,23 @@ package io.kittenfs.commands.backup;
  * sequence of values that one pass over the keys has saved.
  */
 enum Section {
-  PRESENT("kittenfs-keys", "", "keys"),
+  PRESENT("kittenfs-keys", "", "key"),
   /**
    * At most one held value for each key. Only backups made by KittenFS 1.0.0, or of clusters that
    * ran it, have this section.
    */
-  HELD("kittenfs-held-keys", "held", "held versions"),
+  HELD("kittenfs-held-keys", "held", "held version"),
   /** Old versions, delete markers and held values, with their ids. */
-  HISTORY("kittenfs-history-keys", "history-", "former versions");
+  HISTORY("kittenfs-history-keys", "history-", "former version");
 
   private final String keyListEntryName;
   private final String runNamePrefix;
-  private final String pluralNoun;
+  private final String noun;
 
-  Section(String keyListEntryName, String runNamePrefix, String pluralNoun) {
+  Section(String keyListEntryName, String runNamePrefix, String noun) {
     this.keyListEntryName = keyListEntryName;
     this.runNamePrefix = runNamePrefix;
-    this.pluralNoun = pluralNoun;
+    this.noun = noun;
   }
 
   /**
@@ -46,7 +46,7 @@ enum Section {
         : name.startsWith(HISTORY.runNamePrefix) ? HISTORY : PRESENT;
   }
 
-  String pluralNoun() {
-    return pluralNoun;
+  String noun() {
+    return noun;
   }
 }

@@ -5,6 +5,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.TimeOption;
@@ -244,7 +245,10 @@ public final class BucketCommands {
         if (due.versions() == 0) {
           return Optional.empty();
         }
-        amount = "%,d old versions with %,d bytes".formatted(due.versions(), due.versionBytes());
+        amount =
+            Display.count(due.versions(), "old version")
+                + " with "
+                + Display.count(due.versionBytes(), "byte");
       } catch (CommandFailure e) {
         if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
           // If the bucket exists, the store runs a release that cannot count the old versions.
@@ -280,12 +284,13 @@ public final class BucketCommands {
               : keys.changeMany(call);
       messages()
           .printf(
-              "%s %,d objects.%n",
-              isDryRun ? "Would lock" : "Locked", isDryRun ? totals.keys() : totals.newlyLocked());
+              "%s %s.%n",
+              isDryRun ? "Would lock" : "Locked",
+              Display.count(isDryRun ? totals.keys() : totals.newlyLocked(), "object"));
       if (totals.locked() > 0) {
         throw new CommandFailure(
-            "%,d objects keep a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
-                .formatted(totals.locked()));
+            "%s a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
+                .formatted(Display.count(totals.locked(), "object keeps", "objects keep")));
       }
       return ExitCode.OK;
     }
@@ -362,7 +367,7 @@ public final class BucketCommands {
         keys.ask(Call.of("GET", KvProtocol.BUCKETS_ROUTE + "/" + name()));
       }
       if (!onlyClearsLossNotice) {
-        messages().printf("Dropped %,d events of the bucket %s.%n", events, name());
+        messages().printf("Dropped %s of the bucket %s.%n", Display.count(events, "event"), name());
       }
       if (onlyClearsLossNotice || notices > 0) {
         messages()

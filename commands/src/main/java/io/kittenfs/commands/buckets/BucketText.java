@@ -114,10 +114,10 @@ final class BucketText {
     if (rule.mode() == null) {
       return "for the objects that ask for one";
     }
-    return "%s, for %,d days after an object is %s"
+    return "%s, for %s after an object is %s"
         .formatted(
             rule.mode().wireName(),
-            rule.defaultRetention().toDays(),
+            Display.count(rule.defaultRetention().toDays(), "day"),
             rule.renews() ? "deleted or replaced" : "stored");
   }
 
@@ -150,8 +150,7 @@ final class BucketText {
     }
     if (quota.objects() != null) {
       limits.add(
-          number(quota.objects())
-              + " objects"
+          Display.count(quota.objects(), "object")
               + percentUsedSuffix(usage.map(it -> percent(it.objects(), quota.objects()))));
     }
     return limits.isEmpty() ? "none" : String.join(", ", limits);
@@ -177,7 +176,7 @@ final class BucketText {
         .forEach(
             (what, days) -> {
               if (days > 0) {
-                actions.add(what + " after " + days + (days == 1 ? " day" : " days"));
+                actions.add(what + " after " + Display.count(days, "day"));
               }
             });
     rule.date()
@@ -191,7 +190,7 @@ final class BucketText {
         + ", delete "
         + String.join(", ", actions)
         + (rule.newerVersions() > 0
-            ? ", but keep the newest " + rule.newerVersions() + " old versions"
+            ? ", but keep the newest " + Display.count(rule.newerVersions(), "old version")
             : "")
         + (rule.isActive() ? "" : " (disabled)");
   }

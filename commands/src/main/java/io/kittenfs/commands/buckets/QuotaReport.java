@@ -31,7 +31,7 @@ final class QuotaReport {
       return warning(
           bucket,
           used.objects() > quota.maxObjects(),
-          "%,d of %,d objects".formatted(used.objects(), quota.maxObjects()),
+          "%,d of %s".formatted(used.objects(), Display.count(quota.maxObjects(), "object")),
           "new objects");
     }
     if (used.overheadBytes() >= quota.maxOverhead()) {

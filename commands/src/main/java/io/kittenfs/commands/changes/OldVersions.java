@@ -3,6 +3,7 @@ package io.kittenfs.commands.changes;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
@@ -52,9 +53,14 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
       }
       if (asks
           && !command.isConfirmed(
-              "Destroy %,d old versions and delete markers with %,d bytes of kv:%s? Present objects stay, but deleted ones cannot come back."
+              "Destroy %s with %s of kv:%s? Present objects stay, but deleted ones cannot come back."
                   .formatted(
-                      found.getCount(), found.getSum(), ClientCommand.printable(keyOrFolder)))) {
+                      Display.count(
+                          found.getCount(),
+                          "old version or delete marker",
+                          "old versions and delete markers"),
+                      Display.count(found.getSum(), "byte"),
+                      ClientCommand.printable(keyOrFolder)))) {
         throw new CommandFailure("Nothing was deleted.");
       }
       FolderWork.Result done = work.run(keys, asks);
@@ -74,7 +80,12 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
   }
 
   private void report(long deletedCount) {
-    command.messages().printf("Removed %,d old versions and delete markers.%n", deletedCount);
+    command
+        .messages()
+        .printf(
+            "Removed %s.%n",
+            Display.count(
+                deletedCount, "old version or delete marker", "old versions and delete markers"));
   }
 
   /**
@@ -90,8 +101,12 @@ record OldVersions(ClientCommand command, RemoteKeys keys, Selection selection, 
     String held =
         "held. A version is held for the time of undo if a token with safe_write has deleted or replaced it";
     return new CommandFailure(
-        "%,d old versions stay, because they are %s. If a token was stolen, `kittenfs purge-token TOKEN --since TIME` on the machine destroys all that it has stored since then."
+        "%s %s. If a token was stolen, `kittenfs purge-token TOKEN --since TIME` on the machine destroys all that it has stored since then."
             .formatted(
-                count, locked >= count ? "locked" : locked > 0 ? "locked or " + held : held));
+                Display.count(
+                    count,
+                    "old version stays, because it is",
+                    "old versions stay, because they are"),
+                locked >= count ? "locked" : locked > 0 ? "locked or " + held : held));
   }
 }

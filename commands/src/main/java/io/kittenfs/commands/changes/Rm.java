@@ -4,6 +4,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TimeOption;
@@ -264,8 +265,12 @@ public final class Rm extends ClientCommand {
               : work.run(keys, needsConfirmation());
       if (done.overtaken() > 0) {
         throw new CommandFailure(
-            "Not deleted: %,d objects that others changed after they were counted. Repeat this to delete them, too."
-                .formatted(done.overtaken()));
+            "Not deleted: %s, too."
+                .formatted(
+                    Display.count(
+                        done.overtaken(),
+                        "object that others changed after it was counted. Repeat this to delete it",
+                        "objects that others changed after they were counted. Repeat this to delete them")));
       }
       return true;
     }
@@ -281,8 +286,10 @@ public final class Rm extends ClientCommand {
   private static void requireNoLocks(String folder, long lockedObjectCount) throws CommandFailure {
     if (lockedObjectCount > 0) {
       throw new CommandFailure(
-          "%,d objects below kv:%s have a version that is locked. Nothing was deleted; leave out --forever, or spare them with --exclude."
-              .formatted(lockedObjectCount, printable(folder)));
+          "Below kv:%s, %s a version that is locked. Nothing was deleted; leave out --forever, or spare such objects with --exclude."
+              .formatted(
+                  printable(folder),
+                  Display.count(lockedObjectCount, "object has", "objects have")));
     }
   }
 
@@ -290,11 +297,11 @@ public final class Rm extends ClientCommand {
   private void confirm(RemoteKeys keys, String folder, long count, long bytes) throws IOException {
     boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
     String question =
-        "Delete %s%,d objects with %,d bytes below kv:%s?%s"
+        "Delete %s%s with %s below kv:%s?%s"
             .formatted(
                 isOnlyHeld ? "the held versions of " : "",
-                count,
-                bytes,
+                Display.count(count, "object"),
+                Display.count(bytes, "byte"),
                 folder,
                 isFinal ? " This cannot be undone." : "");
     if (!isConfirmed(question)) {

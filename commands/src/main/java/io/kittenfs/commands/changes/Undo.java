@@ -4,6 +4,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TimeOption;
@@ -202,10 +203,7 @@ public final class Undo extends ClientCommand {
             ? restoreKeyByKey(keys, folder)
             : restoreInOneRequest(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
-      messages()
-          .printf(
-              "Restored %,d %s.%n",
-              totals.restored(), totals.restored() == 1 ? "object" : "objects");
+      messages().printf("Restored %s.%n", Display.count(totals.restored(), "object"));
     }
     if (totals.notOlder() > 0) {
       messages()
@@ -221,7 +219,10 @@ public final class Undo extends ClientCommand {
               totals.lost());
     }
     if (totals.olderHeld() > 0) {
-      reportOlderHeldVersion("%,d of the objects also hold".formatted(totals.olderHeld()), folder);
+      reportOlderHeldVersion(
+          Display.count(
+              totals.olderHeld(), "of the objects also holds", "of the objects also hold"),
+          folder);
     }
     PastKeys.report(totals.gaps(), new FailureLog(messages()));
     if (totals.restored() == 0) {

@@ -7,6 +7,7 @@ import io.kittenfs.access.Person;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.changes.TokenTrace.Verdict;
@@ -244,9 +245,9 @@ final class UndoOfToken {
     if (verdicts.contains(Verdict.DELETE)
         && (isFinal || command.context().isAtTerminal().getAsBoolean())
         && !command.isConfirmed(
-            "Delete %,d objects that %s has created?%s"
+            "Delete %s that %s has created?%s"
                 .formatted(
-                    verdicts.count(Verdict.DELETE),
+                    Display.count(verdicts.count(Verdict.DELETE), "object"),
                     tokenOrUserName,
                     isFinal ? " Undo is off, so without versions that is final." : ""))) {
       throw new CommandFailure("Nothing was changed.");
@@ -260,8 +261,8 @@ final class UndoOfToken {
       command
           .messages()
           .printf(
-              "Restored %,d objects, and deleted %,d that %s had created.%n",
-              done.restored(), done.deleted(), tokenOrUserName);
+              "Restored %s, and deleted %,d that %s had created.%n",
+              Display.count(done.restored(), "object"), done.deleted(), tokenOrUserName);
     }
     return done.overtaken();
   }

@@ -3,6 +3,7 @@ package io.kittenfs.commands.changes;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TimeOption;
@@ -95,10 +96,10 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
     LongSummaryStatistics newer =
         work.sizes(step -> step.action() == FolderStep.Action.DELETE_AND_HOLD);
     String question =
-        "Delete %,d objects with %,d bytes below kv:%s that did not exist then?%s"
+        "Delete %s with %s below kv:%s that did not exist then?%s"
             .formatted(
-                newer.getCount(),
-                newer.getSum(),
+                Display.count(newer.getCount(), "object"),
+                Display.count(newer.getSum(), "byte"),
                 ClientCommand.printable(keyOrFolder),
                 isIrreversible
                     ? " Undo is off, so in a bucket without versions this deletes newer objects for good."
@@ -113,8 +114,8 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
       command
           .messages()
           .printf(
-              "Restored %,d objects, and deleted %,d that did not exist then.%n",
-              totals.restored(), totals.deleted());
+              "Restored %s, and deleted %,d that did not exist then.%n",
+              Display.count(totals.restored(), "object"), totals.deleted());
     }
     // Before the history begins, all objects are left, and the report of that gap has said why.
     if (totals.lost() > 0 && totals.gaps().stream().noneMatch(PastKeys::isBeforeHistory)) {

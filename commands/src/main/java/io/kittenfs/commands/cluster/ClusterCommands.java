@@ -80,7 +80,9 @@ public final class ClusterCommands {
                 "Disk "
                     + index
                     + " is drained"
-                    + (local == 0 ? "." : ", except for " + local + " node-local keys."));
+                    + (local == 0
+                        ? "."
+                        : ", except for " + Display.count(local, "node-local key") + "."));
       }
       return ExitCode.OK;
     }
@@ -218,14 +220,16 @@ public final class ClusterCommands {
             + workerIndex
             + " is from a backup, or from before an earlier recovery. It lacks all later changes.";
       }
-      return "The copy on disk %d has %d objects with %s, and lacks %d large objects. It last changed at %s, and is %s changes behind."
+      return "The copy on disk %d has %s with %s, and lacks %s. It last changed at %s, and is %s behind."
           .formatted(
               workerIndex,
-              copy.keys(),
+              Display.count(copy.keys(), "object"),
               Display.size(copy.bytes()),
-              copy.missingBlobs(),
+              Display.count(copy.missingBlobs(), "large object"),
               copy.lastChange(),
-              copy.behind() != null ? "at least " + copy.behind() : "an unknown number of");
+              copy.behind() != null
+                  ? "at least " + Display.count(copy.behind(), "change")
+                  : "an unknown number of changes");
     }
   }
 

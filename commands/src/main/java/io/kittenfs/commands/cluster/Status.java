@@ -15,6 +15,7 @@ import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.model.cluster.ProblemType;
 import io.kittenfs.model.cluster.SpaceUse;
+import io.kittenfs.text.DiskDirectory;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.cluster.RebalanceStatus;
 import io.kittenfs.wire.cluster.WorkerStatus;
@@ -187,7 +188,9 @@ public final class Status extends ClientCommand {
               formatDataSize(worker),
               formatFreeSpace(worker),
               NodeUrl.parse(worker.url()).host()
-                  + (worker.directory() == null ? "" : "  " + worker.directory()));
+                  + (worker.directory() == null
+                      ? ""
+                      : "  " + DiskDirectory.of(worker.directory())));
     }
   }
 
@@ -211,7 +214,7 @@ public final class Status extends ClientCommand {
           formatDataSize(worker),
           formatFreeSpace(worker),
           hasSeveralDisks && worker.directory() != null
-              ? worker.url() + "  " + worker.directory()
+              ? worker.url() + "  " + DiskDirectory.of(worker.directory())
               : worker.url());
     }
   }

@@ -3,6 +3,7 @@ package io.kittenfs.commands.cp;
 import com.google.common.base.Strings;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
@@ -81,9 +82,9 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     IrreversibleOverwrites losses = irreversibleOverwrites(transfers, targetKeyOf);
     if (losses.transferPositions.isEmpty()
         || command.isConfirmed(
-            "Overwrite %,d objects that undo cannot bring back, such as kv:%s?"
+            "Overwrite %s that undo cannot bring back, such as kv:%s?"
                 .formatted(
-                    losses.transferPositions.cardinality(),
+                    Display.count(losses.transferPositions.cardinality(), "object"),
                     ClientCommand.printable(losses.firstKey)))) {
       return transfers;
     }

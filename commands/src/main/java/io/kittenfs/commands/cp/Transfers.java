@@ -3,6 +3,7 @@ package io.kittenfs.commands.cp;
 import io.kittenfs.commands.BoundedPool;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.selection.Selection;
@@ -62,7 +63,8 @@ final class Transfers {
         "%,d %s, %,d there already, %,d failed%n",
         copiedCount.get(), summaryVerb, alreadyPresentCount.get(), failures.count());
     if (skippedCount.get() > 0) {
-      messages.printf("Stopped: %,d more were not tried.%n", skippedCount.get());
+      messages.printf(
+          "Stopped: %s not tried.%n", Display.count(skippedCount.get(), "more was", "more were"));
     }
     return copiedCount.get() > 0
         ? CommandFailure.exitCodeAfterChanges(failures.exitCode())

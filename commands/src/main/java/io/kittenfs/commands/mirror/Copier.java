@@ -3,6 +3,7 @@ package io.kittenfs.commands.mirror;
 import com.google.common.collect.Maps;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
@@ -136,8 +137,8 @@ final class Copier implements AutoCloseable {
     }
     if (unrecordedFailureCount.get() > 0) {
       messages.printf(
-          "%,d more objects cannot be copied. Rename them, or leave them out with --exclude.%n",
-          unrecordedFailureCount.get());
+          "%s cannot be copied. Rename such objects, or leave them out with --exclude.%n",
+          Display.count(unrecordedFailureCount.get(), "more object"));
     }
   }
 

@@ -3,6 +3,7 @@ package io.kittenfs.commands.mirror;
 import com.google.common.collect.Maps;
 import io.kittenfs.api.Change;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.mirror.MirrorState.Extras;
 import io.kittenfs.error.ErrorCode;
@@ -224,8 +225,11 @@ final class MirrorSteps {
     extras = withheldDeletionCount == 0 ? Extras.NONE : Extras.MAYBE_LOST;
     if (withheldDeletionCount > 0) {
       messages.printf(
-          "%,d objects are only in the copy. They stay, because the source is empty or may have lost them. If it has all that it should, add --reset.%n",
-          withheldDeletionCount);
+          "%s, because the source is empty or may have lost objects. If it has all that it should, add --reset.%n",
+          Display.count(
+              withheldDeletionCount,
+              "object is only in the copy. It stays",
+              "objects are only in the copy. They stay"));
     }
   }
 

@@ -29,7 +29,8 @@ public record ClientSetup(
    * with an example command to try.
    */
   public String scriptFor(String program) {
-    String place = prefixes.isEmpty() ? "backups/" : prefixes.get(0);
+    // A token for all buckets gets an example that lists them, because none may exist yet.
+    String place = prefixes.isEmpty() ? "" : prefixes.get(0);
     String keys =
         export("AWS_ACCESS_KEY_ID", accessKey)
             + export("AWS_SECRET_ACCESS_KEY", secretKey)
@@ -38,7 +39,9 @@ public record ClientSetup(
     return switch (program) {
       case "restic" ->
           keys
-              + export("RESTIC_REPOSITORY", "s3:" + endpoint + "/" + place)
+              + export(
+                  "RESTIC_REPOSITORY",
+                  "s3:" + endpoint + "/" + (place.isEmpty() ? "backups/" : place))
               + withCa("export RESTIC_CACERT=%s\n")
               + example("restic" + withCa(" --cacert %s") + " init");
       case "aws" ->
@@ -46,7 +49,10 @@ public record ClientSetup(
               + export("AWS_ENDPOINT_URL", endpoint)
               + withCa("export AWS_CA_BUNDLE=%s\n")
               + example(
-                  "aws --endpoint-url " + quote(endpoint) + " s3 ls " + quote("s3://" + place));
+                  "aws --endpoint-url "
+                      + quote(endpoint)
+                      + " s3 ls"
+                      + (place.isEmpty() ? "" : " " + quote("s3://" + place)));
       case "rclone" ->
           "rclone config create kittenfs s3 provider=Other region=us-east-1 endpoint="
               + quote(endpoint)
@@ -56,7 +62,8 @@ public record ClientSetup(
               + quote(secretKey)
               + "\n"
               + withCa("export RCLONE_CA_CERT=%s\n")
-              + example("rclone ls " + quote("kittenfs:" + place));
+              + example(
+                  (place.isEmpty() ? "rclone lsd " : "rclone ls ") + quote("kittenfs:" + place));
       case "mc" ->
           withCa("mkdir -p ~/.mc/certs/CAs && cp %s ~/.mc/certs/CAs/kittenfs.pem\n")
               + "mc alias set --api S3v4 kittenfs "

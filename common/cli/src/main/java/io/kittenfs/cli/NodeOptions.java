@@ -106,7 +106,7 @@ public final class NodeOptions {
       paramLabel = "ENGINE",
       defaultValue = "auto",
       description =
-          "LevelDB engine: auto (native on Linux where it loads, else java), native, java. [KITTEN_ENGINE]")
+          "LevelDB engine: auto, native or java. auto prefers native on Linux, but chooses java with several disks, on Btrfs, ZFS or bcachefs, and on a nearly full or damaged disk. [KITTEN_ENGINE]")
   private EngineChoice engine;
 
   // This flag takes an optional value, because picocli would otherwise toggle it to false when its

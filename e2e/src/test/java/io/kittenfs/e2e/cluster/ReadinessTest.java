@@ -44,7 +44,7 @@ class ReadinessTest {
       assertThat(ready(cluster.master()).text()).isEqualTo("{\"ready\":true}\n");
 
       cluster.worker(0).stop();
-      awaitProblem(cluster.master(), "no disk answers for disk set 0");
+      awaitProblem(cluster.master(), "disk 0 does not answer");
       assertThat(ready(cluster.worker(1)).status()).isEqualTo(200);
     }
   }

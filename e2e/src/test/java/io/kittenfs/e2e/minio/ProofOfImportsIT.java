@@ -70,7 +70,7 @@ class ProofOfImportsIT {
   @ParameterizedTest
   @CsvSource({
     "old, '0 match.*1 could not be proved'",
-    "old{1...4}, '0 match.*1 have none but match their parity'"
+    "old{1...4}, '0 match.*1 has none but matches its parity'"
   })
   void withoutADigestTheParityIsTheWitness(String drives, String summary) throws Exception {
     try (ServerProcess minio = ServerProcess.minio(directory.resolve(drives))) {

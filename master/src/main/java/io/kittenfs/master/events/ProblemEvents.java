@@ -3,6 +3,7 @@ package io.kittenfs.master.events;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import io.kittenfs.master.health.ProblemList;
+import io.kittenfs.master.health.Readiness;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
 import java.time.Duration;
@@ -36,6 +37,9 @@ public final class ProblemEvents {
    */
   private static final int MAX_WORDINGS = 5;
 
+  /** How long a new store may wait for its machines before that is a warning. */
+  private static final Duration NORMAL_FIRST_START = Duration.ofMinutes(5);
+
   private static final Pattern NUMBER = Pattern.compile("[0-9]([0-9,.]*[0-9])?");
 
   private final EventHistory history;
@@ -46,6 +50,7 @@ public final class ProblemEvents {
 
   private static final class OngoingProblem {
     final long firstSeenNanos;
+    final boolean beganAsFirstStart;
 
     /**
      * The wordings that the problem has had since it first qualified for an event. Numbers are
@@ -58,8 +63,14 @@ public final class ProblemEvents {
 
     FoundProblem latest;
 
-    OngoingProblem(long firstSeenNanos) {
+    OngoingProblem(long firstSeenNanos, FoundProblem first) {
       this.firstSeenNanos = firstSeenNanos;
+      this.beganAsFirstStart = Readiness.isFirstStart(first);
+    }
+
+    boolean isExpected(long nowNanos) {
+      return latest.planned()
+          || (beganAsFirstStart && nowNanos - firstSeenNanos < NORMAL_FIRST_START.toNanos());
     }
   }
 
@@ -90,14 +101,14 @@ public final class ProblemEvents {
     present.forEach(
         (identity, problem) -> {
           OngoingProblem state =
-              ongoing.computeIfAbsent(identity, first -> new OngoingProblem(now));
+              ongoing.computeIfAbsent(identity, first -> new OngoingProblem(now, problem));
           state.latest = problem;
           // Thousands of buckets with one problem would displace all other events.
           if (recordWordingIfNewAndDue(state, now)
               && (problem.prefix().isEmpty()
                   || ofBuckets.add(problem.type(), 1) < ProblemList.MAX_BUCKETS)) {
             state.reported = problem;
-            report(problem);
+            report(problem, state.isExpected(now));
           }
         });
   }
@@ -111,11 +122,12 @@ public final class ProblemEvents {
     return (!problem.type().mayBeTransient()
             || nowNanos - state.firstSeenNanos >= MIN_DURATION_TO_REPORT.toNanos())
         && state.wordings.size() < MAX_WORDINGS
-        && state.wordings.add(problem.planned() + NUMBER.matcher(problem.text()).replaceAll(""));
+        && state.wordings.add(
+            state.isExpected(nowNanos) + NUMBER.matcher(problem.text()).replaceAll(""));
   }
 
-  private void report(FoundProblem problem) {
-    boolean needsPerson = !problem.type().isWarning() && !problem.planned();
+  private void report(FoundProblem problem, boolean isExpected) {
+    boolean needsPerson = !problem.type().isWarning() && !isExpected;
     if (needsPerson) {
       LOGGER.warn("{} {}", problem.text(), problem.remedy());
     } else {

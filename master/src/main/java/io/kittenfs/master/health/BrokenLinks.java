@@ -39,9 +39,10 @@ record BrokenLinks(ClusterFacts facts) {
         .findFirst()
         .map(
             group ->
-                "The objects of disk set %d cannot be read or written through %s, for lack of a"
-                        .formatted(group.id(), names(workersCutOffFromLeader(group)))
-                    + " connection to the disk that answers for it.");
+                (group.isReplicated()
+                        ? "The objects of disk set %d cannot be read or written through %s, for lack of a connection to the disk that answers for it."
+                        : "The objects of disk %d cannot be read or written through %s, for lack of a connection to it.")
+                    .formatted(group.id(), names(workersCutOffFromLeader(group))));
   }
 
   /** The problem that other workers cannot call this one; empty if all can. */

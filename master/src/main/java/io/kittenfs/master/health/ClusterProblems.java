@@ -300,11 +300,15 @@ public final class ClusterProblems {
     }
     if (faults.hasFaultFor(index) && known.state() != MemberState.UP) {
       if (isDown(known)) {
+        DiskFault fault = faults.faultOf(index).orElseThrow();
         add(
             index,
             ProblemType.WORKER_DOWN,
-            "Disk %d is down because of a fault.".formatted(index),
-            "Solve that problem.");
+            (fault.cause() == DiskFault.Cause.REPLACED
+                    ? "Disk %d is down, because a new disk has replaced it at %s."
+                    : "Disk %d is down, because %s cannot be used.")
+                .formatted(index, fault.directory()),
+            "The other message about %s names the next step.".formatted(fault.directory()));
       }
       return;
     }
@@ -374,8 +378,8 @@ public final class ClusterProblems {
           ProblemType.SLOTS_LOST,
           "Disk %d lacks %d of its parts of the store."
               .formatted(index, facts.lostSlotCount(index)),
-          "Stop its server, and put the folder cluster/%d back. To give up their objects instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
-              .formatted(index));
+          "Stop its server, and put the folder %scluster/%d back. To give up their objects instead, send POST /rebalance?accept_loss=true, and run `kittenfs restore --missing BACKUP`."
+              .formatted(memberFacts.load().map(load -> load.directory() + "/").orElse(""), index));
     }
     if (!memberFacts.isPending() && !memberFacts.takesSlots() && !faults.hasFaultFor(index)) {
       add(

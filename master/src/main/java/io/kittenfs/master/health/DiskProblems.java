@@ -4,6 +4,7 @@ import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.membership.MemberFacts;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.text.DiskDirectory;
 import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.wire.cluster.DiskFault.Cause;
 import java.util.Arrays;
@@ -59,7 +60,11 @@ final class DiskProblems {
    * worker's other symptoms, which are not reported separately.
    */
   boolean hasFaultFor(int worker) {
-    return faults.stream().anyMatch(fault -> Objects.equals(fault.worker(), worker));
+    return faultOf(worker).isPresent();
+  }
+
+  Optional<DiskFault> faultOf(int worker) {
+    return faults.stream().filter(fault -> Objects.equals(fault.worker(), worker)).findFirst();
   }
 
   boolean isEmpty() {
@@ -110,7 +115,10 @@ final class DiskProblems {
 
   /** A further sentence that names the directory of a worker; empty if that is unknown. */
   static String directorySentence(MemberFacts worker) {
-    return worker.load().map(load -> " Its directory is " + load.directory() + ".").orElse("");
+    return worker
+        .load()
+        .map(load -> " Its directory is " + DiskDirectory.of(load.directory()) + ".")
+        .orElse("");
   }
 
   private String extraAdvice(DiskFault fault) {

@@ -110,12 +110,9 @@ public final class MoveObstacles {
   static Optional<String> whyNoReplicatedGroups(ClusterFacts facts) {
     return NextStep.isWaitingForVoters(facts)
         ? Optional.of(
-            "Only "
-                + facts.workersEligibleForNewGroups().size()
-                + " disks can have copies so far, and "
-                + facts.snapshot().view().copies()
-                + " are needed. The logs of the others show why they cannot; `kittenfs cluster"
-                + " copies 1` cancels the change. No data moves meanwhile.")
+            "Waiting for the disks to prepare for copies: %d of %d are ready. If this takes more than a minute, see the logs of their servers, or cancel the change with `kittenfs cluster copies 1`."
+                .formatted(
+                    facts.workersEligibleForNewGroups().size(), facts.snapshot().view().copies()))
         : Optional.empty();
   }
 

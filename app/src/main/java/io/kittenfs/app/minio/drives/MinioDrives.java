@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.Multimaps;
 import com.google.common.hash.Hashing;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -139,10 +140,10 @@ public final class MinioDrives {
     for (List<String> set : erasureSets) {
       if (quorumOf(set).mayHideKeys()) {
         throw new CommandFailure(
-            "This MinIO has %d drives, of which %d are named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
+            "This MinIO has %s, of which %s named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
                 .formatted(
-                    size(),
-                    drives.size(),
+                    Display.count(size(), "drive"),
+                    Display.count(drives.size(), "is", "are"),
                     failureReasonsByDrive.values().stream()
                         .findFirst()
                         .map(why -> " " + why + ".")
@@ -197,7 +198,7 @@ public final class MinioDrives {
     if (drives.size() < size()) {
       findings.note(
           "drives",
-          "%d of MinIO's %d drives are missing, so their shards are rebuilt from the parity."
+          "MinIO lacks %d of its %d drives, so the missing shards are rebuilt from the parity."
               .formatted(size() - drives.size(), size()));
     }
   }

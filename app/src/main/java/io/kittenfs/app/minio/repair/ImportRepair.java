@@ -12,6 +12,7 @@ import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.MinioVersion;
 import io.kittenfs.app.minio.repair.RepairReport.Outcome;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.model.BucketName;
@@ -93,8 +94,12 @@ final class ImportRepair {
     }
     if (versionsMissingInStore.sum() > 0) {
       report.print(
-          "note: %,d versions of MinIO are not in the store under their key. They were left behind, or removed or renamed since."
-              .formatted(versionsMissingInStore.sum()));
+          "note: %s left behind, or removed or renamed since."
+              .formatted(
+                  Display.count(
+                      versionsMissingInStore.sum(),
+                      "version of MinIO is not in the store under its key. It was",
+                      "versions of MinIO are not in the store under their key. They were")));
     }
     DisabledGroups.report(drives, keys, report);
   }

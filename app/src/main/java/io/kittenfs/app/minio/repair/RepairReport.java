@@ -4,6 +4,7 @@ import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.IoAction;
@@ -93,7 +94,7 @@ final class RepairReport {
   void requireNoFailure() throws CommandFailure {
     if (failures.count() > 0) {
       throw new CommandFailure(
-          "%,d objects failed. Repeat this command to continue.".formatted(failures.count()),
+          Display.count(failures.count(), "object") + " failed. Repeat this command to continue.",
           failures.exitCode());
     }
   }
