@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands change a user and withdraw a link, and say truly what the user may do. */
 class UsersAndLinksByCommandIT {
@@ -70,8 +71,7 @@ class UsersAndLinksByCommandIT {
     assertThat(run(0, "user take anna --bucket photos")).contains("anna may now read family/.");
     assertThat(store.run(ANNA, "stat", "kv:photos/cat")).isOne();
     run(0, "token create phone --parent anna --rights read");
-    assertThat(run(0, "user info anna"))
-        .contains("key        phone", "read all buckets, as far as anna may", "last used");
+    assertThat(run(0, "user info anna")).contains("key        phone", "last used");
 
     run(0, "user disable anna");
     assertThat(store.run(ANNA, "stat", "kv:family/plan")).isOne();
@@ -113,6 +113,24 @@ class UsersAndLinksByCommandIT {
     assertThat(store.run(ANNA, "share", "--withdraw", url)).isZero();
     assertThat(store.client().send("GET", target).status()).isEqualTo(403);
     run(3, "share --withdraw " + url);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1500ms", "11d", "12d", "90d"})
+  void aLinkOfAnyAllowedLengthIsListed(String time) {
+    assertThat(run(0, "share kv:photos/cat --for " + time)).contains("--withdraw");
+  }
+
+  @Test
+  void aLongerLinkIsRefusedWithTheLimit() {
+    assertThat(run(1, "share kv:photos/cat --for 1y")).contains("at most 90 days");
+  }
+
+  @Test
+  void anAdminWhoLeavesMayHaveCreatedTokens() {
+    run(0, "user add olga --rights admin");
+
+    assertThat(run(0, "user disable olga")).contains("that this admin has created keep working");
   }
 
   @Test

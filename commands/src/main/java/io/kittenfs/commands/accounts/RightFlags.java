@@ -125,7 +125,7 @@ final class RightFlags {
 
   void warnOfMissingBuckets(ClientCommand command, RemoteKeys keys) throws IOException {
     for (String prefix : prefixes(command)) {
-      command.warnIfNoBucket(keys, prefix, ", so no quota limits this token");
+      command.warnIfNoBucket(keys, prefix, ", so it has no quota");
     }
   }
 

@@ -62,25 +62,28 @@ public final class TokenCommands {
    * token, and the old one can be selected only by its id.
    */
   private static String idOf(RemoteKeys keys, String name) throws IOException {
-    return idOfOnlyMatch(
-        keys,
-        it ->
-            (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
-                || it.token().id().equals(name)
-                || (it.token().name().contains("/") && name.equals(it.token().accessKey())),
-        "There is no token " + name + ". kittenfs token ls lists all.",
-        "tokens");
+    return onlyMatch(
+            keys,
+            it ->
+                (it.token().name().equals(name) && !it.is(Account.Flag.ROTATED))
+                    || it.token().id().equals(name)
+                    || (it.token().name().contains("/") && name.equals(it.token().accessKey())),
+            "There is no token " + name + ". kittenfs token ls lists all.",
+            "tokens")
+        .token()
+        .id();
   }
 
   /**
-   * The id of the only token that meets a condition. Fails if there is none, or several.
+   * The only token that meets a condition. Fails if there is none, or several.
    *
    * @param pluralNoun what the message calls several such tokens
    */
-  static String idOfOnlyMatch(
+  static TokenInfo onlyMatch(
       RemoteKeys keys, Predicate<TokenInfo> isNamed, String notFoundMessage, String pluralNoun)
       throws IOException {
-    List<String> ids = list(keys).stream().filter(isNamed).map(it -> it.token().id()).toList();
+    List<TokenInfo> matches = list(keys).stream().filter(isNamed).toList();
+    List<String> ids = matches.stream().map(it -> it.token().id()).toList();
     if (ids.isEmpty()) {
       throw new CommandFailure(notFoundMessage, CommandFailure.NOT_FOUND);
     }
@@ -91,7 +94,7 @@ public final class TokenCommands {
               + " have this name. Give one of their ids: "
               + String.join(", ", ids));
     }
-    return ids.get(0);
+    return matches.get(0);
   }
 
   /** The grants, policies, parent and flags of a token, which have no column in the table. */
@@ -131,7 +134,8 @@ public final class TokenCommands {
     boolean varies =
         info.account() != null
             && !info.token().rights().contains("admin")
-            && info.account().grants().stream().anyMatch(it -> !it.actions().containsAll(summary));
+            && (info.account().grants().stream().anyMatch(it -> !it.actions().containsAll(summary))
+                || info.isLimitedByDeny());
     return varies ? "varies" : String.join(",", info.token().rights());
   }
 
@@ -216,17 +220,13 @@ public final class TokenCommands {
       checkProgram(rights.prefixes(this));
       Map<String, Object> fields = new TreeMap<>(Map.of("name", name));
       if (ttl != null) {
-        fields.put("ttl", text(ttl));
+        fields.put("ttl", TimeSpan.text(ttl));
       }
       if (parentUserOrToken != null) {
         fields.put("parent", idOf(keys, parentUserOrToken));
       }
       return print(keys, rights.create(this, keys, fields, Token.class));
     }
-  }
-
-  private static String text(Duration time) {
-    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
   @Command(name = "rotate", description = "Gives a token new keys, and prints them once.")
@@ -252,7 +252,7 @@ public final class TokenCommands {
       Token made =
           keys.ask(
               Call.of("POST", "/tokens/" + idOf(keys, name) + "/rotate")
-                  .with("overlap", text(oldKeysValidity)),
+                  .with("overlap", TimeSpan.text(oldKeysValidity)),
               Token.class);
       messages()
           .println(

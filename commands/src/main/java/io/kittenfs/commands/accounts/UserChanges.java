@@ -1,5 +1,6 @@
 package io.kittenfs.commands.accounts;
 
+import io.kittenfs.access.Account;
 import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Grant;
 import io.kittenfs.access.OwnRights;
@@ -39,9 +40,19 @@ final class UserChanges {
     @Override
     protected final int run(RemoteKeys keys) throws IOException {
       Body change = Body.of(WireJson.write(change(keys)));
-      Call call = Call.of("POST", "/tokens/" + UserCommands.idOf(keys, name) + "/change");
+      TokenInfo before = UserCommands.find(keys, name);
+      Call call = Call.of("POST", "/tokens/" + before.token().id() + "/change");
       TokenInfo user = keys.ask(call.withBody(change), TokenInfo.class);
-      messages().printf("%s may now %s.%n", printable(name), UserCommands.sentenceOf(user.may()));
+      boolean isDisabled = user.is(Account.Flag.DISABLED);
+      messages()
+          .println(
+              isDisabled
+                  ? printable(name)
+                      + " is disabled. Until kittenfs user enable, no login, key or link of this user works."
+                  : printable(name) + " may now " + UserCommands.sentenceOf(user.may()) + ".");
+      if (isDisabled || !user.token().rights().contains("admin")) {
+        UserCommands.warnOfTokensIfAdmin(this, before);
+      }
       return ExitCode.OK;
     }
   }

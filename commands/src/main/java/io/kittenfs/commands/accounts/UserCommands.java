@@ -65,12 +65,22 @@ public final class UserCommands {
         : info.belongsToUser() && info.token().accessKey().equals(name);
   }
 
-  static String idOf(RemoteKeys keys, String name) throws IOException {
-    return TokenCommands.idOfOnlyMatch(
+  static TokenInfo find(RemoteKeys keys, String name) throws IOException {
+    return TokenCommands.onlyMatch(
         keys,
         it -> isUser(it, name),
         "There is no user " + name + ". kittenfs user ls lists all.",
         "users");
+  }
+
+  /** Called when a user loses access. The store does not record which admin has created a token. */
+  static void warnOfTokensIfAdmin(ClientCommand command, TokenInfo before) {
+    if (before.token().rights().contains("admin")) {
+      command
+          .messages()
+          .println(
+              "Tokens and users that this admin has created keep working. Check kittenfs token ls.");
+    }
   }
 
   /** Joins the phrases of {@link TokenInfo#may}, so that they continue "ann may". */
@@ -188,10 +198,10 @@ public final class UserCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      String id = idOf(keys, name);
-      List<TokenInfo> all = TokenCommands.list(keys);
-      all.stream().filter(it -> it.token().id().equals(id)).forEach(this::print);
-      for (TokenInfo key : all) {
+      TokenInfo user = find(keys, name);
+      String id = user.token().id();
+      print(user);
+      for (TokenInfo key : TokenCommands.list(keys)) {
         if (key.account() != null && id.equals(key.account().parent())) {
           out().println();
           print(key);
@@ -228,11 +238,14 @@ public final class UserCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       WhoAmIResponse self = keys.ask("/whoami", WhoAmIResponse.class);
-      String id = name.equals(self.user()) ? self.id() : idOf(keys, name);
+      String id = name.equals(self.user()) ? self.id() : find(keys, name).token().id();
       keys.ask(
           Call.of("PUT", "/tokens/" + id + "/password")
               .withBody(Body.of(WireJson.write(Map.of("password", readPassword(this))))));
-      messages().println("Set the password of " + name + ".");
+      messages()
+          .printf(
+              "Set the password of %1$s. Shared links have ended; keys keep working (kittenfs user info %1$s).%n",
+              name);
       return ExitCode.OK;
     }
   }
@@ -250,7 +263,9 @@ public final class UserCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      keys.ask(Call.of("DELETE", "/tokens/" + idOf(keys, name)));
+      TokenInfo user = find(keys, name);
+      keys.ask(Call.of("DELETE", "/tokens/" + user.token().id()));
+      warnOfTokensIfAdmin(this, user);
       return ExitCode.OK;
     }
   }

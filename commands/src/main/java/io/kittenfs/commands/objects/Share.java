@@ -101,7 +101,7 @@ public final class Share extends ClientCommand {
     }
     String method = isFolder ? "ZIP" : "GET";
     Map<String, String> wanted =
-        Map.of("key", key, "method", method, "ttl", validity.toMillis() + "ms");
+        Map.of("key", key, "method", method, "ttl", TimeSpan.text(validity));
     SharedLink link;
     try {
       link =

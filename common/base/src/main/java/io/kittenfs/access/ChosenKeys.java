@@ -42,7 +42,8 @@ public record ChosenKeys(
   public ChosenKeys {
     requireAccessKey(accessKey == null ? null : accessKey.replace('/', '-'));
     if (!canBeSecretKey(secretKey)) {
-      throw KittenException.invalid("A secret key has 8 to 256 characters, in one line.");
+      throw KittenException.invalid(
+          "A password or secret key has 8 to 256 characters, in one line.");
     }
   }
 

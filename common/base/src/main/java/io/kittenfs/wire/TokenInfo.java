@@ -1,5 +1,6 @@
 package io.kittenfs.wire;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kittenfs.access.Account;
@@ -19,6 +20,9 @@ public record TokenInfo(
     @JsonInclude(JsonInclude.Include.NON_NULL) Account account,
     OwnRights ownRights,
     List<String> may) {
+  /** The start of each phrase of {@link #may} that describes a Deny. */
+  public static final String DENIED = "but not ";
+
   /** Takes an empty account as none. */
   public TokenInfo {
     account = Account.NONE.equals(account) ? null : account;
@@ -32,6 +36,12 @@ public record TokenInfo(
   /** Whether this token represents a single sign-on user. */
   public boolean belongsToPerson() {
     return account != null && account.person().isPresent();
+  }
+
+  /** Whether a policy's Deny takes something from what the rights and prefixes show. */
+  @JsonIgnore
+  public boolean isLimitedByDeny() {
+    return may != null && may.stream().anyMatch(phrase -> phrase.startsWith(DENIED));
   }
 
   /** Whether it has this flag. */

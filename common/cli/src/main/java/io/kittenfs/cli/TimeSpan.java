@@ -25,4 +25,11 @@ public final class TimeSpan implements ITypeConverter<Duration>, ArgumentEcho.Ex
   public Optional<String> remark(String text) {
     return DurationText.interpretationNote(text);
   }
+
+  /** Writes a duration as the API reads it, which is with at most nine digits. */
+  public static String text(Duration time) {
+    return time.toMillisPart() == 0 || time.toDays() >= 10
+        ? time.toSeconds() + "s"
+        : time.toMillis() + "ms";
+  }
 }

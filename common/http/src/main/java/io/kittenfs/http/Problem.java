@@ -118,11 +118,24 @@ public record Problem(
       }
       return;
     }
+    if (isForVisitorOfLink(exchange)) {
+      exchange.begin(status, "text/plain; charset=utf-8");
+      exchange.output().write((detail + "\n").getBytes(StandardCharsets.UTF_8));
+      return;
+    }
     if (status == 401 && exchange.header("Kitten-Console").isPresent()) {
       // The console has a login page; for Basic, the browser would open its password box.
       exchange.header("WWW-Authenticate", "Bearer realm=\"KittenFS\"");
     }
     Json.write(exchange, status, CONTENT_TYPE, document(exchange.requestId()));
+  }
+
+  /** Whether somebody has opened a link in a browser. Only browsers ask for XHTML. */
+  private boolean isForVisitorOfLink(Exchange exchange) {
+    return (status == 403 || status == 404)
+        && exchange.method().equals("GET")
+        && exchange.header("Accept").orElse("").contains("application/xhtml+xml")
+        && exchange.query().raw().contains("&signature=");
   }
 
   /**

@@ -69,7 +69,7 @@ class SecondDayIT extends OwnStore {
     look("user", "table");
     page.press("Disable");
     page.press("Disable");
-    page.awaitText("may now do nothing while disabled");
+    page.awaitText(name + " is disabled.");
     assertThat(List.of(statusOf("/whoami", key), statusOf(kept))).containsExactly(401, 403);
     page.press("Access");
     look("access", "[aria-label^=Manage]");

@@ -16,7 +16,7 @@ const ABOUT_OBJECTS = {
   404: 'The object is no longer there.',
   412: 'The object was changed meanwhile. Look at it again.',
   413: 'The object is larger than the store allows.',
-  503: 'The store cannot do this at the moment. Try again later.',
+  503: 'The store cannot do this at the moment. Try again later; an admin sees the cause under Overview.',
   504: `The store did not confirm it. ${UNKNOWN}`,
   507: 'The disk is full. Free space under Deleted, or add a disk.',
 };
@@ -37,7 +37,7 @@ export const explain = (status, {detail, reason}, isAboutObjects) => {
 const [BUCKETS, DISKS] = [['Buckets', 'buckets'], ['Disks', 'workers']];
 
 /** @type {Remedy} */
-const GIVE_UP = {text: 'To give up a disk, drain and remove it.', page: DISKS};
+const GIVE_UP = {text: 'To give up a disk, drain and remove it. With one copy, a lost disk can only be removed, with its objects.', page: DISKS};
 
 /** @type {Remedy} */
 const NEEDS_ROOM = {text: 'Add a disk, or delete objects and then free their space under Deleted.', page: DISKS, isComplete: true};

@@ -34,17 +34,17 @@ const seesHealth = caller => may(caller, 'read') && caller.prefixes.length === 0
 const holders = right => caller => may(caller, right);
 
 /** @param {Visit} visit */
-const noBuckets = async ({page}) => show(page, heading('Objects'), empty('folder', 'You have no bucket', h('p', {}, 'Ask an admin of this store to give you one.')));
+const noBuckets = async ({page}) => show(page, heading('Objects'), empty('folder', 'You may not list any bucket', h('p', {}, 'Ask an admin of this store to give you one.')));
 
 /** @type {{name: string, label?: string, icon: import('./icons.js').Icon, isFor: (caller: Caller) => boolean, draw: (visit: Visit) => Promise<void>}[]} */
 const PAGES = [
-  {name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('read'), draw: files},
-  {name: 'send', label: 'Send files', icon: 'upload', isFor: caller => !may(caller, 'read') && may(caller, 'write'), draw: dropBox},
-  {name: 'nothing', label: 'Objects', icon: 'folder', isFor: caller => caller.rights.length === 0, draw: noBuckets},
+  {name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('list'), draw: files},
+  {name: 'send', label: 'Send files', icon: 'upload', isFor: caller => !may(caller, 'list') && may(caller, 'put'), draw: dropBox},
+  {name: 'nothing', label: 'Objects', icon: 'folder', isFor: caller => !may(caller, 'list') && !may(caller, 'put'), draw: noBuckets},
   {name: 'past', icon: 'folder', isFor: holders('read'), draw: past},
   {name: 'deleted', label: 'Deleted', icon: 'trash', isFor: holders('s3:ListBucketVersions'), draw: deletedFiles},
   {name: 'links', label: 'Links', icon: 'link', isFor: caller => caller.kind !== 'anybody' && may(caller, 'get'), draw: sharedLinks},
-  {name: 'buckets', label: 'Buckets', icon: 'archive', isFor: holders('read'), draw: buckets},
+  {name: 'buckets', label: 'Buckets', icon: 'archive', isFor: holders('list'), draw: buckets},
   {name: 'overview', label: 'Overview', icon: 'overview', isFor: seesHealth, draw: overview},
   {name: 'workers', label: 'Disks', icon: 'machine', isFor: holders('admin'), draw: workers},
   {name: 'access', label: 'Access', icon: 'key', isFor: holders('admin'), draw: access},

@@ -6,7 +6,7 @@ import {number, visible} from './format.js';
 import {icon} from './icons.js';
 import {ask} from './api.js';
 import {address, linkTo} from './address.js';
-import {covers, may, mayDestroy} from './login.js';
+import {covers, may, mayDownload, mayDestroy} from './login.js';
 import {MAX_ITEMS, createFolder, deleted, folderOf, contents, usage} from './folder.js';
 import {Listing} from './listing.js';
 import {changed, drawOnChange, follow} from './live.js';
@@ -92,7 +92,7 @@ export async function files(visit) {
   const mayPut = may(caller, 'put', folder);
   /** @type {(items: Item[], verb: string) => boolean} */
   const mayAll = (items, verb) => items.every(({key}) => may(caller, verb, key));
-  const whole = !find && path === folder && may(caller, 'get', folder) && may(caller, 'list', folder) && [{key: folder}];
+  const whole = !find && path === folder && mayDownload(caller, folder) && [{key: folder}];
   /** @type {PublicFolders} */
   let open = {read: [], list: []};
   const access = h('div');
@@ -105,8 +105,8 @@ export async function files(visit) {
     isPublic: ({key}) => isBelow(open.read, key) && !isBelow(open.read, folder),
     measure: key => usage(key, left),
     actions: covers(caller, path) && ((items, areAll) => [
-      mayAll(items, 'get') && button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
-      items.length === 1 && mayAll(items, 'get') && button('Share', () => share(caller, items[0], Boolean(items[0].value) && isBelow(open.read, items[0].key))),
+      items.every(({key}) => mayDownload(caller, key)) && button([icon('download'), 'Download'], () => download(caller, folder, (areAll && items.length > 1 && whole) || items)),
+      items.length === 1 && mayDownload(caller, items[0].key) && button('Share', () => share(caller, items[0], Boolean(items[0].value) && isBelow(open.read, items[0].key))),
       items.every(({key}) => mayMove(caller, key)) && [
         items.length === 1 && button('Rename', () => rename(caller, items[0])),
         button('Move', () => askWhereTo(caller, 'Move', items))],

@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {button, notice, table} from './controls.js';
-import {author, reason, size, time, timeText, visible} from './format.js';
+import {author, counted, reason, size, time, timeText, visible} from './format.js';
 import {ask, send, url} from './api.js';
 import {may} from './login.js';
 import {nameOf} from './folder.js';
@@ -38,7 +38,7 @@ const describe = ({kind, latest, value}) => {
 /** @param {Version} entry */
 const locked = ({latest, lock}) => {
   if (!lock) return '';
-  const period = latest && lock.days_after ? `until ${lock.days_after} days after it is deleted or replaced` : lock.until && `until ${timeText(lock.until)}`;
+  const period = latest && lock.days_after ? `until ${counted(lock.days_after, 'day')} after it is deleted or replaced` : lock.until && `until ${timeText(lock.until)}`;
   return `, locked ${[period, lock.legal_hold && 'by a legal hold'].filter(Boolean).join(' and ')}`;
 };
 

@@ -23,6 +23,10 @@ export function may(caller, what, keyOrFolder) {
   return caller.allowed.some(applies) && (keyOrFolder === undefined || !caller.denied.some(applies));
 }
 
+/** @type {(caller: Caller, keyOrFolder: string) => boolean} an object, or a folder with all that is in it */
+export const mayDownload = (caller, key) => may(caller, 'get', key) && (key !== '' && !key.endsWith('/')
+  || (may(caller, 'list', key) && !caller.denied.some(({prefix, actions}) => prefix.startsWith(key) && actions.includes(ACTION_OF_VERB.get))));
+
 /** @param {Caller} caller */
 export const mayDestroy = caller => !caller.rights.includes('safe_write');
 

@@ -55,7 +55,7 @@ export const createToken = (tokens, caller, draw) => {
   let warned = '';
   confirm({
     title: 'New token',
-    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all objects.'), field('Permissions', rights), field('Expires', ttl), own.field],
+    content: [field('Name', name), field('Bucket or folder', folder, 'Leave it empty for all objects.'), field('Rights', rights), field('Expires', ttl), own.field],
     label: 'Create',
     action: async () => {
       if (tokens.some(token => token.name === name.value)) throw new Error('A token has this name already. Choose another one.');
@@ -123,7 +123,7 @@ const createKey = (caller, draw) => {
   const ttl = lifetime();
   confirm({
     title: 'New key',
-    content: [field('Name', name), field('Permissions', rights), field('Expires', ttl), own.field],
+    content: [field('Name', name), field('Rights', rights), field('Expires', ttl), own.field],
     label: 'Create',
     action: async () => {
       present(await own.ask('POST', withConfigurations(OWN_KEYS, caller), {name: name.value, rights: rights.value ? [rights.value] : undefined, ttl: ttl.value || undefined}), caller);

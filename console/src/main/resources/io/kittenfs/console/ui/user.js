@@ -11,21 +11,25 @@ import {badges, deleteButton, isDisabled, isSignedOnUser, rightsOf, tokenTable} 
 
 /** @typedef {{user: Token, caller: Caller, draw: () => Promise<void>}} Managed */
 
-/** By the actions of a grant. */
-const PERMISSIONS = /** @type {Record<string, string>} */ ({'list,get,put,delete': 'Read and write', 'list,get': 'Only read', put: 'Only upload'});
+/** @param {Token} user who is about to lose access. The store does not record which admin has created a token */
+const ofAdmins = user => (user.rights.includes('admin') ? ' Tokens and users that this admin has created keep working, so check them under Access.' : '');
 
-/** @type {(id: string, caller: Caller) => void} */
-export const changePassword = (id, caller) => {
+/** By the actions of a grant. */
+const RIGHTS = /** @type {Record<string, string>} */ ({'list,get,put,delete': 'Read and write', 'list,get': 'Only read', put: 'Only upload'});
+
+/** @type {(id: string, caller: Caller, draw?: () => Promise<void>) => void} */
+export const changePassword = (id, caller, draw) => {
   const password = newPassword();
   const own = ownPassword(caller);
   confirm({
     title: 'Change password',
-    content: [field('New password', password, 'At least 8 characters. It only logs in here, so programs that use the old one need a key from My keys. Shared links stop working, and the user logs in again.'), own.field],
+    content: [field('New password', password, 'At least 8 characters. It only logs in here, so programs that use the old one need a key from My keys. All shared links of the user end, and the user logs in again. Keys keep working.'), own.field],
     label: 'Change',
     action: async () => {
       await own.ask('PUT', `/tokens/${id}/password`, {password: password.value, login_only: true});
-      if (id === caller.id) logOut();
-      else notice('Changed the password.');
+      if (id === caller.id) return logOut();
+      notice('Changed the password.');
+      await draw?.();
     },
   });
 };
@@ -43,7 +47,8 @@ function askToChange({user, caller, draw}, {title, content, label, addsRights}, 
     content: [typeof content === 'string' ? h('p', {}, content) : content, own.field],
     label,
     action: async () => {
-      notice(`${user.name} may now ${rightsOf(await own.ask('POST', `/tokens/${user.id}/change`, change()))}.`);
+      const changed = await own.ask('POST', `/tokens/${user.id}/change`, change());
+      notice(isDisabled(changed) ? `${user.name} is disabled.` : `${user.name} may now ${rightsOf(changed)}.`);
       await draw();
     },
   });
@@ -55,15 +60,15 @@ async function giveBucket(managed) {
   const bucket = h('select', {required: true}, h('option', {value: ''}, 'Choose one'),
     buckets.map(({name}) => h('option', {value: `${name}/`}, name)), h('option', {value: '*'}, 'All buckets'));
   const folder = h('input', {autocapitalize: 'none'});
-  const permissions = select(PERMISSIONS);
+  const rights = select(RIGHTS);
   bucket.addEventListener('change', () => folder.toggleAttribute('disabled', bucket.value === '*'));
   const prefix = () => (bucket.value === '*' ? '' : bucket.value + folder.value.trim().replace(/^\/+/, '').replace(/[^/]$/, '$&/'));
   askToChange(managed, {
     title: `Give ${managed.user.name} a bucket`,
-    content: [field('Bucket', bucket, 'If the user has it already, this replaces the permissions.'), field('Permissions', permissions), field('Only this folder', folder, 'Leave it empty for the whole bucket.')],
+    content: [field('Bucket', bucket, 'If the user has it already, this replaces the rights.'), field('Rights', rights), field('Only this folder', folder, 'Leave it empty for the whole bucket.')],
     label: 'Give',
     addsRights: true,
-  }, () => ({give: [{prefix: prefix(), actions: permissions.value.split(',')}]}));
+  }, () => ({give: [{prefix: prefix(), actions: rights.value.split(',')}]}));
   bucket.focus();
 }
 
@@ -77,18 +82,19 @@ const joinGroup = (managed, names) => {
 /** @type {(managed: Managed, groups: Record<string, {policies: string[]}>) => HTMLElement | false} */
 const rightsTable = (managed, groups) => {
   const {user} = managed;
-  /** @type {(name: string, permissions: string, change: object, addsRights?: boolean) => import('./dom.js').Child[]} */
-  const row = (name, permissions, change, addsRights) => [h('strong', {}, name), permissions,
+  /** @type {(name: string, rights: string, change: object, addsRights?: boolean) => import('./dom.js').Child[]} */
+  const row = (name, rights, change, addsRights) => [h('strong', {}, name), rights,
     button('Take', () => askToChange(managed, {
-      title: `Take ${name} from ${user.name}`, content: 'This also holds for the user’s keys and shared links. No object is deleted.', label: 'Take', addsRights,
+      title: `Take ${name} from ${user.name}`, content: `This also holds for the user’s keys and shared links. No object is deleted.${ofAdmins(user)}`, label: 'Take', addsRights,
     }, () => change), {'aria-label': `Take ${name}`})];
   const rows = [
     ...user.own_rights.admin ? [row('Admin right', 'Everything', {admin: false})] : [],
-    ...user.own_rights.grants.map(({prefix, actions}) => row(visible(prefix) || 'All buckets', PERMISSIONS[actions.join()] ?? actions.join(', '), {take: [prefix]})),
+    ...user.own_rights.grants.map(({prefix, actions}) => row(visible(prefix) || 'All buckets', RIGHTS[actions.join()] ?? actions.join(', '), {take: [prefix]})),
     // Leaving a group can lift a Deny.
-    ...(user.account?.groups ?? []).map(name => row(`Group ${name}`, `The policies ${groups[name]?.policies.join(', ') || '(none)'}`, {leave: [name]}, true)),
+    ...(user.account?.groups ?? []).map(name => row(`Group ${name}`, `Policies: ${groups[name]?.policies.join(', ') || 'none'}`, {leave: [name]}, true)),
+    ...(user.account?.policies ?? []).map(name => [h('strong', {}, `Policy ${name}`), 'Attached with MinIO’s mc', null]),
   ];
-  return rows.length > 0 && table([['Access to', 'name'], ['Permissions'], ['Actions', 'actions']], rows);
+  return rows.length > 0 && table([['Access to', 'name'], ['Rights'], ['Actions', 'actions']], rows);
 };
 
 /** @type {(managed: Managed, groups: string[]) => HTMLElement} */
@@ -106,7 +112,7 @@ const statusButton = managed => {
   return button(label, () => askToChange(managed, {
     title: `${label} ${user.name}`,
     content: isDisabled(user) ? 'The user can log in again, and their keys and shared links work again.'
-      : 'The user can no longer log in, and their keys and shared links stop working until you enable the user again. Nothing is deleted.',
+      : `The user can no longer log in, and their keys and shared links stop working until you enable the user again. Nothing is deleted.${ofAdmins(user)}`,
     label,
     addsRights: isDisabled(user),
   }, () => ({disabled: !isDisabled(user)})));
@@ -122,10 +128,10 @@ export async function userPage({page, caller, path}) {
     const managed = {user, caller, draw};
     const keys = all.filter(token => token.account?.parent === user.id);
     const links = allLinks.filter(link => [user, ...keys].some(token => token.id === link.shared_by_id));
-    const consequence = `The user’s keys and shared links stop working, and their objects stay.${isSignedOnUser(user) ? ' Remove the user at the provider first, or they can sign on again.' : ''}`;
+    const consequence = `The user’s keys and shared links stop working, and their objects stay.${ofAdmins(user)}${isSignedOnUser(user) ? ' Remove the user at the provider first, or they can sign on again.' : ''}`;
     show(page,
       heading([h('a', {href: '#/access'}, 'Access'), ` / ${user.name}`],
-        !isSignedOnUser(user) && button('New password', () => changePassword(user.id, caller)),
+        !isSignedOnUser(user) && button('New password', () => changePassword(user.id, caller, draw)),
         user.id !== caller.id && statusButton(managed),
         deleteButton(user, consequence, caller, () => location.assign('#/access'))),
       h('p.row', {}, badges(user, caller), `${user.name} may ${rightsOf(user)}. Last used: ${day(user.last_used_on) ?? 'not known'}.`),

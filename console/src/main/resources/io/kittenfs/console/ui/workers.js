@@ -60,7 +60,7 @@ const copies = (status, all, change) => {
   const title = hasOne ? 'Keep three copies' : 'Keep one copy';
   return card('Copies',
     h('p', {}, hasOne ? 'The store keeps one copy of each object. With three, any one disk may fail.' : 'The store keeps three copies of each object, on different disks.'),
-    hasOne && lacking > 0 ? h('p.quiet', {}, `For three copies, add ${counted(lacking, 'disk')} first.`)
+    hasOne && lacking > 0 ? h('p.quiet', {}, `For three copies, ${all.every(isUp) ? 'add' : 'bring back or add'} ${counted(lacking, 'disk')} first.`)
       : h('div', {}, button(title, () => confirm({
         title,
         content: `All objects are copied once, while clients keep working. ${hasOne ? 'They need three times the space.' : 'After that, a lost disk loses objects.'}`,

@@ -151,6 +151,26 @@ class ChangedUsersIT {
   }
 
   @Test
+  void whatPoliciesGiveAndDenyIsNamed() {
+    String id =
+        store.id(
+            store.addUser("ann", Map.of("rights", List.of("write"), "prefixes", List.of("box/"))));
+    store.addPolicy("keep", "Deny", "s3:DeleteObject");
+    store.admin().send("PUT", "set-user-or-group-policy?policyName=keep&userOrGroup=ann", "");
+
+    assertThat(
+            store
+                .change(SmallStore.SECRET, id, Map.of("join", List.of("staff")))
+                .json()
+                .path("may"))
+        .map(JsonNode::asText)
+        .containsExactly(
+            "write box/", "download from all buckets", "but not delete from all buckets");
+    assertThat(store.change(SmallStore.SECRET, id, Map.of("take", List.of("box/"))).text())
+        .contains("through the group staff");
+  }
+
+  @Test
   void aSessionTakesRightsButGivesNone() {
     String id = store.id(store.addUser("ann", Map.of("rights", List.of("read"))));
     String session = store.session(SmallStore.SECRET);

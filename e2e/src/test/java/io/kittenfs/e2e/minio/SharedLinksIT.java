@@ -165,6 +165,7 @@ class SharedLinksIT {
     assertThat(listed(SmallStore.SECRET).findValuesAsText("suspended")).containsExactly("true");
     store.change(SmallStore.SECRET, id, Map.of("disabled", false));
     assertThat(open(link)).isEqualTo(200);
+    JsonNode ofKey = link(store.key(ann), CAT);
     store
         .master()
         .sendText(
@@ -172,8 +173,14 @@ class SharedLinksIT {
             "/tokens/" + id + "/password",
             "{\"password\": \"another-password\"}",
             SmallStore.SECRET);
-    assertThat(open(link)).isEqualTo(403);
+    assertThat(List.of(open(link), open(ofKey))).containsOnly(403);
     assertThat(listed(SmallStore.SECRET)).isEmpty();
+    assertThat(
+            store
+                .master()
+                .send("GET", link.path("url").asText(), "Accept: text/html,application/xhtml+xml")
+                .text())
+        .startsWith("This link does not work");
   }
 
   @Test

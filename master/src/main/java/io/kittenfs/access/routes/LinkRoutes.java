@@ -118,7 +118,7 @@ record LinkRoutes(
                 () ->
                     new KittenException(
                         ErrorCode.NOT_FOUND,
-                        "You have no shared link with this id, so nothing was withdrawn. A signed URL that is not listed ends only with the token that signed it."));
+                        "No link of yours has this id. It has ended already, belongs to another user, or is a signed URL, which is not listed and cannot be withdrawn."));
     changes.accept(AccountChange.deleting(link));
     exchange.status(204);
   }

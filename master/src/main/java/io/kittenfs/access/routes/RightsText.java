@@ -1,70 +1,95 @@
 package io.kittenfs.access.routes;
 
-import com.google.common.collect.Streams;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.Action;
 import io.kittenfs.access.Action.Verb;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Grant;
 import io.kittenfs.access.Grants;
-import io.kittenfs.access.OwnRights;
 import io.kittenfs.access.UserGroup;
 import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.model.bucket.ClusterSettings;
+import io.kittenfs.wire.TokenInfo;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes what a token may do, for the console and the commands alike. */
 final class RightsText {
+  private static final int MAX_PHRASES = 20;
+
+  /** The action that stands for each verb. */
+  private static final ImmutableMap<Action, Verb> VERBS =
+      ImmutableMap.of(
+          Action.LIST_BUCKET,
+          Verb.LIST,
+          Action.GET_OBJECT,
+          Verb.GET,
+          Action.PUT_OBJECT,
+          Verb.PUT,
+          Action.DELETE_OBJECT,
+          Verb.DELETE);
+
   private RightsText() {}
 
-  /** Phrases that continue "The token may", such as "read photos/". */
+  /** Phrases that continue "The token may", such as "read photos/", from its effective grants. */
   static List<String> of(Credential token, TokenResolver resolver, ClusterSettings rules) {
     Account account = token.account();
     Optional<Grants> effective = resolver.withId(token.id()).map(Credential::grants);
-    Optional<String> disabledGroup =
-        account.groups().stream()
-            .filter(name -> rules.groups().getOrDefault(name, UserGroup.EMPTY).disabled())
-            .findFirst();
     if (effective.isEmpty()) {
       return List.of(
           account.is(Account.Flag.DISABLED) ? "do nothing while disabled" : "do nothing for now");
     }
-    if (effective.get().all().isEmpty()) {
+    Grants grants = effective.get();
+    if (grants.all().isEmpty()) {
       return List.of(
-          "do nothing"
-              + disabledGroup.map(name -> " while the group " + name + " is disabled").orElse(""));
+          account.groups().stream()
+              .filter(name -> rules.groups().getOrDefault(name, UserGroup.EMPTY).disabled())
+              .findFirst()
+              .map(name -> "do nothing while the group " + name + " is disabled")
+              .orElse("do nothing"));
     }
-    Optional<String> parent =
-        Optional.ofNullable(account.parent()).flatMap(resolver::withId).map(Credential::name);
-    if (parent.isPresent() && account.is(Account.Flag.INHERITS)) {
-      return List.of("do what " + parent.get() + " may");
-    }
-    if (effective.get().isAdmin()) {
+    if (grants.isAdmin()) {
       return List.of("administer the store");
     }
-    String limit =
-        parent
-            .map(name -> ", as far as " + name + " may")
-            .orElse(effective.get().denied().isEmpty() ? "" : ", unless a policy denies it");
-    return phrases(token, effective.get().holds()).map(phrase -> phrase + limit).toList();
+    List<String> allowed = phrases(grants.all(), grants.holds());
+    return Stream.concat(
+            allowed.isEmpty() ? Stream.of("neither read nor write objects") : allowed.stream(),
+            phrases(grants.denied(), false).stream().map(phrase -> TokenInfo.DENIED + phrase))
+        .toList();
   }
 
-  private static Stream<String> phrases(Credential token, boolean holds) {
-    OwnRights own = OwnRights.of(token);
-    Account account = token.account();
-    return Streams.concat(
-        own.admin()
-            ? Stream.of("read and write all buckets")
-            : own.grants().stream().map(grant -> describe(grant, holds)),
-        account.policies().stream().map(name -> "do what the policy " + name + " allows"),
-        Stream.ofNullable(account.policy()).map(any -> "do what its own policy allows"),
-        account.groups().stream().map(name -> "do what the group " + name + " may"));
+  /** One phrase for each bucket or folder that has a verb. */
+  private static List<String> phrases(List<Grant> grants, boolean holds) {
+    Map<String, Set<Verb>> verbsByPlace = new LinkedHashMap<>();
+    for (Grant grant : grants) {
+      for (Action action : Sets.intersection(VERBS.keySet(), grant.actions())) {
+        verbsByPlace
+            .computeIfAbsent(placeOf(grant), any -> EnumSet.noneOf(Verb.class))
+            .add(VERBS.get(action));
+      }
+    }
+    return Stream.concat(
+            verbsByPlace.entrySet().stream()
+                .limit(MAX_PHRASES)
+                .map(it -> describe(it.getValue(), it.getKey(), holds)),
+            Stream.of("use further folders").filter(any -> verbsByPlace.size() > MAX_PHRASES))
+        .toList();
   }
 
-  private static String describe(Grant.PrefixAndVerbs grant, boolean holds) {
-    List<Verb> verbs = grant.actions();
+  private static String placeOf(Grant grant) {
+    String place = grant.prefix().isEmpty() ? "all buckets" : grant.prefix();
+    return grant.isPlain() && !grant.isExact() ? place : "a part of " + place;
+  }
+
+  private static String describe(Set<Verb> verbs, String place, boolean holds) {
     List<String> words = new ArrayList<>();
     if (verbs.contains(Verb.GET)) {
       words.add(verbs.contains(Verb.LIST) ? "read" : "download from");
@@ -78,7 +103,7 @@ final class RightsText {
     }
     return String.join(" and ", words)
         + " "
-        + (grant.prefix().isEmpty() ? "all buckets" : grant.prefix())
+        + place
         + (holds && !verbs.stream().allMatch(Verb::reads) ? " without destroying anything" : "");
   }
 }

@@ -3,6 +3,7 @@ package io.kittenfs.access.routes;
 import com.google.common.collect.Maps;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
+import io.kittenfs.access.Action;
 import io.kittenfs.access.ClientSetup;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.Access;
@@ -23,6 +24,7 @@ import io.kittenfs.master.registry.settings.DeleteToken;
 import io.kittenfs.text.DurationText;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -154,12 +156,20 @@ public final class TokenRoutes {
   }
 
   private void sendNewToken(Exchange exchange, NewTokens.CreatedToken made) throws IOException {
+    CurrentTokens now = current.get();
+    List<String> folders =
+        now
+            .resolved(made.known().id())
+            .orElse(made.known())
+            .prefixesFor(Action::appliesToObject)
+            .stream()
+            .filter(it -> it.endsWith("/"))
+            .toList();
     Json.write(
         exchange,
         201,
-        current
-            .get()
-            .describe(made.known(), made.token(), clientConfigurations(exchange.query(), made)));
+        now.describe(
+            made.known(), made.token(), clientConfigurations(exchange.query(), made, folders)));
   }
 
   private void applyAccountChange(Credential... tokens) {
@@ -251,7 +261,7 @@ public final class TokenRoutes {
   }
 
   private static Map<String, String> clientConfigurations(
-      Query query, NewTokens.CreatedToken made) {
+      Query query, NewTokens.CreatedToken made, List<String> folders) {
     Credential known = made.known();
     return query
         .get("endpoint")
@@ -263,7 +273,7 @@ public final class TokenRoutes {
                     made.token(),
                     known.accessKey(),
                     known.secretKey(),
-                    known.prefixes()))
+                    known.prefixes().isEmpty() ? folders : known.prefixes()))
         .map(setup -> Maps.toMap(ClientSetup.PROGRAMS, setup::scriptFor))
         .orElse(null);
   }

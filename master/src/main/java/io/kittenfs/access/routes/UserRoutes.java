@@ -1,6 +1,7 @@
 package io.kittenfs.access.routes;
 
 import com.google.common.collect.Maps;
+import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
@@ -24,6 +25,7 @@ import io.kittenfs.wire.UserChange;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -155,40 +157,63 @@ record UserRoutes(
   /** Refuses to report success while the user still has, by another way, what was to be taken. */
   private static void requireTaken(Credential user, UserChange change, ClusterSettings rules) {
     // A disabled group hides its members' rights only for now.
-    Map<String, UserGroup> enabled =
-        Maps.transformValues(rules.groups(), it -> new UserGroup(it.policies(), false));
-    Grants grants = UserPolicy.grantsOf(user, rules.withGroups(enabled), PolicyVariables.of(user));
-    if (Objects.equals(change.admin(), false) && grants.isAdmin()) {
+    ClusterSettings enabled =
+        rules.withGroups(
+            Maps.transformValues(rules.groups(), it -> new UserGroup(it.policies(), false)));
+    if (Objects.equals(change.admin(), false) && grantsOf(user, enabled).isAdmin()) {
       throw conflict(
-          "A policy makes " + user.name() + " an admin. Take that policy, or its group, instead.");
+          user.name()
+              + " would still be an admin, through "
+              + sourceOf(Grants::isAdmin, user, enabled)
+              + ". Take that first.");
     }
     Predicate<Action> isOnObjects = action -> action.appliesToObject() || action.isList();
     for (String prefix : change.take()) {
-      if (prefix.isEmpty()
-          ? Action.all(isOnObjects).stream().anyMatch(action -> grants.allow(action, "", false))
-          : grants.allowAny(isOnObjects, prefix)) {
+      Predicate<Grants> hasPrefix =
+          grants ->
+              prefix.isEmpty()
+                  ? Action.all(isOnObjects).stream()
+                      .anyMatch(action -> grants.allow(action, "", false))
+                  : grants.allowAny(isOnObjects, prefix);
+      if (hasPrefix.test(grantsOf(user, enabled))) {
         throw conflict(
             "%s would still have %s, through %s. Take that first."
-                .formatted(user.name(), nameOf(prefix), sourceOf(prefix, user)));
+                .formatted(user.name(), nameOf(prefix), sourceOf(hasPrefix, user, enabled)));
       }
     }
+  }
+
+  private static Grants grantsOf(Credential user, ClusterSettings rules) {
+    return UserPolicy.grantsOf(user, rules, PolicyVariables.of(user));
   }
 
   private static String nameOf(String prefix) {
     return prefix.isEmpty() ? "all buckets" : prefix;
   }
 
-  /** What gives a user rights under a prefix for which they have no grant. */
-  private static String sourceOf(String prefix, Credential user) {
+  /** Names the first of a user's rights, groups and policies that meets a condition by itself. */
+  private static String sourceOf(
+      Predicate<Grants> condition, Credential user, ClusterSettings rules) {
     OwnRights own = OwnRights.of(user);
+    Credential bare = new OwnRights(false, List.of()).givenTo(user).with(Account.NONE);
+    Map<String, Account> sources = new LinkedHashMap<>();
+    own.grants()
+        .forEach(
+            it ->
+                sources.put(
+                    "the right to " + nameOf(it.prefix()), Account.NONE.withGrants(List.of(it))));
+    user.account()
+        .groups()
+        .forEach(it -> sources.put("the group " + it, Account.NONE.withGroups(List.of(it))));
+    user.account()
+        .policies()
+        .forEach(it -> sources.put("the policy " + it, Account.NONE.withPolicies(List.of(it))));
     return own.admin()
         ? "the admin right"
-        : own.grants().stream()
-            .map(Grant.PrefixAndVerbs::prefix)
-            .filter(prefix::startsWith)
-            .map(wider -> "the right to " + nameOf(wider))
+        : sources.keySet().stream()
+            .filter(name -> condition.test(grantsOf(bare.with(sources.get(name)), rules)))
             .findFirst()
-            .orElse("a group or a policy");
+            .orElse("several policies together");
   }
 
   private static KittenException conflict(String reason) {

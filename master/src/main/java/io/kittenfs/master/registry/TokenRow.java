@@ -195,13 +195,16 @@ public record TokenRow(
     return tokens.stream().filter(it -> id.equals(it.account().parent())).toList();
   }
 
-  /** Returns the row without the shared links of a token. */
+  /** Returns the row without the shared links of a token and of its keys. */
   public TokenRow withoutLinksOf(String id, Instant now) {
     Map<String, Credential> all = byId();
-    childrenOf(id).stream()
-        .filter(Credential::standsForLink)
-        .forEach(link -> replaceWithTombstone(link, all, now));
+    linksOf(id).forEach(link -> replaceWithTombstone(link, all, now));
     return of(all);
+  }
+
+  private Stream<Credential> linksOf(String id) {
+    return childrenOf(id).stream()
+        .flatMap(it -> it.standsForLink() ? Stream.of(it) : linksOf(it.id()));
   }
 
   /** Returns any token that matches the predicate and is not deleted. */

@@ -212,7 +212,7 @@ public final class AccessControl {
         && rules().haveLocks()) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
-          "This could affect locked versions, so no token may do it. Send the store's secret, from the file cluster-secret, as the token. Nothing was changed.");
+          "This could affect locked versions, so no token may do it. Use the store's secret, from the file cluster-secret, as the token, also to log in to the console. Nothing was changed.");
     }
   }
 
@@ -486,7 +486,13 @@ public final class AccessControl {
     }
     signer.token().ifPresent(token -> noteUse(exchange, token));
     refusePastBucket(key);
-    require(signer, KeyActions.of(exchange, access, key), key);
+    KeyActions actions = KeyActions.of(exchange, access, key);
+    if (signer.token().filter(Credential::standsForLink).isPresent() && !signer.may(actions, key)) {
+      throw new KittenException(
+          ErrorCode.FORBIDDEN,
+          "This link is suspended, because the user who shared it may no longer read this.");
+    }
+    require(signer, actions, key);
     SignedRequests.requireAsSigned(exchange);
     return signer;
   }

@@ -36,9 +36,9 @@ final class SignedUrls {
   static void requireValidTtl(Duration ttl) {
     if (ttl.isZero() || ttl.compareTo(MAX_TTL) > 0) {
       throw invalid(
-          "The ttl of a signed URL must be a time such as 1h or 7d, and at most "
+          "A link or a signed URL works for at most "
               + MAX_TTL.toDays()
-              + "d.");
+              + " days. Give a time such as 1h or 7d.");
     }
   }
 
@@ -76,8 +76,7 @@ final class SignedUrls {
             () -> Optional.of(signer).filter(it -> signature.isSignedBy(it, method, key)))
         .isEmpty()) {
       throw refused(
-          "This URL was signed for another method, key or time. Use it unchanged, with the method"
-              + " that it was signed for.");
+          "This URL was signed for another method, key or time, or before its owner's password changed. Use it unchanged, or ask for another.");
     }
     Instant now = clock.instant();
     Instant end = cappedExpiry(signer, signature.expiresAt());

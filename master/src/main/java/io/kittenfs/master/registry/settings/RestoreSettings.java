@@ -74,7 +74,9 @@ public record RestoreSettings(
 
   /** The name of a token in reports. */
   public static String nameOf(Credential token) {
-    return "token " + token.name();
+    return token.standsForLink()
+        ? "shared link " + token.id() + " to " + token.prefixes().get(0)
+        : "token " + token.name();
   }
 
   @Override
