@@ -1,6 +1,7 @@
 package io.kittenfs.commands.accounts;
 
 import com.google.common.base.CharMatcher;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.TokenName;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.Body;
@@ -54,7 +55,7 @@ public final class UserCommands {
   }
 
   /** A part of the answer to {@code GET /whoami}. */
-  record WhoAmIResponse(String id, String user) {}
+  record WhoAmIResponse(String id, String name, String user) {}
 
   /** A part of the answer to {@code POST /tokens}. */
   record NewUser(List<String> rights, List<String> may) {}
@@ -238,6 +239,11 @@ public final class UserCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       WhoAmIResponse self = keys.ask("/whoami", WhoAmIResponse.class);
+      if (Credential.ROOT_ID.equals(self.id()) && name.equals(self.name())) {
+        throw new CommandFailure(
+            name + " is the root user. Change KITTEN_ROOT_PASSWORD, and restart the server.",
+            CommandFailure.NOT_FOUND);
+      }
       String id = name.equals(self.user()) ? self.id() : find(keys, name).token().id();
       keys.ask(
           Call.of("PUT", "/tokens/" + id + "/password")

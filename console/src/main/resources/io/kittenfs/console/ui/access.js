@@ -29,8 +29,8 @@ export async function access(visit) {
   const {page, caller, path} = visit;
   if (caller.kind === 'anybody') {
     return show(page, heading('Access'), empty('key', 'This store needs no token',
-      h('p', {}, 'Anyone who reaches it has full access, and S3 programs may use any keys. For tokens and TLS, restart it with an address that other machines reach:'),
-      copyable('kittenfs serve --host ADDRESS', 'the command')));
+      h('p', {}, 'Anyone who reaches it has full access, and S3 programs may use any keys. For users and tokens, restart it with an admin’s name and password:'),
+      copyable('KITTEN_ROOT_USER=admin KITTEN_ROOT_PASSWORD=… kittenfs serve', 'the command')));
   }
   if (path) return userPage(visit);
   async function draw() {

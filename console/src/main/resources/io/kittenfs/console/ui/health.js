@@ -60,7 +60,7 @@ export const countMachines = workers => new Set(workers.map(worker => new URL(wo
 
 /** @type {(worker: WorkerStatus, all: WorkerStatus[]) => Children} its name, its directory, and its machine if there are several */
 export const label = (worker, all) => [h('strong', {}, `Disk ${worker.index}`),
-  h('small', {}, countMachines(all) > 1 && `${new URL(worker.url).hostname}: `, worker.directory ?? 'directory unknown')];
+  h('small', {}, countMachines(all) > 1 && `${new URL(worker.url).hostname}: `, worker.directory?.replace(/(?<=[^:])[/\\]worker$/, '') ?? 'directory unknown')];
 
 /** @param {WorkerStatus} worker */
 export const isUp = worker => worker.state === 'up' || worker.state === 'draining';

@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * Checks that a command removes a value for good only with a {@link Cause}. Like {@link LockGuard},
  * it sees every record that a command writes or removes, and compares at the end. The manual lists
- * the causes in versions.md.
+ * the causes in history.md.
  */
 final class RemovalGuard {
   /** Why a value may be removed for good. */
