@@ -17,9 +17,9 @@ use_tls() {
 }
 
 # KITTENFS may name another command, such as that of an earlier commit. For a restart of one machine, set
-# kittenfs_data and kittenfs_port before its first start.
+# kittenfs_data and kittenfs_port before its first start. Here and for MinIO, disks is the number of directories.
 start_kittenfs() { # MACHINES [FLAG...]
-  local port list="" data begun protection=(--plain-http)
+  local port list="" data begun directories protection=(--plain-http)
   [ $scheme = http ] || protection=(--tls-cert "$tls/public.crt" --tls-key "$tls/private.key" --tls-ca "$tls/public.crt")
   begun=$(now)
   kittenfs=""
@@ -31,8 +31,9 @@ start_kittenfs() { # MACHINES [FLAG...]
   done
   for port in $kittenfs; do
     : >"$data/$port.log"
+    mapfile -t directories < <(seq -f "$data/$port-%g" 2 "${disks:-1}")
     KITTEN_CLUSTER_SECRET=$secret KITTEN_ROOT_USER=$access_key KITTEN_ROOT_PASSWORD=$secret \
-      "${KITTENFS:-$root/kittenfs}" serve "$data/$port" --port "$port" ${list:+--join "$list"} "${protection[@]}" "${@:2}" \
+      "${KITTENFS:-$root/kittenfs}" serve "$data/$port" "${directories[@]}" --port "$port" ${list:+--join "$list"} "${protection[@]}" "${@:2}" \
       >"$data/$port.log" 2>&1 &
     pids="$pids $!"
   done
@@ -89,9 +90,12 @@ END
 
 start_minio() {
   minio=$(free_port)
+  # MINIO_CI_CD lets it use several directories on the system's disk.
   start_peer minio "$scheme://127.0.0.1:$minio/minio/health/ready" env MINIO_ROOT_USER=$access_key \
     MINIO_ROOT_PASSWORD="$secret" MINIO_UPDATE=off MINIO_BROWSER=off MINIO_CALLHOME_ENABLE=off HOME="$scratch" \
-    minio server "$scratch/minio-$scheme" --certs-dir "${tls:-$scratch/none}" --address "127.0.0.1:$minio"
+    ${disks:+MINIO_CI_CD=on} minio server "$scratch/minio-$scheme${disks:+-{1...$disks\}}" --certs-dir "${tls:-$scratch/none}" \
+    --address "127.0.0.1:$minio"
+  minio_pid=$!
 }
 
 start_seaweedfs() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures kittenfs serve beside other programs, in turn, and prints the table of docs/performance.md.
-# usage: bench/table.sh [keys] [s3] [large] [copies] [lines]     (all by default, in 35 minutes; nothing else should run on the machine)
+# usage: bench/table.sh [keys] [s3] [large] [disks] [copies] [lines]     (all by default, in 40 minutes; nothing else should run on the machine)
 # ROUNDS (3) is the number of repetitions, SECONDS_EACH (2) the duration of one, WARM (20) that of the load before.
 # OTHER, the file kittenfs of another clone, adds that build to each row but those of lines.
 # Needs wrk, rclone, nginx, webdis, redis-server, minio, weed and etcd; for lines, see lines.sh.
@@ -31,12 +31,12 @@ run() { # CASE PROGRAM CONNECTIONS SCRIPT ARGUMENT...
     -s "$4" "$scheme://127.0.0.1:${ports[0]}" -- "${@:5}" >>"$scratch/result.$1-$2"
 }
 
-start_builds() { # MACHINES
+start_builds() { # MACHINES [FLAG...]
   if [ -n "${OTHER:-}" ]; then
-    KITTENFS=$OTHER case_prefix=other- start_kittenfs "$1"
+    KITTENFS=$OTHER case_prefix=other- start_kittenfs "$@"
     other=$kittenfs other_pid=$kittenfs_pid
   fi
-  start_kittenfs "$1"
+  start_kittenfs "$@"
 }
 
 # Calls a function with each build as its PROGRAM.
@@ -118,15 +118,22 @@ put_and_get() { # CASE PROGRAM SIZE
   run "$1-GET-$3" "$2" "${connections[$3]}" kv-get.lua "$scratch/$2.GET.$3"
 }
 
-in_parts() { # CASE PROGRAM
+# Notes how many units rclone copies in a second, and the server's processor time in ms.
+copy_by_rclone() { # CASE PROGRAM UNITS RCLONE_ARGUMENT...
   local begin before process=$2_pid
   sync
   begin=$(now) before=$(used "${!process}")
   env -u AWS_CA_BUNDLE AWS_EC2_METADATA_DISABLED=true rclone --config=/dev/null --s3-provider=Other --s3-region=us-east-1 \
     --s3-endpoint="$scheme://127.0.0.1:${!2}" --s3-access-key-id=$access_key --s3-secret-access-key="$secret" --retries=1 \
-    --s3-no-check-bucket --s3-disable-checksum --s3-chunk-size=16M copyto "$scratch/400MB" ":s3:bench/large$round"
-  since "$begin" | awk '{ print 400 / $1 }' >>"$scratch/result.$1-$2"
+    --s3-no-check-bucket "${@:4}"
+  since "$begin" | awk -v units="$3" '{ print units / $1 }' >>"$scratch/result.$1-$2"
   echo $((10 * ($(used "${!process}") - before))) >>"$scratch/result.$1-work-$2"
+}
+
+# Uploads a file in parts, and reads it right afterwards.
+in_parts() { # CASE PROGRAM
+  copy_by_rclone "$1" "$2" 400 --s3-disable-checksum --s3-chunk-size=16M copyto "$scratch/400MB" ":s3:bench/large$round"
+  copy_by_rclone "$1-read" "$2" 400 cat --discard ":s3:bench/large$round"
 }
 
 s3() {
@@ -154,8 +161,6 @@ large() {
   use_tls
   start_builds 1
   start_minio
-  # shellcheck disable=SC2034  # read by in_parts
-  minio_pid=$!
   for size in 4M 400MB; do head -c $size /dev/urandom >"$scratch/$size"; done
   for program in "${builds[@]}" minio; do prepare_bucket "$program"; done
   seconds=$((warm / 2)) each_build put_and_get warming 4M
@@ -169,6 +174,35 @@ large() {
   for method in GET PUT; do row "TLS: S3 $method of 4 MiB" "s3-$method-4M" MinIO; done
   row "TLS: 400 MB in parts by rclone, MB/s" parts MinIO
   row "the same, ms of the server's processor time" parts-work MinIO
+  row "TLS: reading these 400 MB at once, MB/s" parts-read MinIO
+}
+
+copy_folders() { # CASE PROGRAM
+  copy_by_rclone "$1-4M" "$2" 150 --transfers=8 copy "$scratch/of-4M" ":s3:bench/of-4M-$round"
+  copy_by_rclone "$1-4K" "$2" 3000 --transfers=8 copy "$scratch/of-4K" ":s3:bench/of-4K-$round"
+  in_parts "$1-parts" "$2"
+}
+
+# Four directories each, on one file system: KittenFS keeps three copies, and MinIO two parts of data and two of parity.
+disks() {
+  local program sizes=() disks=4
+  start_builds 1 --replicas 3
+  start_minio
+  mkdir "$scratch"/of-4{M,K}
+  head -c 600M /dev/urandom | split -b 4M - "$scratch/of-4M/"
+  head -c 12000K /dev/urandom | split -b 4K - "$scratch/of-4K/"
+  head -c 400MB /dev/urandom >"$scratch/400MB"
+  for program in "${builds[@]}" minio; do prepare_bucket "$program"; done
+  round=0 each_build copy_folders warming
+  for round in $(seq "$rounds"); do
+    each_build copy_folders disks
+    settle "$kittenfs_pid" ${OTHER:+"$other_pid"}
+    copy_folders disks minio
+  done
+  row "four disks: PUT of 4 MiB by rclone" disks-4M MinIO
+  row "four disks: PUT of 4 KiB by rclone" disks-4K MinIO
+  row "four disks: 400 MB in parts by rclone, MB/s" disks-parts MinIO
+  row "four disks: reading these 400 MB at once, MB/s" disks-parts-read MinIO
 }
 
 replicated_puts() { # CASE CONNECTIONS
@@ -212,7 +246,7 @@ copies() {
   row "three copies, TLS: linearizable GET" reads etcd
 }
 
-[ $# -gt 0 ] || set -- keys s3 large copies lines
+[ $# -gt 0 ] || set -- keys s3 large disks copies lines
 circumstances
 printf '\n| requests a second | KittenFS | others | ratio (least–most) |\n|---|---|---|---|\n'
 for part in "$@"; do
@@ -221,9 +255,10 @@ for part in "$@"; do
     keys) keys ;;
     s3) s3 ;;
     large) large ;;
+    disks) disks ;;
     copies) copies ;;
     lines) ;;
-    *) echo "error: the parts are keys, s3, large, copies and lines" >&2 && exit 2 ;;
+    *) echo "error: the parts are keys, s3, large, disks, copies and lines" >&2 && exit 2 ;;
   esac
   end_nodes
 done
