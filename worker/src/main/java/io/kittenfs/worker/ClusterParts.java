@@ -37,6 +37,7 @@ import io.kittenfs.wire.cluster.SlotReport;
 import io.kittenfs.wire.cluster.Traffic;
 import io.kittenfs.worker.blobs.GroupBlobRoutes;
 import io.kittenfs.worker.blobs.HttpBlobPeers;
+import io.kittenfs.worker.blobs.LocalReceiver;
 import io.kittenfs.worker.blobs.ReplicaAddresses;
 import io.kittenfs.worker.blobs.SenderLimit;
 import io.kittenfs.worker.cache.CacheSweep;
@@ -199,7 +200,15 @@ final class ClusterParts implements Closeable {
             random);
     this.storedData = new StoredData(identity, replicas, manager, cache, disk, stores);
     this.cacheSweep = new TaskQueue(scheduler, "cache-sweep");
-    this.keys = new KeysOfWorker(replicas, identity, new LongAdder(), peers, cache, latency);
+    this.keys =
+        new KeysOfWorker(
+            replicas,
+            identity,
+            new LongAdder(),
+            peers,
+            cache,
+            latency,
+            new LocalReceiver(this::copyOf, local.directBuffers()));
     this.mover =
         new SlotMover(
             new MovingGroups(replicas, identity, maps, nodes.http(), new CancellableCalls()),
@@ -239,10 +248,24 @@ final class ClusterParts implements Closeable {
                     () -> replicas.leaderElsewhere(group.id()),
                     () -> leads(group.id()),
                     senderLimit,
-                    () -> fullGroups.contains(group.id())),
+                    () -> fullGroups.contains(group.id()),
+                    this::localReceiverAt),
             requestHeartbeat),
         settings.bodies().withoutImports(),
         this::handOverAllLeaderships);
+  }
+
+  private Optional<LocalReceiver> localReceiverAt(NodeAddress member) {
+    return local
+        .find(
+            it ->
+                it instanceof KeysOfWorker other
+                    && member.worker().equals(Optional.of(other.identity().uuid())))
+        .map(it -> ((KeysOfWorker) it).files());
+  }
+
+  private StoreAccess copyOf(int group) {
+    return replicas.ofReplicated(group, ErrorCode.NOT_FOUND);
   }
 
   /** Whether the cluster seems to be this process, with several disks. */
@@ -432,7 +455,7 @@ final class ClusterParts implements Closeable {
                 new ProgressReports(
                     exchange, scheduler, this::isSendingToOtherMembers, SYNC_TIMEOUT))
         .addTo(ofNodes);
-    new GroupBlobRoutes(group -> replicas.ofReplicated(group, ErrorCode.NOT_FOUND), local)
+    new GroupBlobRoutes(this::copyOf, local)
         .addTo(ofNodes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(ofNodes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(ofNodes);

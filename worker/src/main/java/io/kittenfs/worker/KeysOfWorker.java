@@ -30,6 +30,7 @@ import io.kittenfs.wire.feed.EventPage;
 import io.kittenfs.wire.feed.EventRequest;
 import io.kittenfs.wire.feed.FeedPage;
 import io.kittenfs.wire.feed.FeedRequest;
+import io.kittenfs.worker.blobs.LocalReceiver;
 import io.kittenfs.worker.cache.FileCache;
 import io.kittenfs.worker.groups.Replica;
 import io.kittenfs.worker.groups.Replicas;
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
  * Reads this worker's cluster keys from its copies. Safe for many threads.
  *
  * @param requests counts the requests for keys
+ * @param files takes the files that other workers in this process replicate
  */
 record KeysOfWorker(
     Replicas replicas,
@@ -58,7 +60,8 @@ record KeysOfWorker(
     LongAdder requests,
     PeerWatch peers,
     FileCache cache,
-    DiskLatency disk)
+    DiskLatency disk,
+    LocalReceiver files)
     implements LocalWorker {
   @Override
   public boolean answersFor(int slot) {

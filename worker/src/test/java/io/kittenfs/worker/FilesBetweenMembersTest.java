@@ -76,7 +76,8 @@ class FilesBetweenMembersTest {
         () -> Streams.findLast(Arrays.stream(members)),
         leads,
         places,
-        () -> false);
+        () -> false,
+        any -> Optional.empty());
   }
 
   private void replicate(HttpBlobPeers peers) {

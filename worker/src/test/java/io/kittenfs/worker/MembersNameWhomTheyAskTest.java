@@ -83,7 +83,8 @@ class MembersNameWhomTheyAskTest {
                 () -> Optional.of(node),
                 () -> true,
                 new SenderLimit(),
-                () -> false));
+                () -> false,
+                any -> Optional.empty()));
   }
 
   @Test

@@ -34,6 +34,10 @@ public final class CancellableCalls {
     Future<?> unused = request.abort(new IOException("the request was cancelled"));
   }
 
+  public boolean isCancelled() {
+    return isCancelled;
+  }
+
   /** Cancels running requests, and all that begin after this. */
   public void cancelAll() {
     isCancelled = true;

@@ -1,5 +1,6 @@
 package io.kittenfs.store.blob;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
@@ -10,6 +11,7 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.files.IoAction;
 import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -23,8 +25,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The files of a store's large values: {@code staging/<id>} while one is written, {@code ab/<id>}
@@ -36,6 +40,7 @@ public final class BlobFiles {
   private final Path directory;
   private final Path staging;
   private final Path damagedDirectory;
+  private final Supplier<Boolean> suitsDirectWrites;
   private final Set<Path> syncedDirectories = new HashSet<>();
 
   /** The joined blobs that are open. Their readers open each part when they reach it. */
@@ -55,6 +60,7 @@ public final class BlobFiles {
   public BlobFiles(Path directory) {
     this.directory = directory;
     this.staging = directory.resolve("staging");
+    this.suitsDirectWrites = Suppliers.memoize(() -> DirectWrites.suit(directory));
     this.damagedDirectory = directory.resolve("damaged");
   }
 
@@ -115,6 +121,13 @@ public final class BlobFiles {
   FileChannel stage(BlobId id) throws IOException {
     return FileChannel.open(
         staging.resolve(id.hex()), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+  }
+
+  /** Lets the file of {@link #stage} be written directly; empty if that does not suit this disk. */
+  Optional<DirectWrites> writeDirectly(BlobId id, FileChannel staged, ByteBuffer block) {
+    return suitsDirectWrites.get()
+        ? DirectWrites.open(staging.resolve(id.hex()), staged, block)
+        : Optional.empty();
   }
 
   /** Opens a file that is being written, or was a moment ago. The caller closes it. */

@@ -1,5 +1,7 @@
 package io.kittenfs.store.blob;
 
+import com.google.common.hash.HashCode;
+import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.value.BlobId;
 import io.kittenfs.tasks.Scheduler;
@@ -12,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -32,6 +35,8 @@ final class FollowedFile implements OutgoingBlob {
   private final Scheduler scheduler;
   private final Signal changed = new Signal();
 
+  private final MessageDigest crc = ValueDigests.newDigest(false);
+  private volatile HashCode checksum;
   private volatile long writtenBytes;
   private volatile Optional<BlobContent> content = Optional.empty();
   private volatile boolean isGivenUp;
@@ -43,8 +48,10 @@ final class FollowedFile implements OutgoingBlob {
     this.scheduler = scheduler;
   }
 
-  /** Called when the file has this many bytes. */
-  void grewTo(long size) {
+  /** Called when these bytes were added to the file. */
+  void grewBy(byte[] bytes, int offset, int length) {
+    long size = writtenBytes + length;
+    crc.update(bytes, offset, length);
     boolean wakes = size / BYTES_PER_WAKE > writtenBytes / BYTES_PER_WAKE;
     writtenBytes = size;
     if (wakes) {
@@ -53,6 +60,7 @@ final class FollowedFile implements OutgoingBlob {
   }
 
   void end(BlobContent whole) {
+    checksum = HashCode.fromBytes(crc.digest());
     content = Optional.of(whole);
     changed.raise();
   }
@@ -90,6 +98,16 @@ final class FollowedFile implements OutgoingBlob {
   @Override
   public Optional<BlobContent> content() {
     return content;
+  }
+
+  @Override
+  public HashCode checksum() {
+    return checksum;
+  }
+
+  @Override
+  public boolean isChecksumSha256() {
+    return false;
   }
 
   /** Opens the growing file. Its bytes are not checked here: their receiver compares the digest. */

@@ -11,9 +11,11 @@ import io.kittenfs.store.value.BlobValue;
 import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
@@ -75,21 +77,27 @@ public final class IncomingBlobs {
    * @param hasSha256 whether its digest is a SHA-256; see {@link ValueDigests}
    * @param expectedSize 0 if it is unknown
    * @param source the bytes of the file, followed by its digest
+   * @param directBuffer a buffer for {@link DirectWrites}, if nobody will read this copy soon
    */
   public void receiveGrowing(
-      BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source source) throws IOException {
+      BlobId id,
+      boolean hasSha256,
+      long expectedSize,
+      BlobPeers.Source source,
+      Optional<ByteBuffer> directBuffer)
+      throws IOException {
     exclusively(
         id,
         () -> {
           if (!files.has(id)) {
-            copyWithDigest(id, hasSha256, expectedSize, source);
+            copyWithDigest(writer(id, hasSha256, expectedSize, directBuffer), source);
           }
         });
   }
 
-  private void copyWithDigest(
-      BlobId id, boolean hasSha256, long expectedSize, BlobPeers.Source source) throws IOException {
-    try (ValueWriter writer = writer(id, hasSha256, expectedSize);
+  private static void copyWithDigest(ValueWriter writer, BlobPeers.Source source)
+      throws IOException {
+    try (writer;
         InputStream bytes = source.open()) {
       byte[] last = new byte[ValueDigests.BYTES];
       byte[] buffer = new byte[last.length + COPY_BYTES];
@@ -116,7 +124,8 @@ public final class IncomingBlobs {
   public RelayedValue relay() {
     BlobId name = BlobId.random(random);
     RelayedValue value =
-        new RelayedValue(name, writer(name), scheduler, () -> relayed.remove(name));
+        new RelayedValue(
+            name, writer(name, Optional.empty()), scheduler, () -> relayed.remove(name));
     relayed.put(name, value);
     return value;
   }
@@ -201,7 +210,8 @@ public final class IncomingBlobs {
   }
 
   private void copy(BlobContent blob, BlobPeers.Source source) throws IOException {
-    try (ValueWriter writer = writer(blob.id(), ValueDigests.isSha256(blob.digest()), blob.size());
+    try (ValueWriter writer =
+            writer(blob.id(), ValueDigests.isSha256(blob.digest()), blob.size(), Optional.empty());
         InputStream bytes = source.open()) {
       byte[] buffer = new byte[COPY_BYTES];
       long left = blob.size();
@@ -217,15 +227,20 @@ public final class IncomingBlobs {
   }
 
   /** Creates a writer, and refuses a file that cannot fit before its bytes are requested. */
-  private ValueWriter writer(BlobId id, boolean hasSha256, long size) {
-    ValueWriter writer = writer(id);
+  private ValueWriter writer(
+      BlobId id, boolean hasSha256, long size, Optional<ByteBuffer> directBuffer) {
+    ValueWriter writer = writer(id, directBuffer);
     writer.useSha256(hasSha256);
     writer.expect(size);
     return writer;
   }
 
-  private ValueWriter writer(BlobId id) {
+  private ValueWriter writer(BlobId id, Optional<ByteBuffer> directBuffer) {
     return new ValueWriter(
-        0, () -> new StagedFile(files, id, scheduler), ValueWriter.Listener.NONE, clock, room);
+        0,
+        () -> new StagedFile(files, id, scheduler, directBuffer),
+        ValueWriter.Listener.NONE,
+        clock,
+        room);
   }
 }

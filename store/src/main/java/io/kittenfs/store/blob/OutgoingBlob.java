@@ -1,5 +1,6 @@
 package io.kittenfs.store.blob;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.value.BlobId;
@@ -25,6 +26,19 @@ public interface OutgoingBlob {
 
   /** The digest and the size of the file; empty until its last byte is written. */
   Optional<BlobContent> content();
+
+  /**
+   * A checksum that is cheaper to compare than a SHA-256, in the form of {@link ValueDigests}; the
+   * digest itself if there is none. Call this after the last byte is written.
+   */
+  default HashCode checksum() {
+    return content().orElseThrow().digest();
+  }
+
+  /** Whether {@link #checksum} will be a SHA-256. */
+  default boolean isChecksumSha256() {
+    return hasSha256();
+  }
 
   /**
    * Opens the file at its beginning. Reads wait for further bytes, and fail if the value is

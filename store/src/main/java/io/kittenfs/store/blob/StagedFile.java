@@ -5,6 +5,7 @@ import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -18,6 +19,10 @@ final class StagedFile implements AutoCloseable {
   private final BlobFiles files;
   private final Scheduler scheduler;
   private final FileChannel channel;
+
+  /** Null if the file is written through the page cache. */
+  private final DirectWrites direct;
+
   private final BlobTrailer trailer = new BlobTrailer();
 
   private BlobId id;
@@ -25,11 +30,17 @@ final class StagedFile implements AutoCloseable {
   private long unsyncedBytes;
   private boolean isComplete;
 
-  StagedFile(BlobFiles files, BlobId id, Scheduler scheduler) throws IOException {
+  /**
+   * @param directBuffer from {@link DirectBuffers}, for a file that nobody will read soon
+   */
+  StagedFile(BlobFiles files, BlobId id, Scheduler scheduler, Optional<ByteBuffer> directBuffer)
+      throws IOException {
     this.files = files;
     this.scheduler = scheduler;
     this.id = id;
     this.channel = files.stage(id);
+    this.direct =
+        directBuffer.flatMap(block -> files.writeDirectly(id, channel, block)).orElse(null);
   }
 
   BlobId id() {
@@ -38,7 +49,11 @@ final class StagedFile implements AutoCloseable {
 
   void append(byte[] bytes, int offset, int length) throws IOException {
     trailer.update(bytes, offset, length);
-    write(ByteBuffer.wrap(bytes, offset, length));
+    if (direct == null) {
+      write(ByteBuffer.wrap(bytes, offset, length));
+    } else {
+      direct.append(bytes, offset, length);
+    }
     unsyncedBytes += length;
     if (unsyncedBytes >= BYTES_PER_SYNC) {
       unsyncedBytes = 0;
@@ -89,6 +104,10 @@ final class StagedFile implements AutoCloseable {
 
   /** Ends the file, and makes it a blob that survives a loss of power. */
   void complete() throws IOException {
+    if (direct != null) {
+      direct.flush();
+      direct.close();
+    }
     write(trailer.finish(id));
     channel.force(true);
     awaitSync();
@@ -103,8 +122,10 @@ final class StagedFile implements AutoCloseable {
     if (isComplete) {
       return;
     }
-    try {
-      channel.close();
+    try (channel) {
+      if (direct != null) {
+        direct.close();
+      }
     } catch (IOException e) {
       // The file is removed in any case.
     }

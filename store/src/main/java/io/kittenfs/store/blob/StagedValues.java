@@ -88,7 +88,7 @@ public final class StagedValues {
   private ValueWriter writer(int maxInlineBytes) {
     return new ValueWriter(
         maxInlineBytes,
-        () -> new StagedFile(files, BlobId.random(random), scheduler),
+        () -> new StagedFile(files, BlobId.random(random), scheduler, Optional.empty()),
         peers.hasOthers() ? new ReplicatingListener() : ValueWriter.Listener.NONE,
         clock,
         room);
@@ -107,8 +107,8 @@ public final class StagedValues {
     }
 
     @Override
-    public void grewTo(long size) {
-      file.grewTo(size);
+    public void grewBy(byte[] bytes, int offset, int length) {
+      file.grewBy(bytes, offset, length);
       replication.keepPace();
     }
 

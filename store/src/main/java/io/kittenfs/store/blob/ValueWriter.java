@@ -107,8 +107,8 @@ public final class ValueWriter extends OutputStream {
 
     default void created(BlobId id, ExpectedValue plan) {}
 
-    /** Called when the file has this many bytes. May block. */
-    default void grewTo(long size) {}
+    /** Called when these bytes were added to the file. May block. */
+    default void grewBy(byte[] bytes, int offset, int length) {}
 
     /** Called before the file is synced. */
     default void ended(BlobContent content) {}
@@ -239,10 +239,11 @@ public final class ValueWriter extends OutputStream {
         file = newFile.create();
         listener.created(file.id(), new ExpectedValue(expectedSize, hasSha256, source));
         file.append(buffer, 0, bufferedBytes);
+        listener.grewBy(buffer, 0, bufferedBytes);
         buffer = new byte[0];
       }
       file.append(bytes, offset, length);
-      listener.grewTo(size);
+      listener.grewBy(bytes, offset, length);
     } catch (IOException e) {
       throw diskError(e);
     }

@@ -55,6 +55,10 @@
  *   <li><b>No member is sent bytes that it has</b> ({@code ValueSource}). One that passes a
  *       client's value on to the leader keeps it, and gives it the leader's name if the digests
  *       agree. For a copy, each member reads its own file.
+ *   <li><b>Members in the leader's process need no network</b> ({@code LocalReceiver}). Each reads
+ *       the leader's file from the page cache at its own pace, and compares a CRC-32C instead of
+ *       the SHA-256. It writes past the page cache ({@code DirectWrites}). The leader's own file
+ *       stays cached, because clients and the digest of an upload read it.
  *   <li>If such a short cut or the first stream fails, the whole file follows. It begins with
  *       {@code Expect: 100-continue}, so that the 507 of a full disk is not lost.
  *   <li><b>Only silence ends a transfer</b>, after 30 seconds. A sender cannot see progress through

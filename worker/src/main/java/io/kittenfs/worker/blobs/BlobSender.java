@@ -13,14 +13,22 @@ import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
+import java.util.function.Function;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.http.HttpHeader;
 
 /**
  * The requests that bring a file to another member ({@link GroupBlobRoutes}). Each returns when the
  * member has the file durably, or throws a KittenException. Thread-safe.
+ *
+ * @param localMembers finds a member that runs in this process, and so needs no request
  */
-record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
+record BlobSender(
+    NodeHttp http,
+    int group,
+    OutgoingBlob blob,
+    Function<NodeAddress, Optional<LocalReceiver>> localMembers) {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** One request that sends the file, with the means to observe its progress and to cancel it. */
@@ -34,6 +42,14 @@ record BlobSender(NodeHttp http, int group, OutgoingBlob blob) {
      * when the receiving member has only reported that it is still working.
      */
     void progressed(int bytes);
+  }
+
+  /** Copies the file to a member in this process. Returns false if it must be sent instead. */
+  boolean tryLocally(Attempt attempt) {
+    return localMembers
+        .apply(attempt.member())
+        .filter(it -> it.tryReceive(group, blob, attempt))
+        .isPresent();
   }
 
   /**

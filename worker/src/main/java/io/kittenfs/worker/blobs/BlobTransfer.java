@@ -144,10 +144,12 @@ final class BlobTransfer {
   private void run(Attempt attempt, SendMethod chosenMethod) {
     Optional<ErrorCode> failure = Optional.of(ErrorCode.INTERNAL);
     try {
-      switch (chosenMethod) {
-        case GROWING -> sender.sendWhileBeingWritten(attempt);
-        case SOURCE -> sender.sendSourceReference(attempt);
-        case WHOLE -> sender.sendWhole(attempt);
+      if (chosenMethod == SendMethod.SOURCE || !sender.tryLocally(attempt)) {
+        switch (chosenMethod) {
+          case GROWING -> sender.sendWhileBeingWritten(attempt);
+          case SOURCE -> sender.sendSourceReference(attempt);
+          case WHOLE -> sender.sendWhole(attempt);
+        }
       }
       failure = Optional.empty();
     } catch (KittenException e) {

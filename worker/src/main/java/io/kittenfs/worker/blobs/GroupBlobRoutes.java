@@ -86,7 +86,8 @@ public final class GroupBlobRoutes {
     if (exchange.contentLength() >= 0 && exchange.contentLength() != blob.size()) {
       throw invalid("The length of the body is not that of the parameter ?size=.");
     }
-    copy.with(store -> store.blobs().incoming().receive(blob, () -> body(exchange, copy)));
+    copy.with(
+        store -> store.blobs().incoming().receive(blob, () -> untilClosing(copy, exchange.body())));
     exchange.status(204);
   }
 
@@ -105,16 +106,21 @@ public final class GroupBlobRoutes {
             store
                 .blobs()
                 .incoming()
-                .receiveGrowing(id, hasSha256, size, () -> body(exchange, copy)));
+                .receiveGrowing(
+                    id,
+                    hasSha256,
+                    size,
+                    () -> untilClosing(copy, exchange.body()),
+                    Optional.empty()));
     exchange.status(204);
   }
 
   /**
-   * The body of a request, which fails once the copy is closing. A transfer may take hours, and
-   * must not keep the copy from closing.
+   * Wraps the bytes of a file, so that reading fails once the copy is closing. A transfer may take
+   * hours, and must not keep the copy from closing.
    */
-  private static InputStream body(Exchange exchange, StoreAccess copy) throws IOException {
-    return new FilterInputStream(exchange.body()) {
+  static InputStream untilClosing(StoreAccess copy, InputStream file) {
+    return new FilterInputStream(file) {
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
         // This empty use of the store throws once the copy is closing, which ends the transfer.

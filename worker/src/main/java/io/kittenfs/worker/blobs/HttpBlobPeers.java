@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.client.Request;
@@ -50,6 +51,7 @@ public final class HttpBlobPeers implements BlobPeers {
   private final BooleanSupplier leadsGroup;
   private final SenderLimit senderLimit;
   private final BooleanSupplier areFull;
+  private final Function<NodeAddress, Optional<LocalReceiver>> localMembers;
 
   /** Members that did not answer when they were last asked for a file. They are asked last. */
   private final Set<NodeAddress> unresponsiveMembers = ConcurrentHashMap.newKeySet();
@@ -64,6 +66,7 @@ public final class HttpBlobPeers implements BlobPeers {
    *     groups
    * @param areFull whether no majority of the group has room for new values; the result of {@link
    *     #areFull}
+   * @param localMembers finds a member that runs in this process
    */
   public HttpBlobPeers(
       NodeHttp http,
@@ -72,7 +75,9 @@ public final class HttpBlobPeers implements BlobPeers {
       Supplier<Optional<NodeAddress>> leader,
       BooleanSupplier leadsGroup,
       SenderLimit senderLimit,
-      BooleanSupplier areFull) {
+      BooleanSupplier areFull,
+      Function<NodeAddress, Optional<LocalReceiver>> localMembers) {
+    this.localMembers = localMembers;
     this.areFull = areFull;
     this.http = http;
     this.group = group;
@@ -94,7 +99,8 @@ public final class HttpBlobPeers implements BlobPeers {
 
   @Override
   public Replication replicate(OutgoingBlob blob) {
-    return new BlobFanOut(new BlobSender(http, group, blob), otherCopies, leadsGroup, senderLimit);
+    return new BlobFanOut(
+        new BlobSender(http, group, blob, localMembers), otherCopies, leadsGroup, senderLimit);
   }
 
   @Override

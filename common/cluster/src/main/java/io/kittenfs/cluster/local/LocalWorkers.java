@@ -2,6 +2,7 @@ package io.kittenfs.cluster.local;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.DirectBuffers;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.wire.cluster.DiskFault;
@@ -26,6 +27,7 @@ public final class LocalWorkers {
   private final List<Supplier<List<DiskFault>>> diskFaultSuppliers = new CopyOnWriteArrayList<>();
 
   private final AtomicInteger diskCount = new AtomicInteger();
+  private final DirectBuffers directBuffers = new DirectBuffers();
   private volatile Optional<Master> master = Optional.empty();
 
   /** The master of this process, for the heartbeats of its workers. */
@@ -67,6 +69,11 @@ public final class LocalWorkers {
   /** The number of workers' disks in this process, whether or not their workers run; at least 1. */
   public int diskCount() {
     return Math.max(1, diskCount.get());
+  }
+
+  /** The buffers that the workers share, so that their memory does not grow with the disks. */
+  public DirectBuffers directBuffers() {
+    return directBuffers;
   }
 
   /** The number of running workers in this process. */
