@@ -193,7 +193,6 @@ disks() {
   head -c 12000K /dev/urandom | split -b 4K - "$scratch/of-4K/"
   head -c 400MB /dev/urandom >"$scratch/400MB"
   for program in "${builds[@]}" minio; do prepare_bucket "$program"; done
-  round=0 each_build copy_folders warming
   for round in $(seq "$rounds"); do
     each_build copy_folders disks
     settle "$kittenfs_pid" ${OTHER:+"$other_pid"}

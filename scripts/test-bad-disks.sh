@@ -78,9 +78,12 @@ reports() { [[ $(ask /problems) =~ \"disk-($1)\",\"text\":\"The\ disk\ $scratch/
 
 # Writes 16 small and 16 large objects, notes those that are acknowledged, and requires so many of each.
 writes() { # COUNT
+  local direct=()
   rounds=$((rounds + 1))
+  # Only here are copies written past the page cache, from a mebibyte on.
+  [ "$type:$copies" != ext4:3 ] || direct=(-T huge "$KITTEN_URL/kv/box/huge-$rounds")
   send -m 3 -Z --parallel-immediate -w '\n%{http_code} %{url}\n' -T small "$KITTEN_URL/kv/box/small-$rounds-[1-16]" \
-    -T large "$KITTEN_URL/kv/box/large-$rounds-[1-16]" >answers || true
+    -T large "$KITTEN_URL/kv/box/large-$rounds-[1-16]" "${direct[@]}" >answers || true
   sed -n 's/^20[01] /url = /p' answers >>acknowledged
   [ "$(grep -c '^20.*small' answers)" -ge "$1" ] && [ "$(grep -c '^20.*large' answers)" -ge "$1" ]
 }
@@ -271,6 +274,27 @@ case_replaced() {
   check_fault unmounted "d$((${disk#d} % 3 + 1))" running
 }
 
+# All disks keep only what has reached the device, and each time another one stays away. So the copies on the two
+# others must have everything.
+case_power_cut() {
+  local disk away
+  for away in d1 d2 d3; do
+    ask "/kv/box/cut-$away-[1-12]" -Z -T huge -w '\nurl = %{url}\n' | grep '^url' >>acknowledged
+    kill -9 "$pid"
+    wait "$pid" 2>/dev/null || true
+    for disk in d1 d2 d3; do cp --sparse=always $disk.image $disk.left; done
+    for disk in d1 d2 d3; do
+      umount $disk && mv $disk.left $disk.image && mount -o loop $disk.image $disk
+      find $disk -name RUNNING -size +0 -exec sed -i 's/.*/another boot/' {} +
+    done
+    cause_unmounted $away
+    start
+    await "reads of all that was acknowledged" reads_all
+    remedy_unmounted $away
+    recovers
+  done
+}
+
 begin_another() { # DIRECTORY...
   stop
   : >acknowledged
@@ -368,9 +392,9 @@ finish() {
 # Btrfs has no limit on inodes, and tmpfs no device that could fail or freeze.
 [ -n "$cases" ] || case $type:$copies in
   ext4:1) cases=passing_error,full,no_inodes,read_only,unmounted,read_error,frozen,emptied ;;
-  ext4:3) cases=passing_error,full,no_inodes,read_only,unmounted,read_error,frozen ;;
+  ext4:3) cases=power_cut,passing_error,full,no_inodes,read_only,unmounted,read_error,frozen ;;
   btrfs:1) cases=full,read_only,unmounted,read_error,frozen,flipped_bit,subvolumes ;;
-  btrfs:3) cases=full,read_only,unmounted,read_error,frozen,replaced ;;
+  btrfs:3) cases=power_cut,full,read_only,unmounted,read_error,frozen,replaced ;;
   tmpfs:1) cases=full,no_inodes,read_only,unmounted,overlay_away,alone,rescued ;;
   tmpfs:3) cases=full,no_inodes,read_only,unmounted,replaced ;;
 esac
@@ -381,6 +405,7 @@ ip link set lo up
 ip address add 10.99.0.1/32 dev lo
 say meow >small
 printf '%070000d meow\n' 0 >large
+printf '%01100000d meow\n' 0 >huge
 for disk in d1 d2 d3; do format $disk; done
 start
 [ -z "${KITTEN_TLS_CA:-}" ] || await "certificate" cp d1/tls/ca.pem .
