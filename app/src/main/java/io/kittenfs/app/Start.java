@@ -41,14 +41,13 @@ final class Start implements Callable<Integer> {
       names = "--master",
       paramLabel = "PORT|URL",
       description =
-          "Master that the worker joins: by default the one in this home if the worker has joined it"
-              + " before. Without one, the worker is independent. [KITTEN_MASTER]")
+          "Master that the worker joins: by default the one in --home, if the worker has joined it before. Otherwise the worker is independent. [KITTEN_MASTER]")
   private String masterPortOrUrl;
 
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "Copies of each value in a new cluster: 1 by default, or 3. [KITTEN_REPLICAS]")
+      description = "Copies of each object in a new cluster: 1 by default, or 3. [KITTEN_REPLICAS]")
   private Integer replicas;
 
   @Option(names = FOREGROUND_FLAG, description = "Run the node in this process until Ctrl-C.")

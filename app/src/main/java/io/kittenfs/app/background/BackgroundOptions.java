@@ -27,15 +27,15 @@ public final class BackgroundOptions {
       names = "--cluster-secret-file",
       paramLabel = "FILE",
       description =
-          "File with the secret of the cluster: cluster-secret in the home by default."
-              + " [KITTEN_CLUSTER_SECRET_FILE]")
+          "File with the secret of the cluster: by default cluster-secret in the --home directory. [KITTEN_CLUSTER_SECRET_FILE]")
   private Path secretFile;
 
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "How long a node may take to start or stop: 60 by default. [KITTEN_PATIENCE]")
+      description =
+          "How many seconds a node may take to start or stop: 60 by default. [KITTEN_PATIENCE]")
   private int timeoutSeconds;
 
   /** Fails unless the number of copies is 1 or 3. Null is accepted, and lets the master choose. */

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     name = "demo",
     description = {
       "Runs a new cluster with three copies of each object, and writes to it.",
-      "Its page counts acknowledged and lost writes, and kills workers.",
+      "A web page counts acknowledged and lost writes, and lets you kill workers.",
       "Ctrl-C stops everything and deletes the data."
     },
     mixinStandardHelpOptions = true)

@@ -55,8 +55,7 @@ public final class Up implements Callable<Integer> {
       names = "--replicas",
       paramLabel = "N",
       description =
-          "Copies of each value in a new cluster, on as many workers: 1 by default, or 3."
-              + " [KITTEN_REPLICAS]")
+          "Copies of each object in a new cluster, on as many workers: 1 by default, or 3. [KITTEN_REPLICAS]")
   private Integer replicas;
 
   // Without a fallback value, picocli would invert a flag that its environment variable has

@@ -39,7 +39,8 @@ public final class ConfirmTime implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIR",
       defaultValue = "kittenfs-data",
-      description = "A directory of serve or of kittenfs worker; kittenfs-data by default.")
+      description =
+          "A data directory of kittenfs serve or of kittenfs worker; kittenfs-data by default.")
   private Path directory;
 
   @Spec private CommandSpec command;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     name = "purge-token",
     description = {
       "Destroys what a stolen token has stored in the whole store, locked or not.",
-      "Run it on one of the machines while that serves, as a user who may write its data directory."
+      "Run it on a machine whose server is running, as a user who may write the data directory."
     },
     mixinStandardHelpOptions = true)
 public final class PurgeToken implements Callable<Integer> {
@@ -42,7 +42,8 @@ public final class PurgeToken implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "TOKEN",
-      description = "Its name or its id, as ls --versions shows them. It may be deleted.")
+      description =
+          "The token's name or id, as ls --versions shows it. Works for a deleted token, too.")
   private String token;
 
   @Parameters(
@@ -50,7 +51,8 @@ public final class PurgeToken implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "DIR",
       defaultValue = "kittenfs-data",
-      description = "A directory of serve or of kittenfs worker; kittenfs-data by default.")
+      description =
+          "A data directory of kittenfs serve or of kittenfs worker; kittenfs-data by default.")
   private Path directory;
 
   @Option(
@@ -58,10 +60,10 @@ public final class PurgeToken implements Callable<Integer> {
       required = true,
       paramLabel = "TIME",
       description =
-          "When it was stolen, such as 2026-03-01T12:00:00Z or 2d. What it stored earlier stays.")
+          "When the token was stolen, such as 2026-03-01T12:00:00Z or 2d. What the token stored earlier stays.")
   private TimeOption since;
 
-  @Option(names = "--dry-run", description = "Only count.")
+  @Option(names = "--dry-run", description = "Only count what would be destroyed.")
   private boolean isDryRun;
 
   @Option(

@@ -22,8 +22,7 @@ import picocli.CommandLine.Spec;
     name = "certificate",
     description = {
       "Writes cert.pem, key.pem and ca.pem for --tls-cert, --tls-key and --tls-ca.",
-      "The certificate is signed by the authority in KITTEN_HOME/tls/authority.p12,"
-          + " or by one that is derived from the secret of the store."
+      "The signing authority is KITTEN_HOME/tls/authority.p12. Without that file, the authority is derived from the store's secret, or else created."
     },
     mixinStandardHelpOptions = true)
 public final class Certificate implements Callable<Integer> {

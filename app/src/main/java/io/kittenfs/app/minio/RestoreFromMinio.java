@@ -23,7 +23,7 @@ public final class RestoreFromMinio implements Restore.Importer {
       split = ",",
       paramLabel = "KIND",
       converter = Loss.ArgumentConverter.class,
-      description = "Import from MinIO without what --check has named.")
+      description = "When importing from MinIO, accept these kinds of loss; --check names them.")
   private Set<Loss> accepted = new HashSet<>();
 
   @Override

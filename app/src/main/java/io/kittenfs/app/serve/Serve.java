@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
     name = "serve",
     description = {
       "Runs KittenFS in this process until Ctrl-C, with its data in one directory for each disk.",
-      "Also continues a store of kittenfs up, once that is stopped: kittenfs serve ~/.kittenfs."
+      "Can also run a stopped store that kittenfs up created: kittenfs serve ~/.kittenfs."
     },
     footer = {
       "",
@@ -77,7 +77,7 @@ public final class Serve implements Callable<Integer> {
       names = "--port",
       paramLabel = "PORT",
       description =
-          "Port to listen on: 3000 by default, 3001 with --join and one host. [KITTEN_PORT]")
+          "Port to listen on: 3000 by default, or 3001 if --join names only one host. [KITTEN_PORT]")
   private Integer port;
 
   @Option(
@@ -103,15 +103,14 @@ public final class Serve implements Callable<Integer> {
       converter = Capacities.Entry.class,
       paramLabel = "[DIR=]SIZE",
       description =
-          "Treat each disk, or that of DIR, as if it had this size, such as 500GB. [KITTEN_CAPACITY]")
+          "Treat each disk, or only the disk DIR, as if it had this size, such as 500GB. [KITTEN_CAPACITY]")
   private List<String> capacities = new ArrayList<>();
 
   @Option(
       names = "--join",
       paramLabel = "HOST[:PORT],...",
       description =
-          "Machines of the cluster to join. Give new machines the same list, with themselves in it,"
-              + " and the same KITTEN_CLUSTER_SECRET: they found a cluster. [KITTEN_JOIN]")
+          "Machines of the cluster to join. To start a new cluster, give each machine the list of all machines and the same KITTEN_CLUSTER_SECRET. [KITTEN_JOIN]")
   private String join;
 
   // Without a fallback value, picocli would flip a flag that its variable has set.
@@ -129,7 +128,7 @@ public final class Serve implements Callable<Integer> {
       split = ",",
       paramLabel = "OLD_DIR",
       description =
-          "With --minio: first import these drives of MinIO. Not needed if DIR is one. [KITTEN_RESTORE]")
+          "With --minio: first import these drives of MinIO. Not needed if DIR itself is MinIO's drive. [KITTEN_RESTORE]")
   private List<Path> minioDrivesToImport = new ArrayList<>();
 
   @Option(
@@ -137,7 +136,8 @@ public final class Serve implements Callable<Integer> {
       split = ",",
       paramLabel = "KIND",
       converter = Loss.ArgumentConverter.class,
-      description = "Import without what a refusal has named. [KITTEN_LEAVE_BEHIND]")
+      description =
+          "When importing from MinIO, accept these kinds of loss; a refused import names them. [KITTEN_LEAVE_BEHIND]")
   private Set<Loss> accepted = new HashSet<>();
 
   @Option(names = "--console-address", hidden = true)

@@ -42,7 +42,7 @@ final class RightFlags {
       names = "--grant",
       paramLabel = "ACTIONS:FOLDER",
       description =
-          "Allow single actions in a folder, such as list,get:inbox, instead of --bucket and --rights; may be repeated.")
+          "Allow only these actions in a folder, such as list,get:inbox. Use it instead of --bucket and --rights; may be repeated.")
   private List<String> grants = new ArrayList<>();
 
   /** The folders that the flags name, each with its slash. */

@@ -145,7 +145,7 @@ public final class TokenCommands {
         names = "--for",
         paramLabel = "PROGRAM",
         defaultValue = "kittenfs",
-        description = "restic, rclone, aws, mc, or by default kittenfs.")
+        description = "The program to configure: restic, rclone, aws, mc, or by default kittenfs.")
     private String clientProgram;
 
     @Option(names = "--json", description = "Print the token and its keys for S3 as JSON instead.")
@@ -192,7 +192,7 @@ public final class TokenCommands {
         "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
       })
   private static final class Create extends KeyPrintingCommand {
-    @Parameters(paramLabel = "NAME", description = "Who uses it, such as laptop.")
+    @Parameters(paramLabel = "NAME", description = "Who uses the token, such as laptop.")
     private String name;
 
     @Mixin private RightFlags rights;
@@ -201,14 +201,14 @@ public final class TokenCommands {
         names = "--ttl",
         converter = TimeSpan.class,
         paramLabel = "TIME",
-        description = "Let it expire after this time, such as 30d.")
+        description = "Let the token expire after this time, such as 30d.")
     private Duration ttl;
 
     @Option(
         names = "--parent",
         paramLabel = "NAME",
         description =
-            "The new token has at most the rights of this user or token, and is deleted with it.")
+            "Limit the new token to the rights of this user or token. Deleting the parent also deletes the new token.")
     private String parentUserOrToken;
 
     Create(CommandContext context) {
@@ -231,7 +231,7 @@ public final class TokenCommands {
 
   @Command(name = "rotate", description = "Gives a token new keys, and prints them once.")
   private static final class Rotate extends KeyPrintingCommand {
-    @Parameters(paramLabel = "NAME", description = "Its name or id.")
+    @Parameters(paramLabel = "NAME", description = "The token's name or id.")
     private String name;
 
     @Option(
@@ -297,9 +297,12 @@ public final class TokenCommands {
     }
   }
 
-  @Command(name = "rm", description = "Deletes a token. Its children and signed URLs stop working.")
+  @Command(
+      name = "rm",
+      description =
+          "Deletes a token. Its signed URLs stop working, and so do tokens that have it as --parent.")
   private static final class Remove extends ClientCommand {
-    @Parameters(paramLabel = "NAME", description = "Its name or id.")
+    @Parameters(paramLabel = "NAME", description = "The token's name or id.")
     private String name;
 
     Remove(CommandContext context) {

@@ -60,7 +60,7 @@ final class UserChanges {
   @Command(
       name = "give",
       description =
-          "Gives a user a bucket, a folder or a group. For a bucket that the user has, it replaces the rights.")
+          "Gives a user rights in a bucket or folder, or adds the user to a group. New rights replace the old ones for the same bucket or folder.")
   static final class Give extends ChangeCommand {
     @Mixin private RightFlags flags;
 
@@ -108,7 +108,7 @@ final class UserChanges {
 
   @Command(
       name = "take",
-      description = "Takes a bucket, a folder or a group from a user. The objects stay.")
+      description = "Takes rights from a user, or removes the user from a group. The objects stay.")
   static final class Take extends ChangeCommand {
     @Option(
         names = {"--bucket", "--folder"},
@@ -118,7 +118,7 @@ final class UserChanges {
 
     @Option(
         names = "--all-buckets",
-        description = "Take the rights for all buckets. Those for single buckets stay.")
+        description = "Take the rights that apply to all buckets. Rights in single buckets stay.")
     private boolean allBuckets;
 
     @Option(

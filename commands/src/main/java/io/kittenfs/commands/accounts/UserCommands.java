@@ -121,7 +121,9 @@ public final class UserCommands {
       description =
           "Adds a user, who gets all buckets unless you name some. Asks for the password, or reads it from standard input.")
   private static final class Add extends ClientCommand {
-    @Parameters(paramLabel = "NAME", description = "Also its access key for S3.")
+    @Parameters(
+        paramLabel = "NAME",
+        description = "The user's name, which is also their access key for S3.")
     private String name;
 
     @Mixin private RightFlags rights;
@@ -159,7 +161,7 @@ public final class UserCommands {
     }
   }
 
-  @Command(name = "ls", description = "Lists the users, including those who sign on.")
+  @Command(name = "ls", description = "Lists the users, including those who use single sign-on.")
   private static final class Show extends ClientCommand {
     Show(CommandContext context) {
       super(context);
@@ -188,7 +190,8 @@ public final class UserCommands {
 
   @Command(
       name = "info",
-      description = "Shows what a user may do, their keys, and when each was last used.")
+      description =
+          "Shows what a user and each of their keys may do, and when they were last used.")
   private static final class Info extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "As user ls shows it, such as ann or sso:ann.")
     private String name;
@@ -229,7 +232,9 @@ public final class UserCommands {
 
   @Command(name = "passwd", description = "Sets a password. The user's shared links stop working.")
   private static final class Passwd extends ClientCommand {
-    @Parameters(paramLabel = "NAME", description = "Any other than your own needs admin.")
+    @Parameters(
+        paramLabel = "NAME",
+        description = "The user. Only an admin can set another user's password.")
     private String name;
 
     Passwd(CommandContext context) {

@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Writes all objects of the store or of a folder to a tar file, while clients read and write.",
-      "With the admin right also held versions, tokens and bucket settings.",
-      "An object that changes meanwhile is saved with one of its versions. Restore: kittenfs restore."
+      "An admin's backup includes held objects. If it covers the whole store, it also includes tokens and bucket settings.",
+      "An object that changes meanwhile is saved with one of its versions. See also kittenfs restore."
     })
 public final class Backup extends ClientCommand {
   @Parameters(
@@ -45,8 +45,7 @@ public final class Backup extends ClientCommand {
       names = "--since",
       paramLabel = "BACKUP",
       description =
-          "Leave out objects that this earlier backup has. To restore, name it before the new"
-              + " one.")
+          "Leave out objects that this earlier backup has. To restore, name both backups, the earlier one first.")
   private Path earlierBackup;
 
   @Mixin private Selection selection;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Puts the objects of a backup into a store of any size, as they were at that time.",
+      "Puts the objects of a backup into a store, as they were when the backup was made.",
       "Other objects in the store do not change. An empty store also gets the tokens and the settings of buckets."
     })
 public final class Restore extends ClientCommand {
@@ -40,30 +40,28 @@ public final class Restore extends ClientCommand {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "The backup; a dash for standard input. If made with --since, name the earlier ones"
-              + " before it, in order. Or all drives of a MinIO that has stopped.")
+          "The backup; a dash for standard input. If it was made with --since, name the earlier backups first, in order. To import from a stopped MinIO, name all its drives.")
   private List<Path> files;
 
-  @Option(
-      names = "--missing",
-      description = "Only restore objects that the store lacks; those that it has do not change.")
+  @Option(names = "--missing", description = "Restore only the objects that the store lacks.")
   private boolean isOnlyMissing;
 
   @Option(
       names = "--only",
       paramLabel = "kv:KEY",
-      description = "Only this object, or the objects of this folder.")
+      description = "Restore only this object or folder.")
   private String onlyKeyOrFolder;
 
-  @Option(names = "--check", description = "Only compare all digests. Needs no store.")
+  @Option(
+      names = "--check",
+      description = "Only check the objects in the backup against their checksums. Needs no store.")
   private boolean onlyVerifiesDigests;
 
   @Option(
       names = "--settings",
       negatable = true,
       description =
-          "Add the tokens and bucket settings also to a store in use. --no-settings"
-              + " never restores them.")
+          "Restore tokens and bucket settings even if the store is not empty. --no-settings never restores them.")
   private Boolean wantsSettings;
 
   @Option(

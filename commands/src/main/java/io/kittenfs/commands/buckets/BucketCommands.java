@@ -109,7 +109,7 @@ public final class BucketCommands {
         names = "--like",
         paramLabel = "BUCKET",
         description =
-            "Give it all settings of this bucket, also public folders and lock. Use it before kittenfs mv, to rename a bucket.")
+            "Copy all settings from this bucket, including its public folders and its lock. To rename a bucket, use --like and then kittenfs mv.")
     private String bucketToCopySettingsFrom;
 
     Create(CommandContext context) {
@@ -178,7 +178,7 @@ public final class BucketCommands {
   @Command(
       name = "set",
       description =
-          "Changes the quota, the versions or the lock of a bucket. It has the flags of create. A lower quota deletes nothing.")
+          "Changes the quota, the versions or the lock of a bucket. The flags work as in bucket create. A lower quota deletes nothing.")
   private static final class Change extends SingleBucketCommand {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
@@ -266,9 +266,9 @@ public final class BucketCommands {
   @Command(
       name = "lock",
       description =
-          "Gives the lock of a bucket to the objects that lack it, such as those from before --lock. Nobody can end that early.")
+          "Applies a bucket's lock to the objects that lack it. Use it for objects stored before you set --lock. Nobody can end the lock early.")
   private static final class Protect extends SingleBucketCommand {
-    @Option(names = "--dry-run", description = "Only count them.")
+    @Option(names = "--dry-run", description = "Only count the objects that lack the lock.")
     private boolean isDryRun;
 
     Protect(CommandContext context) {
@@ -298,7 +298,7 @@ public final class BucketCommands {
 
   @Command(
       name = "at",
-      description = "Prints the name under which any client reads a bucket as it was at a time.")
+      description = "Prints a name that any client can use to read a bucket as it was at TIME.")
   private static final class At extends SingleBucketCommand {
     @Parameters(index = "1", paramLabel = "TIME", description = "Such as yesterday.")
     private TimeOption time;
@@ -335,14 +335,18 @@ public final class BucketCommands {
   @Command(
       name = "drop-events",
       description =
-          "Drops the events of a bucket that wait for a webhook, also after the bucket was deleted. Its rules stay.")
+          "Drops a bucket's events that still wait to be sent to a webhook. Works for a deleted bucket, too. Its event rules stay.")
   private static final class DropEvents extends SingleBucketCommand {
-    @Option(names = "--webhook", paramLabel = "NAME", description = "Only those for this webhook.")
+    @Option(
+        names = "--webhook",
+        paramLabel = "NAME",
+        description = "Drop only the events for this webhook.")
     private String webhook;
 
     @Option(
         names = "--only-notice",
-        description = "Keep the events that wait, and only end the notice that some were lost.")
+        description =
+            "Keep the waiting events, and only clear the report of lost events in kittenfs status.")
     private boolean onlyClearsLossNotice;
 
     DropEvents(CommandContext context) {
@@ -382,7 +386,7 @@ public final class BucketCommands {
 
   @Command(
       name = "rm",
-      description = "Deletes an empty bucket, with all its settings. Its tokens stay.")
+      description = "Deletes an empty bucket, with all its settings. Tokens for the bucket stay.")
   private static final class Remove extends SingleBucketCommand {
     Remove(CommandContext context) {
       super(context);

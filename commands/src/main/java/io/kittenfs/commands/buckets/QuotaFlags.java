@@ -18,14 +18,14 @@ final class QuotaFlags {
       names = "--quota",
       paramLabel = "SIZE",
       converter = Size.class,
-      description = "The most that it may hold, such as 50GB; or none.")
+      description = "The most data that the bucket may hold, such as 50GB; or none.")
   private String bytes;
 
   @Option(
       names = "--quota-objects",
       paramLabel = "N",
       converter = Count.class,
-      description = "The most objects that it may hold; or none.")
+      description = "The most objects that the bucket may hold; or none.")
   private String objects;
 
   /** Converts a size into the value of a query parameter. */

@@ -14,15 +14,14 @@ final class VersionFlags {
       names = "--versions",
       negatable = true,
       description =
-          "Keep deleted and replaced objects as old versions. --no-versions stops keeping new ones.")
+          "Keep deleted and replaced objects as old versions. With --no-versions, the bucket keeps no further versions.")
   private Boolean isEnabled;
 
   @Option(
       names = "--keep-versions",
       paramLabel = "DAYS",
       converter = Days.class,
-      description =
-          "Remove an old version after so many days, such as 30d; or forever, the default.")
+      description = "How long to keep an old version, such as 30d; or forever, the default.")
   private String daysToKeepVersions;
 
   @Option(
@@ -30,7 +29,7 @@ final class VersionFlags {
       paramLabel = "DAYS",
       converter = LockDays.class,
       description =
-          "Lock each object that is stored from now on, until so many days after it is deleted or replaced. Nobody can end that early, not even an admin. With none, new objects get no lock.")
+          "Lock each new object until this many days after it is deleted or replaced. Not even an admin can end a lock early. --lock none stops locking new objects.")
   private String lockDays;
 
   /** Converts a number of days into the value of a query parameter. */

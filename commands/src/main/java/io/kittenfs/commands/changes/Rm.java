@@ -38,8 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rm",
     description =
-        "Deletes objects. If a name ends in a slash, asks, and then deletes all objects in that folder."
-            + " kittenfs undo brings them back for a day.")
+        "Deletes objects. A name that ends in a slash deletes the whole folder, after you confirm. By default, kittenfs undo can bring objects back for a day.")
 public final class Rm extends ClientCommand {
   @Parameters(
       arity = "1..*",
@@ -54,17 +53,17 @@ public final class Rm extends ClientCommand {
 
   @Option(
       names = {"-f", "--force"},
-      description = "As --yes, and succeed if there is nothing to delete.")
+      description = "Do not ask for confirmation, and succeed even if there is nothing to delete.")
   private boolean isForced;
 
   @Option(
       names = {"-r", "-R", "--recursive"},
-      description = "Also delete all objects below a name that does not end in a slash.")
+      description = "Delete a folder even if you name it without the final slash.")
   private boolean isRecursive;
 
   @Option(
       names = "--forever",
-      description = "Keep nothing for undo, and remove what is kept, old versions too.")
+      description = "Delete for good, along with old versions and all that undo has kept.")
   private boolean isForever;
 
   @Option(
@@ -77,13 +76,13 @@ public final class Rm extends ClientCommand {
   @Option(
       names = "--held",
       description =
-          "Destroy the held objects of a folder, and keep the present ones. This cannot be undone.")
+          "Destroy only a folder's held objects, such as those that a safe_write token deleted or replaced. This cannot be undone.")
   private boolean isOnlyHeld;
 
   @Option(
       names = "--old-versions",
       description =
-          "Delete no present object, but the old versions, also those of deleted objects. This cannot be undone.")
+          "Delete only old versions, including those of deleted objects. This cannot be undone.")
   private boolean removesOnlyOldVersions;
 
   @Mixin private Selection selection;

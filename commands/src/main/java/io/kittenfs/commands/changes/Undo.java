@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "undo",
     description =
-        "Brings back the version that an object had before it was last deleted or replaced. If the key"
-            + " ends in a slash, brings back all deleted objects below it.")
+        "Brings back the version that an object had before it was last deleted or replaced. If the name ends in a slash, brings back all deleted objects in that folder.")
 public final class Undo extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -46,28 +45,28 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--by",
       paramLabel = "NAME",
-      description = "With --since: revert what this token or user did, in a folder or everywhere.")
+      description =
+          "With --since: revert what this token or user did, in the folder that you name or else in the whole store.")
   private String author;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Only objects below a folder that were deleted in this time, such as 10m, or since one"
-              + " such as 2026-03-01T12:00:00Z.")
+          "For a folder, or with --by: revert only changes since this time, such as 10m or 2026-03-01T12:00:00Z.")
   private TimeOption since;
 
   @Option(
       names = "--replaced",
       description =
-          "In a folder, also bring back replaced objects, if they are older than the present ones.")
+          "In a folder, also bring back each replaced version that is older than the present version.")
   private boolean includesReplacedVersions;
 
   @Option(
       names = "--at",
       paramLabel = "TIME",
       description =
-          "Put an object or all of a folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Objects that did not exist then are deleted.")
+          "Put an object or a whole folder back to how it was at this time, such as Tuesday, '2026-03-01 12:00' or '2d ago'. Objects that did not exist then are deleted.")
   private TimeOption restoreTime;
 
   @Option(

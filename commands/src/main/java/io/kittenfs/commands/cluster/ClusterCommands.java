@@ -54,9 +54,9 @@ public final class ClusterCommands {
     }
   }
 
-  @Command(name = "drain", description = "Moves the data of a disk to the others.")
+  @Command(name = "drain", description = "Moves a disk's data to the other disks.")
   private static final class Drain extends ClientCommand {
-    @Parameters(paramLabel = "DISK", description = "Its number in kittenfs cluster ls.")
+    @Parameters(paramLabel = "DISK", description = "The disk's number in kittenfs cluster ls.")
     private int index;
 
     @Option(names = "--cancel", description = "Stop draining, and move data back to the disk.")
@@ -90,7 +90,7 @@ public final class ClusterCommands {
 
   @Command(name = "rm", description = "Drains a disk, and removes it for good.")
   private static final class Remove extends ClientCommand {
-    @Parameters(paramLabel = "DISK", description = "Its number in kittenfs cluster ls.")
+    @Parameters(paramLabel = "DISK", description = "The disk's number in kittenfs cluster ls.")
     private int index;
 
     @Option(
@@ -159,7 +159,8 @@ public final class ClusterCommands {
 
   @Command(
       name = "rebalance",
-      description = "Spreads the data by the sizes of the disks, such as after one was enlarged.")
+      description =
+          "Spreads the data in proportion to the sizes of the disks. Use it after enlarging a disk.")
   private static final class Rebalance extends ClientCommand {
 
     Rebalance(CommandContext context) {
@@ -176,17 +177,22 @@ public final class ClusterCommands {
 
   @Command(
       name = "recover",
-      description = "Shows what is left of a disk set that has lost most of its disks for good.")
+      description =
+          "Shows what is left of a disk set after two of its disks are lost for good. A disk set is three disks that keep the same objects.")
   private static final class Recover extends ClientCommand {
-    @Parameters(index = "0", paramLabel = "SET", description = "As kittenfs status names it.")
+    @Parameters(
+        index = "0",
+        paramLabel = "SET",
+        description = "The disk set's number in kittenfs status.")
     private int group;
 
-    @Parameters(index = "1", paramLabel = "DISK", description = "The one that is left.")
+    @Parameters(index = "1", paramLabel = "DISK", description = "The number of the remaining disk.")
     private int workerIndex;
 
     @Option(
         names = "--accept-loss",
-        description = "Continue with this copy. Changes that only the others had are lost.")
+        description =
+            "Continue with the copy on DISK. Changes that only the other disks had are lost.")
     private boolean acceptsLoss;
 
     Recover(CommandContext context) {
@@ -235,12 +241,13 @@ public final class ClusterCommands {
 
   @Command(
       name = "takeover",
-      description = "Makes the standby at KITTEN_URL act, if the master is lost for good.")
+      description = "Makes the standby at KITTEN_URL take over, if the master is lost for good.")
   private static final class Takeover extends ClientCommand {
     @Option(
         names = "--accept-loss",
         required = true,
-        description = "The last changes of tokens and disks may be lost.")
+        description =
+            "Accept that the latest changes to tokens and to the list of disks may be lost.")
     private boolean acceptsLoss;
 
     Takeover(CommandContext context) {

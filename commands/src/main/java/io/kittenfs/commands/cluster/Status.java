@@ -42,19 +42,19 @@ public final class Status extends ClientCommand {
   @Option(names = "--json", description = "Print a JSON object for programs.")
   private boolean isJson;
 
-  @Option(names = "--watch", description = "Show it again every two seconds, until Ctrl-C.")
+  @Option(names = "--watch", description = "Show the status again every two seconds, until Ctrl-C.")
   private boolean isWatched;
 
   @Option(
       names = "--check",
       description =
-          "For cron: print only problems, and exit with other than 0 if there is one. Planned work is no problem.")
+          "For cron: print only problems, and fail if there are any. Ignores work that an admin has started.")
   private boolean printsOnlyProblems;
 
   @Option(
       names = "--details",
       description =
-          "Also show each disk's parts of the store, its port, and the last check of all data.")
+          "Also show each disk's port, how many parts of the store it has, and when its data was last checked.")
   private boolean hasDetails;
 
   public Status(CommandContext context) {

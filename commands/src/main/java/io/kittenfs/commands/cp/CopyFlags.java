@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 final class CopyFlags {
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask before objects are overwritten that undo cannot bring back.")
+      description = "Do not ask before overwriting objects that undo cannot bring back.")
   private boolean isSure;
 
   @Mixin private Selection selection;

@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "cp",
     description = {
-      "Copies a file or folder to the store, back, or within it: kittenfs cp photos kv:photos",
-      "Skips files that are there already, so it can continue an interrupted copy.",
+      "Copies a file or folder to, from or within the store: kittenfs cp photos kv:photos",
+      "Skips files that the target already has, so repeating the command continues an interrupted copy.",
       "Leaves out empty folders, and does not keep the times of files."
     })
 public final class Cp extends ClientCommand {
@@ -39,9 +39,7 @@ public final class Cp extends ClientCommand {
       hideParamSyntax = true,
       description = {
         "FROM: files and folders, kv:KEY, or a dash for standard input.",
-        "TO: kv:KEY, a file or a folder. A folder's files go below it. A file"
-            + " keeps its name if TO ends in a slash. Several files need that slash. A dash prints"
-            + " the object."
+        "TO: kv:KEY, a file or a folder. A folder's files go below TO. A file keeps its name if TO ends in a slash. To copy several files, end TO with a slash. A dash prints the object."
       })
   private List<String> sourceAndTargetArguments;
 

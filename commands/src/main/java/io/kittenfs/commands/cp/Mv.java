@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
     name = "mv",
     description = {
       "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
-      "Copies each object with its times, and then deletes it, unless it has changed meanwhile.",
-      "An object gets the time of the move if it replaces a newer object, or if your token has safe_write."
+      "Copies each object, and then deletes the original unless it has changed meanwhile.",
+      "An object keeps its times, unless it replaces a newer object or your token has safe_write."
     })
 public final class Mv extends ClientCommand {
   @Parameters(

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "mirror",
     description = {
-      "Keeps a local folder, or one of a second store, equal to a folder of this one.",
+      "Keeps a copy of a folder up to date, locally or in a second store.",
       "It continues where it stopped, and does not notice changes that others make to the copy."
     })
 public final class Mirror extends ClientCommand {
@@ -39,12 +39,13 @@ public final class Mirror extends ClientCommand {
       index = "1",
       paramLabel = "TO",
       description =
-          "A local folder, or kv:FOLDER in the store of KITTEN_TO_URL, KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA.")
+          "A local folder, or kv:FOLDER in a second store. Set KITTEN_TO_URL, KITTEN_TO_TOKEN and KITTEN_TO_TLS_CA for that store.")
   private String targetArgument;
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on until Ctrl-C, also through outages, and print the lag each minute.")
+      description =
+          "Keep copying until Ctrl-C, even through outages. Print each minute how far the copy is behind.")
   private boolean followsChanges;
 
   @Option(names = "--delete", description = "Delete from the copy what the source does not have.")
@@ -53,12 +54,12 @@ public final class Mirror extends ClientCommand {
   @Option(
       names = "--reset",
       description =
-          "Compare all objects, and take the source as right even if it is new or has lost data.")
+          "Compare all objects again. Trust the source even if it is a new store or has lost data.")
   private boolean resetsState;
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask before the first run into a place that has other content.")
+      description = "Do not ask before the first run if the target already has other content.")
   private boolean skipsConfirmation;
 
   @Mixin private final Selection selection = new Selection();

@@ -29,14 +29,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "watch",
     description = {
-      "Prints the objects with a prefix as they are stored, deleted or expire, until Ctrl-C.",
-      "Each change comes at least once; quick changes of one object may come as one."
+      "Prints a line when an object is stored, is deleted or expires. Watches the names that begin with PREFIX, until Ctrl-C.",
+      "Each change is reported at least once, but quick changes to one object may be merged."
     })
 public final class Watch extends ClientCommand {
   @Parameters(paramLabel = "kv:PREFIX", description = "Such as kv:photos/.")
   private String prefixArgument;
 
-  @Option(names = "--all", description = "Without a saved cursor, begin with all present objects.")
+  @Option(
+      names = "--all",
+      description = "Begin with all present objects, unless --cursor has saved a position.")
   private boolean startsWithAllObjects;
 
   @Option(names = "--json", description = "Print a line of JSON for each change.")
@@ -45,14 +47,14 @@ public final class Watch extends ClientCommand {
   @Option(
       names = "--cursor",
       paramLabel = "FILE",
-      description = "Save the position in this file, and continue there.")
+      description = "Save the position in this file, and continue from it at the next start.")
   private Path cursorFile;
 
   @Option(
       names = "--post",
       paramLabel = "URL",
       description =
-          "Post each change as JSON, again and again until the answer is a 2xx; 413 and 422 skip it. Needs --cursor.")
+          "Post each change to this URL as JSON, and retry until the status is 2xx. Status 413 or 422 skips the change. Needs --cursor.")
   private String webhook;
 
   public Watch(CommandContext context) {

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Sums up the sizes of folders. */
 @Command(
     name = "du",
-    description =
-        "Shows the size and the number of objects of each folder in a folder, and of all together.")
+    description = "Shows each subfolder's size and number of objects, and the total.")
 public final class Du extends ClientCommand {
   @Parameters(
       arity = "0..1",

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Lists keys. */
-@Command(name = "ls", description = "Lists the objects of one level with their sizes.")
+@Command(name = "ls", description = "Lists the objects directly in a folder, with their sizes.")
 public final class Ls extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -44,7 +44,7 @@ public final class Ls extends ClientCommand {
 
   @Option(
       names = {"-r", "-R", "--recursive"},
-      description = "List all levels.")
+      description = "Also list the objects in all subfolders.")
   private boolean isRecursive;
 
   @Option(
@@ -55,13 +55,13 @@ public final class Ls extends ClientCommand {
   @Option(
       names = "--deleted",
       description =
-          "List the deleted objects that undo can bring back; with -l, when they were deleted.")
+          "List the deleted objects that undo can bring back. With -l, also show when they were deleted.")
   private boolean listsDeleted;
 
   @Option(
       names = "--versions",
       description =
-          "List the history of each object, the newest first: old versions, deletions, and what undo keeps. An admin also sees the tokens.")
+          "List the history of each object, the newest first: old versions, deletions, and what undo keeps. An admin also sees which token or user made each change.")
   private boolean listsVersions;
 
   @Option(

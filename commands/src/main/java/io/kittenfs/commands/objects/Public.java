@@ -19,18 +19,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "public",
     description =
-        "Lets anyone read the objects below a folder, without a token and from any web site. Replaces"
-            + " what was set for folders below it. Without a folder, lists the public ones.")
+        "Lets anyone read the objects below a folder, without a token and from any web site. Replaces the public settings of its subfolders. If you name no folder, lists the public folders.")
 public final class Public extends ClientCommand {
   private static final String PUBLIC_FOLDERS_ROUTE = "/kv:public";
 
   @Parameters(arity = "0..1", paramLabel = "kv:FOLDER/", description = "Such as kv:photos/.")
   private String folderArgument;
 
-  @Option(names = "--list", description = "Let anyone list its objects, too.")
+  @Option(names = "--list", description = "Let anyone list the folder's objects, too.")
   private boolean allowsListing;
 
-  @Option(names = "--off", description = "Make it private again.")
+  @Option(names = "--off", description = "Make the folder private again.")
   private boolean makesPrivate;
 
   public Public(CommandContext context) {

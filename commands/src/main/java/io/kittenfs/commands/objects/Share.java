@@ -57,7 +57,7 @@ public final class Share extends ClientCommand {
   @Option(
       names = "--list",
       description =
-          "List your links instead, or those in kv:KEY. An admin sees those of all users.")
+          "List your links instead; with kv:KEY, only the links for that object or folder. An admin sees the links of all users.")
   private boolean lists;
 
   @Option(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "stat",
     description =
-        "Shows the size, times, digest and fields of an object, and what undo keeps for it.")
+        "Shows the size, times, checksum and headers of an object, and the version that undo can bring back.")
 public final class Stat extends ClientCommand {
   @Parameters(paramLabel = "kv:KEY", description = "Such as kv:photos/cat.jpg.")
   private String keyArgument;

@@ -16,9 +16,7 @@ public final class Selection {
       paramLabel = "PATTERN",
       converter = Glob.class,
       description =
-          "Leave out files and folders with such a name, as in '*.tmp'. A pattern with a slash"
-              + " inside begins below the folder that you name; ** also matches slashes, and [a-z] and"
-              + " {a,b} work as in shells. Repeat it for several.")
+          "Leave out files and folders that match this pattern, such as '*.tmp'; may be repeated. A pattern such as build/tmp is relative to the folder that you name. ** also matches slashes; [a-z] and {a,b} work as in shells.")
   private List<ExcludePattern> excludePatterns = List.of();
 
   public boolean isDryRun() {

@@ -140,7 +140,7 @@ public final class Signatures {
                     countedFailure(
                         request,
                         "SignatureDoesNotMatch",
-                        "The request was changed, or signed with another secret key. A password that was set in the console is none; make a key under My keys."));
+                        "The request was changed, or signed with another secret key. A password that was set in the console is not a secret key; make a key under My keys."));
     control.noteUse(request, token);
     return signer;
   }

@@ -30,8 +30,7 @@ public final class RepairImport extends ClientCommand {
       arity = "0..*",
       paramLabel = "DRIVE",
       description =
-          "The drives of MinIO, which must not run. Without them, the command can only name objects"
-              + " that do not match their own checksum.")
+          "The drives of MinIO; stop MinIO first. Without the drives, the command can only name objects that do not match their own checksum.")
   private List<Path> drives = new ArrayList<>();
 
   @Option(names = "--dry-run", description = "Only name the wrong objects.")
@@ -39,7 +38,8 @@ public final class RepairImport extends ClientCommand {
 
   @Option(
       names = "--accept-loss",
-      description = "End the problem in kittenfs status although some objects stay in doubt.")
+      description =
+          "Clear the problem in kittenfs status even if some objects are still wrong or could not be checked.")
   private boolean acceptsLoss;
 
   public RepairImport(CommandContext context) {
