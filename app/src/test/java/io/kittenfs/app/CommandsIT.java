@@ -117,8 +117,8 @@ class CommandsIT {
     write("old/a", "a");
     assertThat(run("cp", directory.resolve("old").toString(), "kv:old")).isZero();
     assertThat(run("rm", "--yes", "kv:old/")).isZero();
-    assertThat(run("rm", "kv:old/a")).isEqualTo(CommandFailure.NOT_FOUND);
-    assertThat(cluster.messages()).contains("kv:old/a/");
+    assertThat(run("rm", "kv:old")).isEqualTo(CommandFailure.NOT_FOUND);
+    assertThat(cluster.messages()).contains("kv:old/");
     assertThat(run("cp", "kv:old", directory.toString())).isEqualTo(CommandFailure.NOT_FOUND);
     assertThat(run("cp", "here", "there")).isEqualTo(CommandFailure.USAGE);
   }
@@ -131,7 +131,7 @@ class CommandsIT {
     assertThat(cluster.messages()).contains("never expires");
     assertThat(run("share", "--for=2months", "kv:to all/ä.txt")).isEqualTo(CommandFailure.USAGE);
     assertThat(run("share", "kv:nothing")).isEqualTo(CommandFailure.NOT_FOUND);
-    assertThat(cluster.messages()).contains("There is no value under this key.");
+    assertThat(cluster.messages()).contains("There is no object under this key.");
   }
 
   @Test

@@ -40,7 +40,7 @@ public final class KvResponses {
 
   /** The refusal for a key that does not exist. */
   public static KittenException noSuchKeyError() {
-    return new KittenException(ErrorCode.NOT_FOUND, "There is no value under this key.");
+    return new KittenException(ErrorCode.NOT_FOUND, "There is no object under this key.");
   }
 
   /** The refusal for an id that the history of a key does not have. */

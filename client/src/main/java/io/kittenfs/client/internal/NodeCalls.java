@@ -219,7 +219,7 @@ final class NodeCalls {
         .map(this::withoutCredentials)
         .orElse(
             answer.code() == 404
-                ? "There is no value under this key."
+                ? "There is no object under this key."
                 : answer.request().url() + ": status " + answer.code() + ".");
   }
 
