@@ -286,6 +286,7 @@ public final class DiskSet implements FailoverDatabase.DiskLocations {
       Files.move(
           disk.resolve("master"),
           Files.createTempDirectory(disk, "former-master-").resolve("master"));
+      Directories.sync(disk);
     }
   }
 }
