@@ -3,18 +3,18 @@
 # loopback network, and with private changes to /etc and /var. Exit status 77: root or a program is missing.
 # usage: test-guides.sh [PAGE...]     such as tour; all by default
 # A block "sh" runs, "sh server" starts a server, "sh background" runs beside the next ones, and "LANGUAGE FILE" is
-# saved. "# → TEXT" after a command is its HTTP status, or a part of its output. guide-steps.sh does what the prose says.
+# saved. "# → TEXT" after a command is its HTTP status, or a part of its output. A block "output" has lines that the
+# block before it prints; words with digits may differ, and "…" is any text. guide-steps/PAGE.sh does what the prose says.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
 # shellcheck source=scripts/lib.sh
 . "${self%/*}/lib.sh"
-# shellcheck source=scripts/guide-steps.sh
-. "$ROOT/scripts/guide-steps.sh"
+# shellcheck source=scripts/guide-steps/common.sh
+. "$ROOT/scripts/guide-steps/common.sh"
 
 help_if_asked "$@"
 PATH=$PATH:/usr/sbin:/sbin
-PAGES=(applications cluster domain security recipes recovery changes tour README minio s3 sdks backup monitoring tls
-  api versions lock disks provisioning)
+mapfile -t PAGES < <(basename -s .sh "$ROOT"/scripts/guide-steps/*.sh | grep -vx common)
 
 run_pages() { # PAGE...
   local program
@@ -56,15 +56,16 @@ isolate() {
 # Prints a page as a script. Each heading, and the end, calls the step PAGE_HEADING if there is one.
 script_of() { # PAGE FILE
   local line indent="" kind="" file="" block="" inside=false
-  echo "step $1"
+  echo "step ${1//-/_}"
   while IFS= read -r line; do
     if [[ $line =~ ^(\ *)\`\`\`([a-z]*)\ ?(.*) ]] && ! $inside; then
       inside=true indent=${BASH_REMATCH[1]} kind=${BASH_REMATCH[2]} file=${BASH_REMATCH[3]} block=""
     elif [ "$line" = "$indent\`\`\`" ]; then
       inside=false
       case "$kind $file" in
-        "sh ") printf '%s' "$block" ;;
-        "sh server") printf 'serve %q\n' "$block" ;;
+        "sh ") printf 'begin_block\n%s' "$block" ;;
+        "sh server") printf 'begin_block\nserve %q\n' "$block" ;;
+        "output ") printf 'expect_lines %q\n' "$block" ;;
         "sh background") printf '(%s) &\n' "$block" ;;
         *" "?*) printf 'printf %%s %q >%q\n' "$block" "$file" ;;
       esac
@@ -73,10 +74,10 @@ script_of() { # PAGE FILE
       block+=${line#"$indent"}$'\n'
     elif [[ $line =~ ^##+\ (.*) ]]; then
       line=${BASH_REMATCH[1],,}
-      echo "step $1_${line//[^a-z]/_}"
+      echo "step ${1//-/_}_${line//[^a-z]/_}"
     fi
   done <"$2"
-  echo "step $1_end"
+  echo "step ${1//-/_}_end"
 }
 
 step() { if declare -F "before_$1" >/dev/null; then "before_$1"; fi; }
@@ -98,6 +99,20 @@ expect() { # STATUS_OR_TEXT COMMAND
   fi
 }
 
+begin_block() { block_start=$(wc -c </run/output); }
+
+# Makes the words with digits equal, and all white space.
+without_figures() { sed -E 's/[[:alnum:]]*[0-9][[:alnum:].,:+-]*/0/g; s/[[:space:]]+/ /g; s/^ | $//g'; }
+
+expect_lines() { # LINES
+  local line pattern printed
+  printed=$(tail -c +$((block_start + 1)) /run/output | without_figures)
+  while IFS= read -r line; do
+    pattern=$(sed 's/[][\.*^$]/\\&/g; s/…/.*/g' <<<"$line")
+    [ -z "$line" ] || grep -qx -- "$pattern" <<<"$printed" || { echo "The block has not printed: $line" && return 1; }
+  done < <(without_figures <<<"$1")
+}
+
 machines=(.)
 servers=()
 
@@ -116,6 +131,7 @@ serve() { # COMMAND
       sleep 0.2
     done
   done
+  cat "${machines[0]}/log"
   [ -s ~/.config/kittenfs/config ] || sed -nE 's/^ +(KITTEN_(URL|TOKEN|TLS_CA)=)/\1/p' "${machines[0]}/log" >~/.config/kittenfs/config
 }
 
@@ -128,14 +144,16 @@ stop_servers() {
 run_page() { # PAGE
   local file=$ROOT/docs/$1.md status
   [ "$1" != README ] || file=$ROOT/README.md
+  # shellcheck source=/dev/null
+  . "$ROOT/scripts/guide-steps/$1.sh"
   isolate
   script_of "$1" "$file" >/run/page.sh
   set +e
   # shellcheck source=/dev/null
-  (set -ex && . /run/page.sh) >/run/output 2>&1 </dev/null
+  (BASH_XTRACEFD=9 && set -ex && . /run/page.sh) >>/run/output 2>&1 9>/run/trace </dev/null
   status=$?
   [ $status -ne 0 ] || { say "ok - $1, $SECONDS seconds" && return; }
-  tail -n 25 /run/output log ./*/log 2>/dev/null | cut -c -300
+  tail -n 25 /run/trace /run/output log ./*/log 2>/dev/null | cut -c -300
   fail "the page $1 does not work as it is written"
 }
 

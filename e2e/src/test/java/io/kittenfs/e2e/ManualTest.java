@@ -3,20 +3,28 @@ package io.kittenfs.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Ascii;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The manual stays short, its links lead somewhere, and its Java is that of the tested example. */
+/**
+ * The manual's links lead somewhere, its commands are tested, and its Java is that of the tested
+ * example.
+ */
 class ManualTest {
   private static final Path ROOT = Path.of("..");
+
+  /** The pages whose commands {@code docker/test.sh} runs. */
+  private static final Set<String> TESTED_WITH_DOCKER = Set.of("docker");
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
@@ -48,6 +56,17 @@ class ManualTest {
             .as(link)
             .map(heading -> Ascii.toLowerCase(heading).replaceAll("[^\\w -]", "").replace(' ', '-'))
             .contains(target.getFragment());
+      }
+    }
+  }
+
+  /** {@code scripts/test-guides.sh} runs each page that has a file of steps. */
+  @Test
+  void eachPageWithCommandsRunsAsATest() throws IOException {
+    for (Path page : pages()) {
+      String name = MoreFiles.getNameWithoutExtension(page);
+      if (Files.readString(page).contains("```sh") && !TESTED_WITH_DOCKER.contains(name)) {
+        assertThat(ROOT.resolve("scripts/guide-steps/" + name + ".sh")).exists();
       }
     }
   }

@@ -1,0 +1,2 @@
+# shellcheck shell=bash
+# This page needs no steps between its code blocks.
