@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2034  # the page and test-guides.sh use the variables
 
 before_api() {
   serve_photos
-  echo a | tee job | curl -T - localhost:3000/kv/mood
-  curl -T job localhost:3000/kv/photos/cat.jpg
+  echo a >job
 }
+
+before_api_end() { curl localhost:3000/kv/copy.jpg | cmp - photos/cat.jpg; }
