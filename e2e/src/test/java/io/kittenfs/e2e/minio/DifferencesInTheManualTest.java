@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class DifferencesInTheManualTest {
   @Test
   void wordForWord() throws IOException {
-    assertThat(Files.readAllLines(Path.of("..", "docs", "minio.md")))
+    assertThat(Files.readAllLines(Path.of("..", "docs", "minio-differences.md")))
+        .filteredOn(line -> line.startsWith("- "))
         .containsSequence(AllowedDifferences.read().reasons());
   }
 
