@@ -54,7 +54,7 @@ check "the service returns after a kill and after a reboot" returns
 mirrors() {
   on_machine 'install -m 600 ~/.config/kittenfs/config /etc/default/kittenfs-mirror
     cp /usr/share/doc/kittenfs/kittenfs-mirror.service /etc/systemd/system'
-  as_written changes 'sudo systemctl enable --now kittenfs-mirror'
+  as_written mirror 'sudo systemctl enable --now kittenfs-mirror'
   await "the first copy" has_photo 'cat /var/lib/kittenfs-mirror/cat.jpg'
   quietly on_machine 'kittenfs cp cat.jpg kv:later.jpg'
   await "the copy of a later file" has_photo 'cat /var/lib/kittenfs-mirror/later.jpg'
@@ -71,7 +71,7 @@ check "wrong settings stop the service, and its log names them" stays_down
 
 spares_the_data() {
   local commands
-  commands=$(block_of nodes 'With systemd')
+  commands=$(block_of nodes 'With systemd' text)
   quietly on_machine 'dpkg -r kittenfs'
   has_property kittenfs-mirror ActiveState inactive
   refuses "Assertion failed" on_machine "$commands"
@@ -81,7 +81,7 @@ set_up "separate nodes do not start on the data that the package has left" spare
 
 runs_separate_nodes() {
   on_machine 'rm -r /var/lib/kittenfs /var/lib/private/kittenfs'
-  quietly on_machine "$(block_of nodes 'With systemd' | tail -n 1)"
+  quietly on_machine "$(block_of nodes 'With systemd' text | tail -n 1)"
   await "that it stores a file" on_machine 'curl -fs -o /dev/null -T cat.jpg localhost:3001/kv/cat.jpg'
   await "the file at the other worker" has_photo 'curl -fs localhost:3002/kv/cat.jpg'
   has_photo 'curl -fs localhost:3000/kv/cat.jpg'

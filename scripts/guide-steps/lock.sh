@@ -28,4 +28,10 @@ before_lock_recover() (
   kittenfs token rm accomplice
 )
 
-before_lock_lock_an_existing_bucket() { cmp restored/photos/cat.jpg cat.jpg && restic --no-cache check --read-data; }
+before_lock_lock_an_existing_bucket() {
+  cmp restored/photos/cat.jpg cat.jpg
+  restic --no-cache check --read-data
+  kittenfs cp cat.jpg kv:archive/cat.jpg
+}
+
+before_lock_end() { kittenfs ls --versions kv:archive/ | grep locked; }

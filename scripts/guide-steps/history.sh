@@ -1,0 +1,3 @@
+# shellcheck shell=bash
+
+before_history() { serve_photos; }
