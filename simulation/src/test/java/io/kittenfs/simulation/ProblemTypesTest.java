@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** No type of problem lacks its test, its alert or its row in the manual. */
+/** No type of problem lacks its test, its alert or its entry in the manual. */
 class ProblemTypesTest {
   static final Path DOCS = Path.of(System.getProperty("kittenfs.root", ".."), "docs");
 
@@ -25,11 +25,11 @@ class ProblemTypesTest {
     return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).toList();
   }
 
-  /** The types in the first column of a section of the manual. */
+  /** The types that begin the list items in a section of the manual. */
   private static List<String> documented(String heading) throws IOException {
-    String page = Files.readString(DOCS.resolve("monitoring.md"));
-    String section = matches("(?s)## " + heading + "\\R(.*?)\\R##", page).get(0);
-    return matches("`(.+?)`", String.join("", matches("(?m)^\\|(.+?)\\|", section)));
+    String page = Files.readString(DOCS.resolve("problems.md"));
+    String section = matches("(?s)## " + heading + "\\R(.*?)\\R## ", page).get(0);
+    return matches("`(.+?)`", String.join("", matches("(?m)^- (.+?):", section)));
   }
 
   @Test
