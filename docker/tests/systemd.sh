@@ -9,9 +9,9 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 
 remove_cluster() { remove_machine; }
 
-# Runs a command that a page names in its text.
+# Runs a command that a page has in its text, or as a line of a block.
 as_written() { # PAGE COMMAND
-  grep -qF "\`$2\`" "$ROOT/docs/$1.md" || fail "$1.md lacks the command $2"
+  grep -qF "\`$2\`" "$ROOT/docs/$1.md" || grep -qxF "$2" "$ROOT/docs/$1.md" || fail "$1.md lacks the command $2"
   quietly on_machine "$2"
 }
 
@@ -31,12 +31,12 @@ set_up "the machine starts" boots
 installs() {
   as_written install scripts/package.sh
   as_written install 'sudo apt-get install ./target/packages/kittenfs_*.deb'
-  on_machine 'echo KITTEN_PLAIN_HTTP=true >/etc/default/kittenfs'
+  on_machine "echo '$(block_of install 'As a service' 'ini /etc/default/kittenfs')' >/etc/default/kittenfs"
   as_written install 'sudo systemctl enable --now kittenfs'
-  await "the first token" has_logged kittenfs KITTEN_TOKEN=
+  await "the start" has_logged kittenfs 'KittenFS is ready'
   as_written install 'sudo journalctl -u kittenfs'
-  on_machine 'mkdir -p ~/.config/kittenfs
-    journalctl -u kittenfs | grep -oE "KITTEN_(URL|TOKEN)=.*" >~/.config/kittenfs/config'
+  on_machine "mkdir -p ~/.config/kittenfs
+    echo '$(block_of install 'Set up the command' ini)' >~/.config/kittenfs/config"
   quietly on_machine 'kittenfs cp cat.jpg kv:cat.jpg'
   refuses 401 on_machine 'curl -fsS localhost:3000/kv/cat.jpg'
 }

@@ -1,5 +1,7 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2034  # the page and test-guides.sh use the variables
+# shellcheck source=scripts/guide-steps/install.sh
+. "$ROOT/scripts/guide-steps/install.sh"
 
 ACME=https://localhost:14000/dir
 
@@ -16,9 +18,15 @@ before_domain() {
   rm -rf /etc/letsencrypt/*
   printf '%s\n' "server = $ACME" {agree-tos,register-unsafely-without-email,non-interactive}' = true' >/etc/letsencrypt/cli.ini
   head -c 20M /dev/urandom >large
+  ip address add 192.168.1.20/32 dev lo
+  install_service
 }
 
 systemctl() {
+  if [ "$*" = "restart kittenfs" ]; then
+    restart_service
+    return
+  fi
   [ "$*" = "restart caddy" ]
   printf '{\nacme_ca %s\nacme_ca_root pebble.pem\n}\nimport /etc/caddy/Caddyfile\n' $ACME >Caddyfile
   caddy run &
@@ -32,8 +40,8 @@ check_address() ( # URL
   . ~/.config/kittenfs/config
   eval "$(kittenfs token create check --for aws)"
   aws --endpoint-url "$1" s3 cp --quiet large 's3://notes/a b+%2F//c'
-  curl -u ":$KITTEN_TOKEN" "$1/kv/notes/a%20b+%252F//c" | cmp - large
-  curl -u ":$KITTEN_TOKEN" -H "Origin: $1" -X DELETE "$1/kv/notes/a%20b+%252F//c"
+  curl -u "$KITTEN_TOKEN" "$1/kv/notes/a%20b+%252F//c" | cmp - large
+  curl -u "$KITTEN_TOKEN" -H "Origin: $1" -X DELETE "$1/kv/notes/a%20b+%252F//c"
 )
 
 has_latest_certificate() { # PORT
@@ -51,8 +59,11 @@ traefik() {
     --global.checknewversion=false --global.sendanonymoususage=false
 }
 
+before_domain_check() { check_address https://files.example.org; }
+
 before_domain_traefik() {
-  check_address https://files.example.org
+  check_address http://192.168.1.20:3000
+  kittenfs status --check
   kill "$caddy"
   wait "$caddy"
 }
@@ -64,7 +75,7 @@ before_domain_nginx() {
   nginx
 }
 
-before_domain_check() {
+before_domain_below_a_path() {
   check_renewal 443
   check_address https://files.example.org
 }
@@ -72,7 +83,8 @@ before_domain_check() {
 before_domain_without_a_proxy() {
   nginx -s stop
   stop_servers
-  rm -r kittenfs-data ~/.config/kittenfs/config /etc/letsencrypt/{live,archive,renewal}
+  sed -i 's|^KITTEN_URL=.*|KITTEN_URL=https://files.example.org:3000|' ~/.config/kittenfs/config
+  rm -r /etc/letsencrypt/{live,archive,renewal}
 }
 
 before_domain_end() {
