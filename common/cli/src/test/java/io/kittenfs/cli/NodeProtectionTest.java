@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/security.md hold for every combination of facts. */
+/** The rules of docs/access.md hold for every combination of facts. */
 class NodeProtectionTest {
   private static void check(Predicate<Set<StartupFact>> when, Predicate<NodeProtection> then) {
     List<Set<StartupFact>> cases =

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** People sign on with Keycloak and Gitea, which are set up as docs/users.md says. */
+/** People sign on with Keycloak and Gitea, which are set up as docs/sign-on.md says. */
 @NeedsChromium
 class RealProvidersIT {
   @RegisterExtension private static final SharedSetup SETUP = SharedSetup.open();

@@ -89,7 +89,7 @@ class GeneratedPoliciesIT {
   private static final List<String> KEYS =
       List.of("box/a", "box/in/a", "box/in/ab", "box/inner", "box-2/in/a", "box/tester/a");
 
-  /** Words of docs/users.md, with the requests that they explain. */
+  /** Words of docs/policies.md, with the requests that they explain. */
   private static final ImmutableMap<String, String> REASONS =
       ImmutableMap.of(
           "DeleteBucketWebsite",
@@ -294,7 +294,7 @@ class GeneratedPoliciesIT {
         .as("%s", allowedByBoth)
         .allMatch(holder -> allowedByBoth.count(holder) > 10);
     assertThat(refused).hasSizeLessThanOrEqualTo(accepted / 20);
-    assertThat(Files.readString(Path.of("../docs/users.md"))).contains(REASONS.keySet());
+    assertThat(Files.readString(Path.of("../docs/policies.md"))).contains(REASONS.keySet());
   }
 
   private static String shorter(String one, String other) {

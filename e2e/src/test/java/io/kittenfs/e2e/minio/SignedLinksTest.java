@@ -19,7 +19,7 @@ class SignedLinksTest {
 
   private static final String KEY = "signed-links/value";
 
-  /** What docs/security.md leaves to the sender. max_stale has no effect without consistency. */
+  /** What docs/access.md leaves to the sender. max_stale has no effect without consistency. */
   private static final Set<String> ADMITTED =
       Set.of(
           "Range",

@@ -206,7 +206,7 @@ class SignedUrlsTest {
     }
   }
 
-  /** As in docs/security.md, with OpenSSL. */
+  /** As in docs/access.md, with OpenSSL. */
   @Test
   void othersMakeTheSameSignature() {
     Credential example = token("kfs_example", List.of(Right.READ), List.of(), null);
