@@ -18,7 +18,7 @@ class AccessibleManualIT {
         "consistency.md",
         "limits.md",
         "s3.md",
-        "versions.md"
+        "history.md"
       })
   void inBothThemes(String name) {
     ConsolePage page = new ConsolePage(SETUP);
