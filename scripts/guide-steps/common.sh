@@ -17,3 +17,53 @@ serve_photos() { # FLAG...
   serve "kittenfs serve $*"
   kittenfs cp photos kv:photos
 }
+
+# Prints the first block of a page that has this language, without its indentation.
+block_in() { # PAGE LANGUAGE
+  sed 's/^ *//' "$ROOT/docs/$1.md" |
+    awk -v first="\`\`\`$2" '$0 == "```" && inside == 1 { inside = 2 } inside == 1; $0 == first && !inside { inside = 1 }'
+}
+
+# There is no systemd here, so this starts the server as the unit does. docker/tests/systemd.sh runs the real service.
+control_service() { # ARGUMENT OF systemctl...
+  local settings
+  [ "$1" != daemon-reload ] || return 0
+  [ "${*: -1}" = kittenfs ]
+  [ ! -e /run/service-runs ] || stop_servers
+  rm -f /run/service-runs
+  case $1 in stop | disable) return ;; esac
+  touch /run/service-runs
+  mkdir -p /var/lib/private/kittenfs
+  ln -sfn private/kittenfs /var/lib/kittenfs
+  mapfile -t settings </etc/default/kittenfs
+  serve "${settings[*]@Q} kittenfs serve /var/lib/kittenfs $(sed -n 's/^SERVE_OPTIONS=//p' /etc/default/kittenfs)"
+}
+
+systemctl() { control_service "$@"; }
+
+write_settings() { block_in install 'ini /etc/default/kittenfs' >/etc/default/kittenfs; }
+
+write_config() { block_in install ini >~/.config/kittenfs/config; }
+
+# What the reader has after install.md.
+install_service() {
+  write_settings
+  write_config
+  control_service start kittenfs
+}
+
+# What the reader has after tour.md.
+take_the_tour() {
+  install_service
+  mkdir recipes
+  echo "Flour, milk, eggs" >recipes/pancakes.txt
+  echo Tomatoes >recipes/soup.txt
+  kittenfs bucket create family --versions --keep-versions 30d
+  kittenfs cp recipes kv:family/recipes
+  kittenfs token create laptop --bucket family
+  kittenfs user add anna --bucket family --rights read <<<annas-password
+}
+
+anna_reads_the_recipe() { # [PASSWORD]
+  curl -u "anna:${1:-annas-password}" localhost:3000/kv/family/recipes/pancakes.txt | grep -x "Flour, milk, eggs"
+}

@@ -1,23 +1,28 @@
 # shellcheck shell=bash
 
-mount_empty_disk() { mkdir -p "$1" && mount -t tmpfs -o size=2G none "$1"; }
+mount_empty_disk() { mkdir -p "$1" && command mount -t tmpfs -o size=2G none "$1"; }
 
 before_disks() {
-  for disk in kittenfs-data /mnt/disk{2,3,4}; do mount_empty_disk "$disk"; done
-  serve_photos
-  stop_servers
-}
-
-before_disks_replace_a_disk() {
-  stop_servers
-  umount /mnt/disk2
-  mount_empty_disk /mnt/disk2
+  mount_empty_disk /var/lib/private/kittenfs
+  take_the_tour
+  grep ^SERVE_OPTIONS= "$ROOT/docs/disks.md" >>/etc/default/kittenfs
+  # shellcheck disable=SC2317  # the page calls it
+  mount() { mount_empty_disk "$1"; }
 }
 
 # A fourth disk lets three copies stay.
 before_disks_remove_a_disk() {
-  serve "kittenfs serve kittenfs-data /mnt/disk2 /mnt/disk3 /mnt/disk4"
+  await kittenfs status --check
+  await has_three_disks
+  mount_empty_disk /var/lib/private/kittenfs-4
+  sed -i '/^SERVE_OPTIONS=/s|$| /var/lib/private/kittenfs-4|' /etc/default/kittenfs
+  systemctl restart kittenfs
   await kittenfs status --check
 }
 
-before_disks_end() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
+has_three_disks() { [ "$(kittenfs cluster ls | grep -cE '^ *[0-9]+ ')" -eq 3 ]; }
+
+before_disks_end() {
+  has_three_disks
+  anna_reads_the_recipe
+}

@@ -1,7 +1,5 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2034  # the page and test-guides.sh use the variables
-# shellcheck source=scripts/guide-steps/install.sh
-. "$ROOT/scripts/guide-steps/install.sh"
 
 ACME=https://localhost:14000/dir
 
@@ -19,12 +17,13 @@ before_domain() {
   printf '%s\n' "server = $ACME" {agree-tos,register-unsafely-without-email,non-interactive}' = true' >/etc/letsencrypt/cli.ini
   head -c 20M /dev/urandom >large
   ip address add 192.168.1.20/32 dev lo
-  install_service
+  groupadd -f ssl-cert
+  take_the_tour
 }
 
 systemctl() {
   if [ "$*" = "restart kittenfs" ]; then
-    restart_service
+    control_service "$@"
     return
   fi
   [ "$*" = "restart caddy" ]
@@ -82,7 +81,7 @@ before_domain_below_a_path() {
 
 before_domain_without_a_proxy() {
   nginx -s stop
-  stop_servers
+  write_settings
   sed -i 's|^KITTEN_URL=.*|KITTEN_URL=https://files.example.org:3000|' ~/.config/kittenfs/config
   rm -r /etc/letsencrypt/{live,archive,renewal}
 }

@@ -1,27 +1,4 @@
 # shellcheck shell=bash
-# There is no systemd here, so systemctl starts the server as the unit does. docker/tests/systemd.sh runs the real service.
-
-restart_service() {
-  [ ! -e service-started ] || stop_servers
-  touch service-started
-  serve "$(xargs </etc/default/kittenfs) kittenfs serve /var/lib/kittenfs"
-}
-
-systemctl() { restart_service; }
-
-# Prints a block of install.md.
-install_block() { # FIRST_LINE
-  awk -v first="\`\`\`$1" 'inside && $0 == "```" { exit } inside; $0 == first { inside = 1 }' "$ROOT/docs/install.md"
-}
-
-write_config() { install_block ini >~/.config/kittenfs/config; }
-
-# What the reader has after install.md, for the guides that follow it.
-install_service() {
-  install_block 'ini /etc/default/kittenfs' >/etc/default/kittenfs
-  write_config
-  restart_service
-}
 
 before_install_open_the_console() {
   expect 401 'curl localhost:3000/kv/'
@@ -38,7 +15,7 @@ before_install_change_a_setting_or_the_admin_s_password() {
 before_install_without_the_service() {
   kittenfs status --check
   expect 401 'curl -u admin:choose-a-password localhost:3000/kv/'
-  stop_servers
+  systemctl stop kittenfs
 }
 
 before_install_end() {

@@ -3,44 +3,42 @@
 # The store is younger than an hour, and nobody types the password.
 kittenfs() {
   case "$1 $2" in
-    "user passwd" | "user add") command kittenfs "$@" <<<"a-password-to-$2" ;;
+    "user passwd") command kittenfs "$@" <<<a-new-password ;;
     *) command kittenfs "${@/an hour ago/${before_the_damage:-}}" ;;
   esac
 }
 
 before_recovery() {
-  make_photos
-  cp cat.jpg photos/dog.jpg
-  serve "kittenfs serve --plain-http"
-  kittenfs cp photos kv:photos
-  kittenfs user add ann
-  kittenfs token create laptop
+  take_the_tour
   mkdir -p /mnt/backup/kittenfs
-  kittenfs backup /mnt/backup/kittenfs/2027-03-01.tar
-  kittenfs rm kv:photos/cat.jpg
+  kittenfs backup /mnt/backup/kittenfs/2027-03-01-033001.tar
+  echo Oops | kittenfs cp - kv:family/recipes/pancakes.txt
 }
 
-has_the_photo() { kittenfs cat kv:photos/cat.jpg | cmp - cat.jpg; }
-
 before_recovery_a_folder_as_it_was() {
-  has_the_photo
+  anna_reads_the_recipe
+  kittenfs undo kv:family/recipes/pancakes.txt
+  expect Oops 'kittenfs cat kv:family/recipes/pancakes.txt'
+  kittenfs undo kv:family/recipes/pancakes.txt
   before_the_damage=$(date -u +%FT%T.%3NZ)
-  kittenfs rm --yes kv:photos/
+  kittenfs rm --yes kv:family/recipes/
 }
 
 before_recovery_from_a_backup() {
-  has_the_photo
-  kittenfs rm --forever --yes kv:photos/
+  anna_reads_the_recipe
+  kittenfs rm --forever --yes kv:family/recipes/
 }
 
 before_recovery_the_server_is_gone() {
-  has_the_photo
-  stop_servers
-  cp kittenfs-data/cluster-secret .
-  rm -r kittenfs-data
-  mv ~/.config/kittenfs/config lost-config
+  anna_reads_the_recipe
+  echo Oops | kittenfs cp - kv:family/recipes/pancakes.txt
+  kittenfs restore --only kv:family/recipes/ /mnt/backup/kittenfs/2027-03-01-033001.tar
+  anna_reads_the_recipe
+  systemctl stop kittenfs
+  block_in recovery ini | sed "s|YOUR_SECRET|$(cat /var/lib/kittenfs/cluster-secret)|" >>/etc/default/kittenfs
+  rm -r /var/lib/private/kittenfs
 }
 
-before_recovery_i_lost_my_token() { KITTEN_TOKEN=$(sed -n 's/^KITTEN_TOKEN=//p' lost-config) has_the_photo; }
+before_recovery_i_lost_my_token() { anna_reads_the_recipe; }
 
-before_recovery_end() { curl -u ann:a-password-to-passwd localhost:3000/kv/photos/cat.jpg | cmp - cat.jpg; }
+before_recovery_end() { anna_reads_the_recipe a-new-password; }

@@ -1,6 +1,4 @@
 # shellcheck shell=bash
-# shellcheck source=scripts/guide-steps/install.sh
-. "$ROOT/scripts/guide-steps/install.sh"
 
 before_tour() { install_service; }
 

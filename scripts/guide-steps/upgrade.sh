@@ -1,8 +1,13 @@
 # shellcheck shell=bash
+# One release stands for both the old and the new one.
 
 before_upgrade() {
   mkdir -p /mnt/backup/kittenfs
-  serve_photos --plain-http
+  take_the_tour
 }
 
-before_upgrade_end() { kittenfs restore --check /mnt/backup/kittenfs/before-upgrade.tar; }
+before_upgrade_end() {
+  diff -r newer-recipes recipes
+  grep -F '(new)' log
+  anna_reads_the_recipe
+}
