@@ -46,6 +46,8 @@ class FailuresOfEveryCommandIT {
           "bucket at old 1s",
           "token ls",
           "user ls",
+          "user info ann",
+          "share --list",
           "cluster ls");
 
   /** These meet it at their first write. */
@@ -68,6 +70,12 @@ class FailuresOfEveryCommandIT {
           "token rotate old --overlap 1h",
           "user add bob",
           "user passwd ann",
+          "user give ann --bucket old",
+          "user take ann --all-buckets",
+          "user disable ann",
+          "user enable ann",
+          "share --withdraw 0123456789ab",
+          "bucket drop-events old --yes",
           "user rm ann",
           "cluster drain 0",
           "cluster rm 0",

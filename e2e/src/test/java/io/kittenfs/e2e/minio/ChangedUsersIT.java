@@ -84,7 +84,7 @@ class ChangedUsersIT {
           String link = store.share(user, "box/shared", "1d").json().path("url").asText();
           Model model = new Model();
           model.grants.put("box/", VERBS);
-          for (int step = 0; step < 40; step++) {
+          for (int step = 0; step < 200; step++) {
             change(id, model, choices);
             RawClient node = choices.of(store.master(), store.worker());
             check(node, credentials.get(choices.nextInt(3)), model);
