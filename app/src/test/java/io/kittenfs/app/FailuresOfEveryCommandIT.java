@@ -75,7 +75,7 @@ class FailuresOfEveryCommandIT {
           "user disable ann",
           "user enable ann",
           "share --withdraw 0123456789ab",
-          "bucket drop-events old --yes",
+          "bucket drop-events old",
           "user rm ann",
           "cluster drain 0",
           "cluster rm 0",

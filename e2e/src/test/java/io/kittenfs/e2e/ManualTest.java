@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ManualTest {
   private static final Path ROOT = Path.of("..");
 
-  /** The pages whose commands {@code docker/test.sh} runs. */
-  private static final Set<String> TESTED_WITH_DOCKER = Set.of("docker");
+  /** The pages whose commands {@code docker/test.sh} or the gate runs. */
+  private static final Set<String> TESTED_ELSEWHERE = Set.of("docker", "simulation");
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
@@ -65,7 +65,7 @@ class ManualTest {
   void eachPageWithCommandsRunsAsATest() throws IOException {
     for (Path page : pages()) {
       String name = MoreFiles.getNameWithoutExtension(page);
-      if (Files.readString(page).contains("```sh") && !TESTED_WITH_DOCKER.contains(name)) {
+      if (Files.readString(page).contains("```sh") && !TESTED_ELSEWHERE.contains(name)) {
         assertThat(ROOT.resolve("scripts/guide-steps/" + name + ".sh")).exists();
       }
     }
