@@ -60,6 +60,7 @@ class AdminRoutesDeclareTheirLimitsIT {
     assertThat(refusing(token("\"rights\": [\"read\"]"), "needs the admin right"))
         .filteredOn(route -> !closed.contains(route))
         .containsExactlyInAnyOrder(
+            "DELETE /bucket-events/{name}",
             "DELETE /kv:public",
             "DELETE /rebalance",
             "DELETE /tokens/{id}",
@@ -71,6 +72,7 @@ class AdminRoutesDeclareTheirLimitsIT {
             "GET /kv:public",
             "GET /settings:backup",
             "GET /tokens",
+            "GET /tokens/groups",
             "GET /ui/rules/{name}/events",
             "GET /ui/rules/{name}/lifecycle",
             "POST /groups/{group}/lead",
@@ -78,6 +80,7 @@ class AdminRoutesDeclareTheirLimitsIT {
             "POST /groups/{group}/scrub",
             "POST /kv:protect",
             "POST /rebalance",
+            "POST /tokens/{id}/change",
             "POST /workers/{index}/adopt",
             "POST /workers/{index}/drain",
             "PUT /kv:buckets/{name}/quota",
