@@ -168,10 +168,11 @@ remedy_unmounted() {
 cause_read_error() {
   fsfreeze --freeze "$1"
   cp --sparse=always "$1.image" intact
-  fsfreeze --unfreeze "$1"
   find "$1" -type f -not -path '*/blobs/*' -size +0 -exec dd if={} iflag=nocache count=0 status=none \;
+  # A write between these two steps would extend the image again, and reads would return zeros instead of errors.
   truncate -s 0 "$1.image"
   losetup --set-capacity "$(findmnt -n -o SOURCE "$1")"
+  fsfreeze --unfreeze "$1"
 }
 remedy_read_error() { repair "$1"; }
 
