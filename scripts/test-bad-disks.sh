@@ -296,6 +296,16 @@ case_power_cut() {
   done
 }
 
+# Large objects never reach the log of a frozen disk, so nothing there shows that the disk hangs.
+case_frozen_leader() {
+  local disk
+  disk=$(ask "/workers/$(ask /groups | jq '.[0].leader')" | jq -r '.directory[-9:-7]')
+  cause_frozen "$disk"
+  await "large writes alone" ask '/kv/box/alone-[1-8]' -m 2 -Z --fail-early -T large
+  remedy_frozen "$disk"
+  recovers
+}
+
 begin_another() { # DIRECTORY...
   stop
   : >acknowledged
@@ -393,7 +403,7 @@ finish() {
 # Btrfs has no limit on inodes, and tmpfs no device that could fail or freeze.
 [ -n "$cases" ] || case $type:$copies in
   ext4:1) cases=passing_error,full,no_inodes,read_only,unmounted,read_error,frozen,emptied ;;
-  ext4:3) cases=power_cut,passing_error,full,no_inodes,read_only,unmounted,read_error,frozen ;;
+  ext4:3) cases=power_cut,frozen_leader,passing_error,full,no_inodes,read_only,unmounted,read_error,frozen ;;
   btrfs:1) cases=full,read_only,unmounted,read_error,frozen,flipped_bit,subvolumes ;;
   btrfs:3) cases=power_cut,full,read_only,unmounted,read_error,frozen,replaced ;;
   tmpfs:1) cases=full,no_inodes,read_only,unmounted,overlay_away,alone,rescued ;;

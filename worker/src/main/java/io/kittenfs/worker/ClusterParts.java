@@ -165,7 +165,7 @@ final class ClusterParts implements Closeable {
 
     Jitter jitter = new Jitter(stores.random());
     this.manager = newManager(parts);
-    this.latency = new DiskLatency(replicas::oldestPendingWriteByGroup);
+    this.latency = new DiskLatency(replicas::oldestPendingWriteByGroup, disk::isFrozen);
     this.peers =
         new PeerWatch(
             identity,

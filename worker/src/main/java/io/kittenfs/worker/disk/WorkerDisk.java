@@ -136,7 +136,8 @@ public final class WorkerDisk {
     return health.state() == SpaceGuard.DiskState.FAILED;
   }
 
-  boolean isFrozen() {
+  /** Whether a check of the disk has been waiting for seconds. */
+  public boolean isFrozen() {
     return health.hasFault(Cause.FROZEN);
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ public final class DiskLatency {
   private static final int REMEMBERED_ROUNDS = 30;
 
   private final Supplier<Map<Integer, Long>> oldestPendingWriteByGroup;
+  private final BooleanSupplier isFrozen;
 
   /** For how many rounds each pending write has waited. */
   private Map<Map.Entry<Integer, Long>, Integer> roundsWaitedByWrite = Map.of();
@@ -39,9 +41,13 @@ public final class DiskLatency {
 
   /**
    * @param oldestPendingWriteByGroup by group, a number that identifies its oldest write that waits
+   * @param isFrozen whether the disk hangs. Large values then wait or are refused before they reach
+   *     a group's log, so no write of a group may be waiting.
    */
-  public DiskLatency(Supplier<Map<Integer, Long>> oldestPendingWriteByGroup) {
+  public DiskLatency(
+      Supplier<Map<Integer, Long>> oldestPendingWriteByGroup, BooleanSupplier isFrozen) {
     this.oldestPendingWriteByGroup = oldestPendingWriteByGroup;
+    this.isFrozen = isFrozen;
   }
 
   /** Begins the next round. */
@@ -56,7 +62,7 @@ public final class DiskLatency {
 
   /** Whether another member should lead this worker's groups. */
   boolean isSlow() {
-    return longestWaitRounds >= SLOW_ROUNDS;
+    return longestWaitRounds >= SLOW_ROUNDS || isFrozen.getAsBoolean();
   }
 
   /** Whether a write has recently waited so long that its client may have got a timeout. */

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 /** A disk is slow when one write waits for seconds, not when it is always busy. */
 class DiskLatencyTest {
   private Map<Integer, Long> pending = Map.of();
-  private final DiskLatency disk = new DiskLatency(() -> pending);
+  private boolean isFrozen;
+  private final DiskLatency disk = new DiskLatency(() -> pending, () -> isFrozen);
 
   private void poll(int rounds, Map<Integer, Long> writes) {
     pending = writes;
@@ -32,6 +33,14 @@ class DiskLatencyTest {
 
     poll(3, Map.of(7, 1L));
     assertThat(disk.hasStalled()).isTrue();
+  }
+
+  @Test
+  void aFrozenDiskIsSlowAlthoughNoWriteWaits() {
+    isFrozen = true;
+    poll(1, Map.of());
+
+    assertThat(disk.isSlow()).isTrue();
   }
 
   @Test
