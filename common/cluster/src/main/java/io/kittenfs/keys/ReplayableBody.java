@@ -72,7 +72,7 @@ public abstract class ReplayableBody {
     if (isConsumed()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE,
-          "The object moved to another disk during the upload. Nothing was stored; send it again.");
+          "Another disk took over during the upload. Nothing was stored; send it again.");
     }
   }
 

@@ -98,7 +98,7 @@ public final class Scrubs implements Closeable {
     if (!replica.leads()) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          "This disk does not answer for disk set " + group + ". Ask the one that does.");
+          "Another disk now answers for disk set " + group + ". Try again in a few seconds.");
     }
     requestedGroups.merge(group, alsoVerifyDisks, Boolean::logicalOr);
     queue.execute(() -> tryToPoll(replica));

@@ -66,7 +66,7 @@ public final class ReplicaDirectories {
    */
   GroupFile file(int group) throws IOException {
     return find(group)
-        .orElseThrow(() -> new IOException("The file group.json of this copy is missing"));
+        .orElseThrow(() -> new IOException("The file group.json of this copy is missing."));
   }
 
   /**
