@@ -215,6 +215,7 @@ class RightsOfUsersIT {
             "HEAD_OBJECT",
             "GET /kv/{key}",
             "GET /kv:buckets",
+            "GET /tokens/links",
 
             // These refuse in their bodies, or change nothing.
             "POST /kv:batch",
