@@ -100,7 +100,7 @@ public final class BucketCommands {
   @Command(
       name = "create",
       description =
-          "Creates a bucket. Then give its application a token: kittenfs token create gallery --bucket photos")
+          "Creates a bucket. To let a program use the bucket, create a token: kittenfs token create NAME --bucket BUCKET")
   private static final class Create extends SingleBucketCommand {
     @Mixin private QuotaFlags quota;
     @Mixin private VersionFlags versions;
@@ -298,7 +298,8 @@ public final class BucketCommands {
 
   @Command(
       name = "at",
-      description = "Prints a name that any client can use to read a bucket as it was at TIME.")
+      description =
+          "Prints a special bucket name. Under that name, any client can read the bucket as it was at TIME.")
   private static final class At extends SingleBucketCommand {
     @Parameters(index = "1", paramLabel = "TIME", description = "Such as yesterday.")
     private TimeOption time;

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "cp",
     description = {
       "Copies a file or folder to, from or within the store: kittenfs cp photos kv:photos",
-      "Skips files that the target already has, so repeating the command continues an interrupted copy.",
+      "Skips files that are already the same in the target, so repeating the command continues an interrupted copy.",
       "Leaves out empty folders, and does not keep the times of files."
     })
 public final class Cp extends ClientCommand {
