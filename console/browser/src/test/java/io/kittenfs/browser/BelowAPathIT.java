@@ -172,7 +172,9 @@ class BelowAPathIT {
     page.press("cat.txt");
     page.awaitText("meow");
     page.press("Share");
-    page.press("Create the link");
+    if (hasSecret) {
+      page.press("Create the link");
+    }
     page.find(".qr");
     assertBelowThePath();
     browser.get(page.texts(".copyable pre").get(0));
