@@ -16,7 +16,8 @@ class OneMachineIT extends WithAndWithoutSecret {
     assertThat(page.find("main").getText()).contains("Version").doesNotContain("slot", "Worker");
     page.press("Disks");
     page.awaitText("For three copies, add 2 disks first.");
-    page.awaitText(get("/workers/0").json().required("directory").asText());
+    page.awaitText(
+        get("/workers/0").json().required("directory").asText().replaceFirst("/worker$", ""));
     assertThat(page.find("main").getText())
         .doesNotContainPattern("(?i)\\b(cluster|node|master|slot|key)s?\\b");
     // Other tests may have left node-local keys in this cluster.
