@@ -166,16 +166,7 @@ final class ClusterParts implements Closeable {
     Jitter jitter = new Jitter(stores.random());
     this.manager = newManager(parts);
     this.latency = new DiskLatency(replicas::oldestPendingWriteByGroup, disk::isFrozen);
-    this.peers =
-        new PeerWatch(
-            identity,
-            nodes.http(),
-            machine.links(),
-            local,
-            replicas,
-            manager,
-            latency,
-            group -> mayLead(group, stores.clock()));
+    this.peers = newPeerWatch(parts);
     this.handOvers =
         new HandOvers(peers, latency, replicas, manager::handOverLeadership, scheduler);
     this.scrubs = new Scrubs(replicas, handOvers, identity, nodes.http(), scheduler);
@@ -218,6 +209,18 @@ final class ClusterParts implements Closeable {
             requestHeartbeat,
             jitter,
             scheduler);
+  }
+
+  private PeerWatch newPeerWatch(WorkerParts parts) {
+    return new PeerWatch(
+        identity,
+        parts.client.http(),
+        parts.machine.links(),
+        local,
+        replicas,
+        manager,
+        latency,
+        group -> mayLead(group, parts.stores.clock()));
   }
 
   private ReplicaManager newManager(WorkerParts parts) {
