@@ -74,6 +74,10 @@ final class SafeWriteRequests {
                     + deletion()));
     all.put("POST /kv:batch", () -> client.basic("POST", "/kv:batch", line() + "\n" + line()));
     all.put("POST /kv:sign", this::signed);
+    all.put("POST /tokens/links", this::changeThroughLink);
+    all.put(
+        "DELETE /tokens/links/{id}",
+        () -> send("DELETE", "/tokens/links/" + link().json().path("id").asText()));
     all.put("PATCH /kv/{key}", () -> send("PATCH", "/kv/" + key + "?ttl=" + ttl()));
     all.put("LOCK /kv/{key}", () -> send(choices.of("LOCK", "UNLOCK"), "/kv/" + key));
     all.put("POST /kv:undo/{key}", () -> send("POST", "/kv:undo/" + key));
@@ -182,6 +186,23 @@ final class SafeWriteRequests {
         : client
             .client()
             .send("DELETE", ChangingRequests.signed(client, "DELETE", chosen) + "&" + deletion());
+  }
+
+  private Reply link() {
+    return client.basic(
+        "POST",
+        "/tokens/links",
+        "{\"key\": \"%s\", \"method\": \"%s\", \"ttl\": \"1h\"}"
+            .formatted(key, choices.of("GET", "GET", "PUT", "DELETE")));
+  }
+
+  private Reply changeThroughLink() {
+    Reply link = link();
+    return link.status() == 201
+        ? client
+            .client()
+            .sendText(choices.of("PUT", "DELETE"), link.json().path("url").asText(), value)
+        : link;
   }
 
   private String line() {
