@@ -80,7 +80,8 @@ class TokensTest {
     Set<String> names = new HashSet<>();
     listed.fieldNames().forEachRemaining(names::add);
     assertThat(names)
-        .containsExactlyInAnyOrder("id", "name", "rights", "prefixes", "created_at", "expires_at");
+        .containsExactlyInAnyOrder(
+            "id", "name", "rights", "own_rights", "may", "prefixes", "created_at", "expires_at");
     assertThat(listed.path("rights").toString()).isEqualTo("[\"read\",\"write\"]");
     for (String path : new String[] {"/map", "/workers", "/stats", "/"}) {
       assertThat(send("GET", path).text()).doesNotContain(listed.path("id").asText(), "photos/");

@@ -64,7 +64,7 @@ class BatchTest extends OnSharedWorkers {
               "{'delete': '" + key + "'}");
       assertThat(statuses(answers)).containsExactly(404, 201, 412, 200, 200, 200, 412, 204, 404);
       assertThat(answers).allMatch(answer -> answer.path("key").asText().equals(key));
-      assertThat(answers.get(0).path("detail").asText()).contains("no value");
+      assertThat(answers.get(0).path("detail").asText()).contains("no object");
       assertThat(answers.get(2).path("etag")).isEqualTo(answers.get(1).path("etag"));
       assertThat(answers.get(3).path("etag")).isEqualTo(answers.get(1).path("etag"));
       assertThat(answers.get(3).path("value").asText()).isEqualTo("h\u00e9");

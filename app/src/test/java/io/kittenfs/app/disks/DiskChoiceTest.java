@@ -133,7 +133,7 @@ class DiskChoiceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 1, different stores", "1, 0, copies of one disk", "1, 1, both have a master"})
+  @CsvSource({"2, 1, different stores", "1, 0, copies of one disk", "1, 1, both have a catalog"})
   void directoriesThatDoNotBelongTogetherAreRefused(int cluster, int index, String message) {
     List<FoundDisk> found =
         List.of(

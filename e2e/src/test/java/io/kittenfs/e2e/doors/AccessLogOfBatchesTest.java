@@ -1,6 +1,5 @@
 package io.kittenfs.e2e.doors;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -14,7 +14,7 @@ final class AnswerRules {
   private static final Map<Integer, Pattern> SERVER_ERRORS =
       Map.of(
           501, Pattern.compile("transfer coding"),
-          503, Pattern.compile("live feeds|has no copy of|has been down since|Too many ZIP"),
+          503, Pattern.compile("live feeds|has no copy in|has been down since|Too many ZIP"),
           505, Pattern.compile("Use HTTP/1.1"));
 
   private static final Set<Integer> CLIENT_ERRORS =
