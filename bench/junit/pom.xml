@@ -4,7 +4,7 @@
   <!-- Only the class path of bench/junit.sh. -->
   <groupId>io.kittenfs</groupId>
   <artifactId>kittenfs-bench-junit</artifactId>
-  <version>1.2.0</version>
+  <version>1.3.0</version>
 
   <dependencies>
     <dependency>

@@ -12,7 +12,7 @@
   <version>1</version>
 
   <properties>
-    <kittenfs.version>1.2.0</kittenfs.version>
+    <kittenfs.version>1.3.0</kittenfs.version>
   </properties>
 
   <dependencies>
