@@ -18,8 +18,11 @@ import java.util.stream.Stream;
  * all others alike, and so causes no move.
  *
  * @param reports the recent reports, by worker
+ * @param earlierApplied the index of the last log entry that the leader had applied a second or two
+ *     ago, and so before the other members sent their latest reports
  */
-record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
+record LeaderChoice(
+    Group group, int leader, Map<Integer, PeerReport> reports, long earlierApplied) {
   /** The other members, the best leader first. */
   List<Integer> otherMembersBestFirst() {
     return membersOtherThan(leader)
@@ -57,7 +60,8 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
    * should stay. A leader that is unfit to lead takes the fittest member, and the preferred one in
    * a tie. A fit leader stays if {@link #betterLeaders} would undo the hand-over. It also stays if
    * its link to that member is broken, because the attempt would fail, and the pause after a
-   * failure would delay a hand-over that helps.
+   * failure would delay a hand-over that helps. And it stays until the member has caught up,
+   * because a new leader answers nothing until it has applied the whole log.
    */
   Optional<Integer> successorIfMasterPrefers(int member) {
     if (!mayLead(leader)) {
@@ -66,7 +70,9 @@ record LeaderChoice(Group group, int leader, Map<Integer, PeerReport> reports) {
     boolean isWorse =
         brokenLinkCount(member) > brokenLinkCount(leader)
             || (hasSlowDisk(member) && !hasSlowDisk(leader));
-    return isWorse || isLinkBroken(leader, member) ? Optional.empty() : Optional.of(member);
+    return isWorse || isLinkBroken(leader, member) || appliedLogIndex(member) < earlierApplied
+        ? Optional.empty()
+        : Optional.of(member);
   }
 
   /** The members to which the leader has a broken link, and the leader if its disk is slow. */

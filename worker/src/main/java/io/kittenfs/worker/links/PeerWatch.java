@@ -54,6 +54,10 @@ public final class PeerWatch {
   private final Predicate<Group> mayLead;
   private final Map<Integer, Peer> peers = new ConcurrentSkipListMap<>();
 
+  // The progress of this worker's copies in the last round of calls, and in the one before it.
+  private volatile Map<Integer, PeerReport.Progress> lastProgress = Map.of();
+  private volatile Map<Integer, PeerReport.Progress> earlierProgress = Map.of();
+
   /**
    * @param mayLead whether this worker is fit to lead one of its groups; must not wait
    */
@@ -112,6 +116,8 @@ public final class PeerWatch {
     peers.keySet().retainAll(others);
     Optional<PeerReport> own = others.isEmpty() ? Optional.empty() : report();
     if (own.isPresent()) {
+      earlierProgress = lastProgress;
+      lastProgress = own.get().copies();
       Peer self = links.linkTo(own.get().worker());
       self.called(nowNanos(), null);
       self.reported(own.get());
@@ -171,7 +177,14 @@ public final class PeerWatch {
     PeerReport own = report().orElseThrow();
     Map<Integer, PeerReport> reports = new TreeMap<>(Map.of(own.worker(), own));
     peers.forEach((index, peer) -> peer.report().ifPresent(it -> reports.put(index, it)));
-    return group -> new LeaderChoice(group, own.worker(), reports);
+    Map<Integer, PeerReport.Progress> progress = new TreeMap<>(own.copies());
+    progress.putAll(earlierProgress);
+    return group ->
+        new LeaderChoice(
+            group,
+            own.worker(),
+            reports,
+            progress.containsKey(group.id()) ? progress.get(group.id()).applied() : 0);
   }
 
   private Optional<PeerReport> report() {

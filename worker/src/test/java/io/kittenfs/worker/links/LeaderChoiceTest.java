@@ -23,6 +23,8 @@ class LeaderChoiceTest {
           IntStream.range(0, 3).mapToObj(worker -> new PeerId(worker, "0000000a")).toList(),
           0);
 
+  private static final long APPLIED = 5000;
+
   private enum Fault {
     NONE,
     CUT_OFF,
@@ -43,7 +45,8 @@ class LeaderChoiceTest {
         fault == Fault.SLOW_DISK,
         Map.of(
             GROUP.id(),
-            new PeerReport.Progress(fault == Fault.BEHIND ? 7 : 5000, fault == Fault.LACKS_FILES)),
+            new PeerReport.Progress(
+                fault == Fault.BEHIND ? 7 : APPLIED, fault == Fault.LACKS_FILES)),
         null);
   }
 
@@ -56,20 +59,35 @@ class LeaderChoiceTest {
   @Test
   void aLinkThatBreaksIsANewFaultOfALeaderWithASlowDisk() {
     Map<Integer, PeerReport> reports = new HashMap<>(Map.of(0, report(0, Fault.SLOW_DISK)));
-    assertThat(new LeaderChoice(GROUP, 0, reports).faultsOfLeader()).containsExactly(0);
+    assertThat(new LeaderChoice(GROUP, 0, reports, APPLIED).faultsOfLeader()).containsExactly(0);
 
     reports.put(2, report(2, Fault.CUT_OFF));
-    assertThat(new LeaderChoice(GROUP, 0, reports).faultsOfLeader()).containsExactly(0, 2);
+    assertThat(new LeaderChoice(GROUP, 0, reports, APPLIED).faultsOfLeader()).containsExactly(0, 2);
   }
 
   @Test
   void aLeaderDoesNotHandOverAcrossABrokenLink() {
     Reach reach = new Reach(List.of(1), List.of(2), List.of());
     PeerReport own = new PeerReport(0, reach, List.of(GROUP.id()), false, Map.of(), null);
-    LeaderChoice choice = new LeaderChoice(GROUP, 0, Map.of(0, own, 1, report(1, Fault.NONE)));
+    LeaderChoice choice =
+        new LeaderChoice(GROUP, 0, Map.of(0, own, 1, report(1, Fault.NONE)), APPLIED);
 
     assertThat(choice.successorIfMasterPrefers(2)).isEmpty();
     assertThat(choice.betterLeaders()).containsExactly(1);
+  }
+
+  @Test
+  void aFitLeaderWaitsUntilThePreferredMemberHasCaughtUp() {
+    Map<Integer, PeerReport> reports = Map.of(0, report(0, Fault.NONE), 1, report(1, Fault.NONE));
+    Seeds.each(
+        100,
+        choices -> {
+          int lag = choices.nextBoolean() ? choices.between(-2, 2) : choices.between(-999, 999);
+          LeaderChoice choice = new LeaderChoice(GROUP, 0, reports, APPLIED + lag);
+
+          assertThat(choice.successorIfMasterPrefers(1).isPresent()).isEqualTo(lag <= 0);
+          assertThat(choice.successorIfMasterPrefers(2)).as("a member without a report").isEmpty();
+        });
   }
 
   private static void check(Choices choices) {
@@ -80,7 +98,7 @@ class LeaderChoiceTest {
     reports.put(sound, report(sound, Fault.NONE));
     reports.put(
         faulty, report(faulty, Fault.values()[choices.between(1, Fault.values().length - 1)]));
-    LeaderChoice choice = new LeaderChoice(GROUP, 0, reports);
+    LeaderChoice choice = new LeaderChoice(GROUP, 0, reports, APPLIED);
 
     assertThat(choice.otherMembersBestFirst()).containsExactly(sound, faulty);
     assertThat(choice.successorIfMasterPrefers(faulty)).contains(sound);
