@@ -59,7 +59,7 @@ public final class Undo extends ClientCommand {
   @Option(
       names = "--replaced",
       description =
-          "In a folder, also bring back each replaced version that is older than the present version.")
+          "In a folder, also bring back objects that were replaced. Repeating the command does not revert that.")
   private boolean includesReplacedVersions;
 
   @Option(
