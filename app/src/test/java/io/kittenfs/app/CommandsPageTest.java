@@ -36,7 +36,7 @@ class CommandsPageTest {
     Map<String, CommandLine> commands = Main.commandLine(Map.of()).getSubcommands();
     text.append(page, 0, page.indexOf(HEADING)).append(HEADING);
     text.append(
-        "\nThis part is generated from `--help`. If several commands have the same flag, only the first of them explains it. [Configuration](configuration.md) has the flags of servers.\n\n| exit code | meaning |\n|---|---|\n");
+        "\nThis part is generated from `--help`. A flag that means the same for several commands is explained only once. [Configuration](configuration.md) has the flags of servers.\n\n| exit code | meaning |\n|---|---|\n");
     commands
         .get("cp")
         .getCommandSpec()

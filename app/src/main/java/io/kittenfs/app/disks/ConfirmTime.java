@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "confirm-time",
     description = {
-      "Confirms that this machine's clock is right. Use it when kittenfs status reports a problem with the time. Locks then end on time again.",
+      "Confirms that this machine's clock is right. Use it when kittenfs status reports a problem with the time. Locks that would have ended late then end on their original dates.",
       "Run it on the machine, as a user who may write its data directory."
     },
     mixinStandardHelpOptions = true)

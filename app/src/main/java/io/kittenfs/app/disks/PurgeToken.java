@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "purge-token",
     description = {
-      "Destroys what a stolen token has stored in the whole store, locked or not.",
+      "Destroys what a stolen token has uploaded to any bucket, even locked objects.",
       "Run it on a machine whose server is running, as a user who may write the data directory."
     },
     mixinStandardHelpOptions = true)

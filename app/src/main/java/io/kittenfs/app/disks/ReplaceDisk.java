@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replace-disk",
     description = {
-      "Declares that an empty directory takes the place of a lost disk of kittenfs serve.",
+      "Tells kittenfs serve to use an empty directory in place of a lost disk.",
       "Run it on the machine, after you have mounted the new disk."
     },
     mixinStandardHelpOptions = true)

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     name = "certificate",
     description = {
       "Writes cert.pem, key.pem and ca.pem for --tls-cert, --tls-key and --tls-ca.",
-      "It signs with the authority in KITTEN_HOME/tls/authority.p12. If that file is missing, it derives an authority from the store's secret. If there is no secret either, it creates a new authority."
+      "The command signs the certificate with the certificate authority in KITTEN_HOME/tls/authority.p12. If that file is missing, it derives an authority from the store's secret. If there is no secret either, it creates a new authority."
     },
     mixinStandardHelpOptions = true)
 public final class Certificate implements Callable<Integer> {

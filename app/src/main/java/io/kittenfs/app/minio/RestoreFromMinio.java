@@ -23,7 +23,8 @@ public final class RestoreFromMinio implements Restore.Importer {
       split = ",",
       paramLabel = "KIND",
       converter = Loss.ArgumentConverter.class,
-      description = "When importing from MinIO, accept these kinds of loss; --check names them.")
+      description =
+          "Import from MinIO even though these kinds of data are left behind; --check lists the kinds.")
   private Set<Loss> accepted = new HashSet<>();
 
   @Override

@@ -188,7 +188,7 @@ public final class TokenCommands {
   @Command(
       name = "create",
       description = {
-        "Creates a token, and prints its configuration for a shell, once:",
+        "Creates a token, and prints its settings for a shell. The token is shown only once. Example:",
         "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
       })
   private static final class Create extends KeyPrintingCommand {
@@ -239,7 +239,7 @@ public final class TokenCommands {
         converter = TimeSpan.class,
         paramLabel = "TIME",
         defaultValue = "1h",
-        description = "How long the old keys work; 1h by default.")
+        description = "How long the old keys keep working; 1h by default.")
     private Duration oldKeysValidity;
 
     Rotate(CommandContext context) {

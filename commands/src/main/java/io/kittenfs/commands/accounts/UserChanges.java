@@ -118,7 +118,8 @@ final class UserChanges {
 
     @Option(
         names = "--all-buckets",
-        description = "Take the rights that apply to all buckets. Rights in single buckets stay.")
+        description =
+            "Remove the rights that were given for all buckets. Rights given for a specific bucket stay.")
     private boolean allBuckets;
 
     @Option(
@@ -127,7 +128,7 @@ final class UserChanges {
         description = "Remove the user from this group; may be repeated.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--admin", description = "Take the admin right.")
+    @Option(names = "--admin", description = "Remove the user's admin right.")
     private boolean admin;
 
     Take(CommandContext context) {

@@ -119,7 +119,7 @@ public final class UserCommands {
   @Command(
       name = "add",
       description =
-          "Adds a user, who gets all buckets unless you name some. Asks for the password, or reads it from standard input.")
+          "Adds a user. The user can access all buckets, unless you name buckets with --bucket or --grant. Asks for the password, or reads it from standard input.")
   private static final class Add extends ClientCommand {
     @Parameters(
         paramLabel = "NAME",
@@ -191,7 +191,7 @@ public final class UserCommands {
   @Command(
       name = "info",
       description =
-          "Shows what a user and each of their keys may do, and when they were last used.")
+          "Shows what a user may do, and when the user was last active. Shows the same for each of the user's keys.")
   private static final class Info extends ClientCommand {
     @Parameters(paramLabel = "NAME", description = "As user ls shows it, such as ann or sso:ann.")
     private String name;

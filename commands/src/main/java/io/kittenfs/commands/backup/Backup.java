@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Writes all objects of the store or of a folder to a tar file, while clients read and write.",
-      "An admin's backup includes held objects. If it covers the whole store, it also includes tokens and bucket settings.",
-      "An object that changes meanwhile is saved with one of its versions. See also kittenfs restore."
+      "An admin's backup includes held objects. An admin's backup of the whole store also includes tokens and bucket settings.",
+      "An object that changes during the backup is saved as it was either before or after the change. See also kittenfs restore."
     })
 public final class Backup extends ClientCommand {
   @Parameters(

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description = {
       "Puts the objects of a backup into a store, as they were when the backup was made.",
-      "Other objects in the store do not change. An empty store also gets the tokens and the settings of buckets."
+      "Other objects in the store do not change. If the store is empty, tokens and bucket settings are restored too."
     })
 public final class Restore extends ClientCommand {
   @Parameters(
@@ -66,7 +66,8 @@ public final class Restore extends ClientCommand {
 
   @Option(
       names = "--no-versions",
-      description = "Restore only the present objects, without their old versions, ids and locks.")
+      description =
+          "Restore only the present version of each object, without old versions, version ids or locks.")
   private boolean isWithoutVersions;
 
   @Option(

@@ -109,7 +109,7 @@ public final class BucketCommands {
         names = "--like",
         paramLabel = "BUCKET",
         description =
-            "Copy all settings from this bucket, including its public folders and its lock. To rename a bucket, use --like and then kittenfs mv.")
+            "Copy all settings from this bucket, including its public folders and its lock. To rename a bucket, create the new one with --like, and move the objects with kittenfs mv.")
     private String bucketToCopySettingsFrom;
 
     Create(CommandContext context) {
@@ -336,7 +336,7 @@ public final class BucketCommands {
   @Command(
       name = "drop-events",
       description =
-          "Drops a bucket's events that still wait to be sent to a webhook. Works for a deleted bucket, too. Its event rules stay.")
+          "Drops a bucket's events that still wait to be sent to a webhook. The bucket's event rules stay. Works for a deleted bucket, too.")
   private static final class DropEvents extends SingleBucketCommand {
     @Option(
         names = "--webhook",

@@ -29,7 +29,7 @@ final class VersionFlags {
       paramLabel = "DAYS",
       converter = LockDays.class,
       description =
-          "Lock each new object until this many days after it is deleted or replaced. Not even an admin can end a lock early. --lock none stops locking new objects.")
+          "Lock each new object. When it is deleted or replaced, its old version stays locked for this many days. Not even an admin can end a lock early. --lock none stops locking new objects.")
   private String lockDays;
 
   /** Converts a number of days into the value of a query parameter. */

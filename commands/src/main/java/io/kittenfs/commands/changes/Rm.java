@@ -63,7 +63,8 @@ public final class Rm extends ClientCommand {
 
   @Option(
       names = "--forever",
-      description = "Delete for good, along with old versions and all that undo has kept.")
+      description =
+          "Delete the objects for good, including their old versions and what undo keeps of them.")
   private boolean isForever;
 
   @Option(

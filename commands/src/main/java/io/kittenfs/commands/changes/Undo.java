@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "undo",
     description =
-        "Brings back the version that an object had before it was last deleted or replaced. If the name ends in a slash, brings back all deleted objects in that folder.")
+        "Reverts the last deletion or replacement of an object. If the name ends in a slash, the command brings back all deleted objects in that folder.")
 public final class Undo extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -46,20 +46,20 @@ public final class Undo extends ClientCommand {
       names = "--by",
       paramLabel = "NAME",
       description =
-          "With --since: revert what this token or user did, in the folder that you name or else in the whole store.")
+          "Revert what this token or user did; needs --since. Covers the whole store unless you name a folder.")
   private String author;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
-          "For a folder, or with --by: revert only changes since this time, such as 10m or 2026-03-01T12:00:00Z.")
+          "Revert only changes since this time, such as 10m or 2026-03-01T12:00:00Z. Needs a folder or --by.")
   private TimeOption since;
 
   @Option(
       names = "--replaced",
       description =
-          "In a folder, also bring back objects that were replaced. Repeating the command does not revert that.")
+          "In a folder, also bring back objects that were replaced. Running the command again does not switch them back.")
   private boolean includesReplacedVersions;
 
   @Option(

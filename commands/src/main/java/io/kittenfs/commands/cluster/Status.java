@@ -48,7 +48,7 @@ public final class Status extends ClientCommand {
   @Option(
       names = "--check",
       description =
-          "For cron: print only problems, and fail if there are any. Ignores problems caused by work that an admin has started.")
+          "For cron: print only problems, and fail if there are any. Ignores work that you have started, such as making three copies.")
   private boolean printsOnlyProblems;
 
   @Option(

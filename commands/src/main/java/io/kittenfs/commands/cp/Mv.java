@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
       "Copies each object, and then deletes the original unless it has changed meanwhile.",
-      "An object keeps its times, unless it replaces a newer object or your token has safe_write."
+      "An object keeps its timestamps, unless it replaces a newer object or your token has the safe_write right."
     })
 public final class Mv extends ClientCommand {
   @Parameters(

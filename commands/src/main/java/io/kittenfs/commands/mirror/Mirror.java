@@ -45,7 +45,7 @@ public final class Mirror extends ClientCommand {
   @Option(
       names = {"-f", "--follow"},
       description =
-          "Keep copying until Ctrl-C, even through outages. Print each minute how far the copy is behind.")
+          "Keep copying until Ctrl-C, even through outages. Once a minute, print how far behind the copy is.")
   private boolean followsChanges;
 
   @Option(names = "--delete", description = "Delete from the copy what the source does not have.")

@@ -38,7 +38,8 @@ public final class Watch extends ClientCommand {
 
   @Option(
       names = "--all",
-      description = "Begin with all present objects, unless --cursor has saved a position.")
+      description =
+          "First report all existing objects, unless the --cursor file already holds a position.")
   private boolean startsWithAllObjects;
 
   @Option(names = "--json", description = "Print a line of JSON for each change.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "public",
     description =
-        "Lets anyone read the objects below a folder, without a token and from any web site. Replaces the public settings of its subfolders. If you name no folder, lists the public folders.")
+        "Lets anyone read the objects below a folder, without a token and from any web site. Replaces the public settings of its subfolders. Without a folder, the command lists the public folders.")
 public final class Public extends ClientCommand {
   private static final String PUBLIC_FOLDERS_ROUTE = "/kv:public";
 

@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
     name = "repair-import",
     description = {
       "Compares imported objects with the drives of MinIO, and replaces wrong bytes.",
-      "Run it once if KittenFS 1.2.0 imported several drives. Version ids, times, locks and later"
-          + " writes stay. If a bucket has object lock, KITTEN_TOKEN must be the store's secret."
+      "Run it once if KittenFS 1.2.0 imported several drives. The repair keeps version ids, timestamps, locks and anything written since the import. If a bucket has object lock, KITTEN_TOKEN must be the store's secret."
     })
 public final class RepairImport extends ClientCommand {
   @Parameters(
