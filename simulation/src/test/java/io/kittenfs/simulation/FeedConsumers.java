@@ -19,7 +19,11 @@ import java.util.stream.Stream;
  * change hides a missed one.
  */
 final class FeedConsumers {
-  private static final int ATTEMPTS_AT_REST = 60;
+  /**
+   * Enough for 75 seconds. A restarted worker cannot tell its downtime from a jump of its clock, so
+   * it waits a minute before it removes expired keys. Only then does the feed report them.
+   */
+  private static final int ATTEMPTS_AT_REST = 300;
 
   private final SimulatedCluster cluster;
   private final Simulator simulator;
