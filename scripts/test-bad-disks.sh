@@ -135,11 +135,14 @@ repair() { # DISK
   start
 }
 
+fill() { dd if=/dev/zero bs=4k 2>/dev/null >>"$1/other/rest" || sync -f "$1"; } # DISK
+
 cause_full() {
   lacked_bytes=yes
   mkdir "$1/other"
   fallocate -l $(($(df -B1 --output=avail "$1" | tail -n 1) - (8 << 20))) "$1/other/most"
-  for n in 1 2; do dd if=/dev/zero of="$1/other/$n" bs=4k 2>/dev/null || sync -f "$1"; done
+  fill "$1"
+  fill "$1"
 }
 remedy_full() { rm -r "$1/other" && sync -f "$1"; }
 
@@ -185,8 +188,12 @@ problem_of() { # FAULT
   case $1 in unmounted) say missing ;; read_error) say 'failed|read-only' ;; *) say "${1/_/-}" ;; esac
 }
 
-# Some faults show only when something is written.
-is_reported() { reports "$(problem_of "$1")" "$2" || { writes 0 && false; }; } # FAULT DISK
+# Some faults show only when something is written. A full disk gains room when the server deletes old files.
+is_reported() { # FAULT DISK
+  ! reports "$(problem_of "$1")" "$2" || return 0
+  [ "$1" != full ] || fill "$2"
+  writes 0 && false
+}
 
 recovers() {
   await "health" is_healthy
@@ -326,7 +333,7 @@ case_alone() {
   send -X DELETE "$KITTEN_URL/kv/box/{small,large}-$rounds-[1-16]" >/dev/null
   await "report" reports full one
   stop
-  dd if=/dev/zero of=one/other/rest 2>/dev/null || true
+  fill one
   kittenfs serve one/data >refusal 2>&1 || true
   grep -q "one/data has no space left" refusal || fail "$case_name: $(cat refusal)"
   remedy_full one
