@@ -1,7 +1,6 @@
 package io.kittenfs.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.http.GuardedRoutes;
@@ -71,9 +70,8 @@ class RealProvidersIT {
     page.press("Manage " + person);
     page.press("Delete " + person);
     page.press("Delete");
-    await()
-        .untilAsserted(
-            () -> assertThat(page.texts("td strong")).isNotEmpty().doesNotContain(person));
+    page.awaitText("Add a user");
+    assertThat(page.texts("td strong")).isNotEmpty().doesNotContain(person);
     assertThat(store.worker().send("GET", "/kv/box/a", key).status()).isEqualTo(401);
   }
 
