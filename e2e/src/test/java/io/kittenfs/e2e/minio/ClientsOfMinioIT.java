@@ -72,7 +72,7 @@ class ClientsOfMinioIT {
             mc ilm rule add --expire-days 90 new/local
             mc ilm rule ls new/local | grep tmp/
             mc ilm rule add --noncurrent-expire-days 7 new/local
-            fails mc ilm rule add --expire-days 7 --tags mood=sad new/local
+            mc ilm rule add --expire-days 7 --tags mood=sad new/local
             mc ilm rule rm --all --force new/local
             mc tag set new/local/pub/cat 'mood=very happy'
             mc tag list new/local/pub/cat | grep 'very happy'

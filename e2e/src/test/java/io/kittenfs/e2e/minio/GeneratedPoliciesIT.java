@@ -94,15 +94,15 @@ class GeneratedPoliciesIT {
       ImmutableMap.of(
           "DeleteBucketWebsite",
           "DELETE_BUCKET_WEBSITE .*",
-          "needs both that action and `s3:GetObject`",
+          "needs `s3:GetObjectVersion` as well as `s3:GetObject`",
           "(GET_OBJECT|HEAD_OBJECT|\\w*COPY\\w*) .*s3:GetObjectVersion\".*",
           "A `Deny` of an action for versions",
           ".*Deny.*(GetObjectVersion|Version(Tagging|Attributes)|Acl).*|.*(GetObjectVersion|Version(Tagging|Attributes)|Acl).*Deny.*",
-          "counts as the empty prefix",
+          "refuses a listing that gives no prefix",
           "(HEAD_BUCKET|LIST_\\w+) (?!\\S*prefix=).*Deny.*",
           "need an admin",
           "(PUT|DELETE)_(BUCKET_(POLICY|LIFECYCLE|VERSIONING)|OBJECT_LOCK_CONFIGURATION|PUBLIC_ACCESS_BLOCK) .*",
-          "needs the action for versions",
+          "deleting versions are separate actions",
           "LIST_OBJECT_VERSIONS .*|.*[vV]ersionId.*");
 
   private final Random random = new Random(Effort.seed());
