@@ -229,7 +229,7 @@ close_ports() { # MACHINE PORTS PATTERN_OF_THE_PROBLEM
 cut_link() { # MACHINE MACHINE
   firewall "$1" -A INPUT -s "10.99.0.$2" -j DROP
   firewall "$2" -A INPUT -s "10.99.0.$1" -j DROP
-  check_cut "the link between $1 and $2 is cut" "10.99.0.$1:3001, but worker ? on 10.99.0.$2 cannot" $((6 - $1 - $2)) "$1" "$2"
+  check_cut "the link between $1 and $2 is cut" "10.99.0.$1:3001, but disk ? on 10.99.0.$2 cannot" $((6 - $1 - $2)) "$1" "$2"
 }
 
 cuts() {
