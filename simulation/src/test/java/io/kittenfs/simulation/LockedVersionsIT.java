@@ -104,6 +104,7 @@ class LockedVersionsIT {
                   .json();
           Map<Target, String> locked = fill(test, token);
           List<Target> targets = List.copyOf(locked.keySet());
+          test.cluster().workers().forEach(worker -> allowRemoval(test.cluster(), worker));
           TokenUser thief = new TokenUser(test, token);
           RandomGenerator random = new SimulatedAccess(test.cluster()).random();
           for (int step = 1; step <= STEPS; step++) {
@@ -120,6 +121,11 @@ class LockedVersionsIT {
                 assertThat(read(test, version).text().equals(value)).as("%s", version).isTrue();
               });
         });
+  }
+
+  /** An admin may drain a worker and remove it. The master then refuses it after each start. */
+  private static void allowRemoval(SimulatedCluster cluster, Host worker) {
+    var unused = cluster.expectRefusal(worker).thenRun(() -> allowRemoval(cluster, worker));
   }
 
   private static void disturb(Scenario test, TokenUser thief, RandomGenerator random) {
