@@ -181,8 +181,6 @@ class SafeWriteCannotDestroyTest {
       throw new UncheckedIOException(e);
     }
     await().pollInterval(Duration.ofMillis(5)).until(() -> Files.notExists(file));
-    // The janitor looks once a minute.
-    ahead.updateAndGet(before -> before.plusSeconds(61));
   }
 
   /** Lets time pass, until the values whose time is over are removed. */
