@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,10 @@ class ErrorsForS3ClientsTest {
   private static final String SIGNED = "Authorization: AWS4-HMAC-SHA256 Credential=any";
 
   private static HttpService start(HttpSettings settings) {
+    return start(settings, () -> {});
+  }
+
+  private static HttpService start(HttpSettings settings, Runnable beforeAnswer) {
     return HttpService.start(
         settings,
         () -> NodeIdentity.ofMaster(Optional.empty()),
@@ -38,6 +43,7 @@ class ErrorsForS3ClientsTest {
                 .serveS3(
                     (exchange, key, body) -> NonBlockingRoute.NEEDS_THREAD,
                     exchange -> {
+                      beforeAnswer.run();
                       throw new KittenException(ErrorCode.UNAVAILABLE, "Busy.");
                     }));
   }
@@ -99,27 +105,36 @@ class ErrorsForS3ClientsTest {
 
   @Test
   void whileTheStoreStops() throws IOException, InterruptedException {
+    CompletableFuture<Void> hasBegun = new CompletableFuture<>();
+    CompletableFuture<Void> mayEnd = new CompletableFuture<>();
     HttpService service =
         start(
             LoopbackSettings.anyPort()
                 .withStopSilence(GenerousWaits.TIMEOUT)
-                .withStopTimeout(GenerousWaits.TIMEOUT));
+                .withStopTimeout(GenerousWaits.TIMEOUT),
+            () -> {
+              hasBegun.complete(null);
+              mayEnd.join();
+            });
     Thread stopping = new Thread(service::close);
     byte[] request =
         ("GET /box/a HTTP/1.1\r\nHost: localhost\r\n" + SIGNED + "\r\n\r\n").getBytes(UTF_8);
-    try (Socket connection = new Socket(InetAddress.getLoopbackAddress(), service.port())) {
-      connection.getOutputStream().write(request);
-      assertThat(connection.getInputStream().read()).isEqualTo('H');
+    try (Socket late = new Socket(InetAddress.getLoopbackAddress(), service.port());
+        Socket running = new Socket(InetAddress.getLoopbackAddress(), service.port())) {
+      // Connections are accepted in order, so both are open once the second has a request.
+      running.getOutputStream().write(request);
+      await().until(hasBegun::isDone);
       stopping.start();
-      // The service then waits for this connection to end.
+      // The service then waits for that request to end.
       await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING);
-      connection.getOutputStream().write(request);
+      late.getOutputStream().write(request);
 
-      assertThat(connection.getInputStream().readAllBytes())
+      assertThat(late.getInputStream().readAllBytes())
           .asString()
           .containsSubsequence(
               "HTTP/1.1 503", "application/xml", "<Code>SlowDown</Code>", "is stopping");
     } finally {
+      mayEnd.complete(null);
       stopping.join();
     }
   }
