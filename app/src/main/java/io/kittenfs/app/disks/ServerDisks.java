@@ -1,23 +1,16 @@
 package io.kittenfs.app.disks;
 
-import com.google.common.base.Throwables;
-import com.google.common.collect.Maps;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.files.Directories;
 import io.kittenfs.files.FileSystems;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.worker.disk.DiskHealth;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,8 +18,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,9 +29,8 @@ import java.util.stream.Stream;
  * from the workers again. A disk that hangs delays a method only until a timeout.
  */
 public final class ServerDisks {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
   private final Scheduler scheduler;
+  private final DiskTasks tasks;
   private final Consumer<String> warnings;
   private final Path home;
   private final Supplier<UUID> newId;
@@ -65,10 +55,6 @@ public final class ServerDisks {
   /** The directories that are used, by the number of their disk. */
   private final NavigableMap<Integer, Path> usedDirectoriesByNumber = new TreeMap<>();
 
-  private interface DiskTask<T> {
-    T at(Path directory) throws IOException;
-  }
-
   /**
    * Examines the directories, and leaves them as they are.
    *
@@ -81,6 +67,7 @@ public final class ServerDisks {
     this.newId = newId;
     this.scheduler = scheduler;
     this.warnings = warnings;
+    this.tasks = new DiskTasks(scheduler, warnings);
     List<Path> paths = given.stream().map(path -> path.toAbsolutePath().normalize()).toList();
     if (paths.size() == 1 && !Files.exists(paths.get(0).resolve(DiskList.FILE))) {
       this.choice = Optional.empty();
@@ -94,7 +81,7 @@ public final class ServerDisks {
       return;
     }
     requireSeparate(paths);
-    this.found = List.copyOf(runOnEachDisk(paths, "is not used", this::examine).values());
+    this.found = List.copyOf(tasks.runOnEach(paths, "is not used", this::examine).values());
     if (found.size() < paths.size() && found.stream().allMatch(FoundDisk::isEmpty)) {
       throw KittenException.invalid(
           "No directory that can be used has data, so nothing was started.");
@@ -247,7 +234,7 @@ public final class ServerDisks {
             .filter(usedDirectoriesByNumber::containsValue)
             .toList();
     Map<Path, SharedFiles> files =
-        runOnEachDisk(others, "has a secret that cannot be read", SharedFiles::new);
+        tasks.runOnEach(others, "has a secret that cannot be read", SharedFiles::new);
     for (SharedFiles theirs : files.values()) {
       if (isHomeEmpty) {
         theirs.copyTo(home);
@@ -279,7 +266,7 @@ public final class ServerDisks {
             .filter(usedDirectoriesByNumber::containsValue)
             .toList();
     Map<Path, Boolean> ready =
-        runOnEachDisk(
+        tasks.runOnEach(
             fresh,
             "is not used",
             directory -> {
@@ -316,61 +303,5 @@ public final class ServerDisks {
         .flatMap(list -> list.disks().stream().filter(entry -> !entry.id().equals(list.self())))
         .map(entry -> Path.of(entry.path()))
         .toList();
-  }
-
-  /**
-   * Runs a task for all directories at once, and warns of each directory for which it fails or
-   * hangs.
-   */
-  private <T> Map<Path, T> runOnEachDisk(
-      List<Path> directories, String effectOfFailure, DiskTask<T> task) {
-    Map<Path, CompletableFuture<T>> running =
-        Maps.toMap(
-            directories,
-            directory ->
-                CompletableFuture.supplyAsync(
-                    () -> run(task, directory), scheduler.threads("disk")));
-    boolean unused =
-        scheduler.awaitUninterruptibly(
-            CompletableFuture.allOf(running.values().toArray(CompletableFuture<?>[]::new)),
-            TIMEOUT);
-    Map<Path, T> results = new LinkedHashMap<>();
-    running.forEach(
-        (directory, result) -> {
-          try {
-            if (result.isDone()) {
-              results.put(directory, result.join());
-            } else {
-              warnings.accept(directory + " " + effectOfFailure + ": its disk does not answer.");
-            }
-          } catch (CompletionException e) {
-            if (!(e.getCause() instanceof UncheckedIOException failure)) {
-              Throwables.throwIfUnchecked(e.getCause());
-              throw e;
-            }
-            warnings.accept(
-                directory
-                    + " "
-                    + effectOfFailure
-                    + ": "
-                    + describeFailure(failure.getCause())
-                    + ".");
-          }
-        });
-    return results;
-  }
-
-  private static String describeFailure(IOException failure) {
-    return failure instanceof FileSystemException ofFile
-        ? Directories.describeFailure(ofFile)
-        : failure.getMessage();
-  }
-
-  private static <T> T run(DiskTask<T> task, Path directory) {
-    try {
-      return task.at(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }
