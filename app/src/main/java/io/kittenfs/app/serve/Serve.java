@@ -291,8 +291,8 @@ public final class Serve implements Callable<Integer> {
                 ? volumes.stream()
                     .filter(
                         it ->
-                            MinioDrives.isDrive(it)
-                                && storeDirectories.contains(it.resolve(StoreDirectories.FOLDER)))
+                            storeDirectories.contains(it.resolve(StoreDirectories.FOLDER))
+                                && MinioDrives.isDrive(it))
                     .toList()
                 : Ellipses.expandAll(minioDrivesToImport));
     if (found.filter(ImportAtStart::isRunning).isPresent()) {
@@ -355,9 +355,10 @@ public final class Serve implements Callable<Integer> {
     }
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
     List<Path> volumes = replacesMinio ? Ellipses.expandAll(typed) : typed;
-    List<Path> given = StoreDirectories.chooseOn(volumes, replacesMinio, this::warn);
+    SystemScheduler scheduler = new SystemScheduler();
+    List<Path> given = StoreDirectories.chooseOn(volumes, replacesMinio, scheduler, this::warn);
     Capacities limits = Capacities.parse(capacities, given);
-    ServerDisks disks = new ServerDisks(given, UUID::randomUUID, new SystemScheduler(), this::warn);
+    ServerDisks disks = new ServerDisks(given, UUID::randomUUID, scheduler, this::warn);
     Path directory = disks.home();
     Optional<ImportAtStart> importing = planImport(disks, volumes, given);
     if (replacesMinio) {

@@ -1,6 +1,7 @@
 package io.kittenfs.app.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.hash.HashCode;
@@ -10,6 +11,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
+import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
 import java.io.File;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -63,7 +66,30 @@ class IncompleteDisksIT {
     return cases(3, "worker/raft.*|.*/group.json|worker/cluster/[0-9]{2,}(/db(/CURRENT|/.*log)?)?");
   }
 
-  private Stream<DynamicTest> cases(int count, String wanted) throws Exception {
+  /** A named pipe stands for a disk whose reads never end. */
+  @Test
+  void aDiskThatHangsAtTheStartIsLeftOutIfTheOthersKnowIt() throws Exception {
+    fill(3);
+    Path list = directory.resolve("disks/2/disks.json");
+    Files.delete(list);
+    assertThat(new ProcessBuilder("mkfifo", list.toString()).start().waitFor()).isZero();
+
+    KittenServer server = start(Map.of());
+    try (server) {
+      await().until(this::readsAll);
+      await().until(this::problems, it -> it.contains(list.getParent().toString()));
+    }
+    assertThatThrownBy(
+            () ->
+                StoreDirectories.chooseOn(
+                    List.of(directory.resolve("new"), list.getParent()),
+                    false,
+                    new SystemScheduler(),
+                    warning -> {}))
+        .hasMessageContaining(list.getParent() + " does not answer, so nothing was started");
+  }
+
+  private void fill(int count) throws Exception {
     copies = count;
     // The second start writes tables.
     for (int round = 0; round < 2; round++) {
@@ -76,6 +102,10 @@ class IncompleteDisksIT {
         }
       }
     }
+  }
+
+  private Stream<DynamicTest> cases(int count, String wanted) throws Exception {
+    fill(count);
     copy(directory.resolve("disks"), directory.resolve("intact"));
     Map<String, Path> kinds = new TreeMap<>();
     for (Path file : listing(disk()).keySet()) {
