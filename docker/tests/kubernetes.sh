@@ -52,11 +52,13 @@ is_complete() { [[ $(client / 2>&1) == *'"replicas":3'*'"up":3'*'"suspect":0'*'"
 
 has_value() { [ "$(client /kv/mood 2>&1)" = happy ]; }
 
+shows_token() { [[ $(on_machine 'kubectl logs kittenfs-0') =~ kfs_[^[:space:]]+ ]] && say "${BASH_REMATCH[0]}" >"$scratch/token"; }
+
 founds() {
   local commands
   commands=$(block_of docker Kubernetes)
   on_machine "image=$image; $commands" >"$scratch/shown" || fail_with_log "a command of the manual failed" "$scratch/shown"
-  grep -o -m 1 'kfs_[^ ]*' "$scratch/shown" >"$scratch/token" || fail_with_log "no pod shows a token" "$scratch/shown"
+  await "the first token" shows_token
   await "a cluster with three copies" is_complete
   client /kv/mood -X PUT -d happy
   has_value || fail "the value is not returned: $(client /kv/mood 2>&1)"

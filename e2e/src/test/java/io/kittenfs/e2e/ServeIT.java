@@ -309,8 +309,8 @@ class ServeIT {
     assertThat(starts)
         .map(CompletableFuture::join)
         .allMatch(said -> said.contains("keeps 3 copies"))
-        .filteredOn(said -> said.contains("KITTEN_TOKEN=kfs_"))
-        .hasSize(1);
+        .map(said -> said.contains("KITTEN_TOKEN=kfs_"))
+        .containsExactly(false, false, true);
     Map<String, String> user =
         Map.of(
             "KITTEN_URL",

@@ -111,7 +111,6 @@ final class FirstSteps {
   }
 
   private String newToken(String url) {
-
     try {
       return adminClient(url)
           .withClient(client -> client.createToken("owner", List.of("admin"), null, null))

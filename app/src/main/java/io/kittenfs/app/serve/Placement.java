@@ -1,5 +1,7 @@
 package io.kittenfs.app.serve;
 
+import static java.util.Comparator.comparing;
+
 import com.google.common.base.CharMatcher;
 import com.google.common.net.InetAddresses;
 import io.kittenfs.app.home.NodeFlags;
@@ -134,6 +136,17 @@ record Placement(
   /** Whether {@code --join} names several machines. */
   boolean joinsSeveralMachines() {
     return join.filter(list -> list.masters().size() > 1).isPresent();
+  }
+
+  /**
+   * Whether this machine creates the first token of a new store. Of several machines, it is the one
+   * whose address sorts first: each knows that without asking, in any order of the list, and
+   * whichever of them is in charge.
+   */
+  boolean createsFirstToken() {
+    return join.map(list -> list.urls(false).stream().min(comparing(NodeUrl::toString)))
+        .map(own::equals)
+        .orElse(true);
   }
 
   /**

@@ -7,7 +7,6 @@ import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.master.standby.Role;
 import io.kittenfs.wire.cluster.DiskFault;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -79,7 +78,7 @@ final class StartReport implements KittenServer.Listener {
     } else if (Files.exists(home.secret())) {
       boolean needsToken =
           (!before.hadSecret() || !before.hadJoined())
-              && server.role().orElseThrow().kind() == Role.Kind.ACTING
+              && placement.createsFirstToken()
               && server.view().tokens().isEmpty();
       String local = placement.localUrl(flags, server.address().port());
       steps.printClientSetup(

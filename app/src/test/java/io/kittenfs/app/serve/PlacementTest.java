@@ -3,7 +3,12 @@ package io.kittenfs.app.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Collections2;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +34,23 @@ class PlacementTest {
     assertThat(Placement.of(host, null, port, join, Placement.MASTER_PORT))
         .extracting(Placement::masterPort, Placement::workerPort, it -> it.own().isPresent())
         .containsExactly(master, worker, isListed);
+  }
+
+  @Test
+  void oneFounderCreatesTheFirstTokenInAnyOrderOfTheList() throws IOException {
+    List<String> founders = List.of("127.0.0.2", "127.0.0.3", "127.0.0.10");
+    for (List<String> list : Collections2.permutations(founders)) {
+      List<String> creators = new ArrayList<>();
+      for (String host : Iterables.concat(founders, List.of("127.0.0.1"))) {
+        if (Placement.of(host, null, null, String.join(",", list), Placement.MASTER_PORT)
+            .createsFirstToken()) {
+          creators.add(host);
+        }
+      }
+      assertThat(creators).containsExactly("127.0.0.10");
+    }
+    assertThat(Placement.of(null, null, null, null, Placement.MASTER_PORT).createsFirstToken())
+        .isTrue();
   }
 
   @ParameterizedTest
