@@ -12,24 +12,17 @@ final class Deadline {
 
   private final Jitter jitter;
   private final Scheduler scheduler;
-  private final long startNanos;
   private final long endNanos;
   private Duration meanPause = BACKOFF.first();
 
   Deadline(RetryPolicy retries) {
     this.jitter = retries.jitter();
     this.scheduler = retries.scheduler();
-    this.startNanos = scheduler.nanoTime();
-    this.endNanos = startNanos + retries.length().toNanos();
+    this.endNanos = scheduler.nanoTime() + retries.length().toNanos();
   }
 
   boolean isOver() {
     return scheduler.nanoTime() - endNanos >= 0;
-  }
-
-  /** Whether this much time has passed since the first attempt. */
-  boolean hasLasted(Duration time) {
-    return scheduler.nanoTime() - startNanos >= time.toNanos();
   }
 
   /**

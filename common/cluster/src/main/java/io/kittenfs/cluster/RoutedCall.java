@@ -12,7 +12,6 @@ import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.transport.NodeHttp.SendProgress;
 import io.kittenfs.transport.NodeStream;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
@@ -25,9 +24,6 @@ import java.util.Set;
  * if it reads, or if that server reported that nothing happened. Used by one thread, once.
  */
 final class RoutedCall {
-  /** An upper estimate of the time that the members of a group need to elect a leader. */
-  private static final Duration MAX_ELECTION_TIME = Duration.ofSeconds(1);
-
   /**
    * How often a request retries at a leader that does not own the slot yet. The pauses add up to
    * about a second, which is longer than a group takes to accept a slot.
@@ -50,8 +46,6 @@ final class RoutedCall {
    * by any member; null if there was none.
    */
   private String lastRefusalReason;
-
-  private boolean leaderIsClosed;
 
   /**
    * The refusal of a member whose copy is closed. It is added to the message, since it may explain
@@ -220,7 +214,7 @@ final class RoutedCall {
     } else {
       // Either the slot is moving, or this member does not know yet that its group owns the slot.
       isSlotMoving |= refusal.successor().isPresent();
-      skipRefusingMember(member, text, false);
+      skipRefusingMember(member, text);
     }
   }
 
@@ -238,15 +232,13 @@ final class RoutedCall {
     }
     requireReplayable();
     closedMemberMessage = " " + text;
-    // A stale read does not give up at this refusal: the copy is contacting its leader meanwhile,
-    // and may be recent enough at the next attempt.
-    skipRefusingMember(member, text, !request.allowsStaleRead());
+    // The request goes on until its deadline, because the others may elect another leader.
+    skipRefusingMember(member, text);
   }
 
-  private void skipRefusingMember(GroupMember member, String refusalReason, boolean isClosed) {
+  private void skipRefusingMember(GroupMember member, String refusalReason) {
     if (member.leads() || request.allowsStaleRead()) {
       lastRefusalReason = refusalReason;
-      leaderIsClosed = isClosed;
     }
     members.skip(member);
   }
@@ -339,9 +331,6 @@ final class RoutedCall {
       throw WorkerDownException.withoutMajority(noLeaderMessage());
     }
     String why = lastRefusalReason == null ? noLeaderMessage() : lastRefusalReason;
-    if (lastRefusalReason != null && leaderIsClosed && deadline.hasLasted(MAX_ELECTION_TIME)) {
-      throw unavailable(why);
-    }
     lastRefusalReason = null;
     // This request now pauses before it asks all members again, so it releases its place among the
     // requests that wait for a failing worker.

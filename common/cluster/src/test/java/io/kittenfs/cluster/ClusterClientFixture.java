@@ -54,7 +54,7 @@ abstract class ClusterClientFixture {
 
   final ClusterClient client = clientWith(GenerousWaits.TIMEOUT);
 
-  /** For requests that wait in vain, and for longer than members take to elect a leader. */
+  /** For requests that wait in vain, while every member is asked several times. */
   final ClusterClient lessPatient = clientWith(Duration.ofMillis(1500));
 
   /**

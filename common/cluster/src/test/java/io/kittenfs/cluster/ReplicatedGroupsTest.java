@@ -36,6 +36,7 @@ import io.kittenfs.wire.feed.FeedRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -343,6 +344,20 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
     }
   }
 
+  /** The pauses between 30 rounds add up to over two seconds, after which an election begins. */
+  @WaitingTest
+  void aRequestOutlastsTheElectionThatReplacesALeaderThatTakesNoRequests() {
+    try (StandInWorker first = new StandInWorker(closed())) {
+      StandInWorker.Way[] rounds = new StandInWorker.Way[31];
+      Arrays.fill(rounds, leader(0, first.address(), 7));
+      rounds[30] = owner();
+      second.answerFrom(rounds);
+      third.answerFrom(leader(0, first.address(), 7));
+      learn(first.address(), 0);
+      assertThat(send(put("x"))).isEqualTo("200 x");
+    }
+  }
+
   @WaitingTest
   void aLeaderThatTakesNoRequestsAndStaysTheLeaderIsNamed() {
     try (StandInWorker first = new StandInWorker(closed())) {
@@ -350,7 +365,7 @@ class ReplicatedGroupsTest extends ClusterClientFixture {
       third.answerFrom(leader(0, first.address(), 7));
       learn(first.address(), 0);
       assertRefused(
-          () -> send(put("x")),
+          () -> send(lessPatient, put("x")),
           ErrorCode.UNAVAILABLE,
           "Disk 0 at " + first.address() + ": Closed for now.");
     }
