@@ -13,7 +13,11 @@ final class CostMeter {
   /** Their answers report the state of a node, and no request waits for them. */
   private static final Set<String> REPORTS = Set.of("/heartbeat", "/local/heartbeat", "/health");
 
+  /** The master asks workers for it until they have a change. How often it must ask is chance. */
+  private static final String POLL = "/map";
+
   private final Supplier<String> task;
+  private boolean isPolling;
   private Predicate<String> isCounted = any -> false;
   private final Multiset<Object> writes = HashMultiset.create();
   private long rows;
@@ -47,6 +51,7 @@ final class CostMeter {
   Cost measure(Predicate<String> tasks, Runnable work) {
     isCounted = tasks;
     rows = 0;
+    isPolling = false;
     longestChain = new AtomicInteger();
     writes.clear();
     work.run();
@@ -65,11 +70,14 @@ final class CostMeter {
     }
   }
 
-  /** Notes that a request begins. Run the result when it ends. */
+  /** Notes that a request begins. Run the result when it ends. Polls in a row count once. */
   Runnable beginCall(String path) {
-    if (!isCounted.test(task.get()) || REPORTS.contains(path)) {
+    if (!isCounted.test(task.get()) || REPORTS.contains(path) || (isPolling && path.equals(POLL))) {
+      // The master requests heartbeats for each change, before it polls.
+      isPolling &= !path.equals("/local/heartbeat");
       return () -> {};
     }
+    isPolling = path.equals(POLL);
     AtomicInteger chain = longestChain;
     int position = chain.get() + 1;
     return () -> chain.accumulateAndGet(position, Math::max);
