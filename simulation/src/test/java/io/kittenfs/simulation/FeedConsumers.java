@@ -19,11 +19,14 @@ import java.util.stream.Stream;
  * change hides a missed one.
  */
 final class FeedConsumers {
+  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(15);
+
   /**
-   * Enough for 75 seconds. A restarted worker cannot tell its downtime from a jump of its clock, so
-   * it waits a minute before it removes expired keys. Only then does the feed report them.
+   * A restarted worker cannot tell its downtime from a jump of its clock, so it waits this long
+   * before it removes expired keys. Only then does the feed report them.
    */
-  private static final int ATTEMPTS_AT_REST = 300;
+  private static final Duration DELAY_OF_EXPIRY = Duration.ofMinutes(1);
 
   private final SimulatedCluster cluster;
   private final Simulator simulator;
@@ -82,14 +85,22 @@ final class FeedConsumers {
 
   /** Fails unless each ends up with the list of keys. */
   void check() {
-    String node = cluster.master().url().toString();
     for (FeedMirror mirror : mirrors) {
-      String differences = mirror.differences(node);
-      for (int attempt = 0; attempt < ATTEMPTS_AT_REST && !differences.isEmpty(); attempt++) {
-        cluster.client().pause(Duration.ofMillis(250));
-        differences = mirror.differences(node);
-      }
-      assertThat(differences).as("the feed and the list").isEmpty();
+      assertThat(differencesAfter(TIME_TO_CATCH_UP, mirror))
+          .as("the feed and the list, apart from keys that are gone")
+          .doesNotContain("not caught up", "only on right", "value differences");
+      assertThat(differencesAfter(DELAY_OF_EXPIRY, mirror)).as("the feed and the list").isEmpty();
     }
+  }
+
+  /** Waits until there are none, at most for this long. */
+  private String differencesAfter(Duration time, FeedMirror mirror) {
+    String node = cluster.master().url().toString();
+    String differences = mirror.differences(node);
+    for (long left = time.dividedBy(PAUSE); left > 0 && !differences.isEmpty(); left--) {
+      cluster.client().pause(PAUSE);
+      differences = mirror.differences(node);
+    }
+    return differences;
   }
 }
