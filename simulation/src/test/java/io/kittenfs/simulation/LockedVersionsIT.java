@@ -125,7 +125,16 @@ class LockedVersionsIT {
 
   /** An admin may drain a worker and remove it. The master then refuses it after each start. */
   private static void allowRemoval(SimulatedCluster cluster, Host worker) {
-    var unused = cluster.expectRefusal(worker).thenRun(() -> allowRemoval(cluster, worker));
+    var unused =
+        cluster
+            .expectRefusal(worker)
+            .thenAccept(
+                reason -> {
+                  if (!reason.contains("was removed from")) {
+                    cluster.simulator().fail(new AssertionError(worker + " must stop: " + reason));
+                  }
+                  allowRemoval(cluster, worker);
+                });
   }
 
   private static void disturb(Scenario test, TokenUser thief, RandomGenerator random) {
