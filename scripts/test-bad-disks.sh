@@ -331,7 +331,7 @@ case_alone() {
   await "health" is_healthy
   cause_full one
   send -X DELETE "$KITTEN_URL/kv/box/{small,large}-$rounds-[1-16]" >/dev/null
-  await "report" reports full one
+  await "report" is_reported full one
   stop
   fill one
   kittenfs serve one/data >refusal 2>&1 || true
