@@ -11,6 +11,7 @@
 #   releases: 882c5f2f       earlier commits to build
 #   seed: varies             its first seed comes from the hash of the product, so each change meets new cases
 #   apart: REASON            it does not run beside another suite that has this line
+#   waits: REASON            it needs little processor time, so it may run beside two other suites
 
 # Prints the file of a suite, with each line that ends in a backslash joined to the next.
 lines_of() { sed -e :a -e '/\\$/N; s/ *\\\n */ /; ta' ".ci/suites/$1"; } # SUITE

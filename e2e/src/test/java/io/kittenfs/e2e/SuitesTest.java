@@ -110,7 +110,7 @@ class SuitesTest {
         .allMatch(
             line ->
                 line.matches(
-                    "# .+|(paths|inputs|needs|releases|seed|apart|tests [1-9]|run): \\S.*"));
+                    "# .+|(paths|inputs|needs|releases|seed|apart|waits|tests [1-9]|run): \\S.*"));
   }
 
   @Test
