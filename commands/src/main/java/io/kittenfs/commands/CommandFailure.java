@@ -27,6 +27,9 @@ public final class CommandFailure extends IOException {
 
   private static final long serialVersionUID = 1L;
 
+  /** How every release begins its 404 for a path that it lacks. */
+  private static final String UNKNOWN_ROUTE = "There is no such route.";
+
   private static final int NO_STATUS = 0;
   private static final int UNREACHABLE = -1;
 
@@ -48,6 +51,13 @@ public final class CommandFailure extends IOException {
   }
 
   private static CommandFailure ofRequest(KittenClientException failure) {
+    if (failure.getMessage().startsWith(UNKNOWN_ROUTE)) {
+      return new CommandFailure(
+          "The store does not know this request. If it runs an earlier release than this command,"
+              + " upgrade all its machines. Otherwise check the address in KITTEN_URL.",
+          FAILED,
+          failure.code());
+    }
     int exitCode = failure.mayHaveWritten() ? OUTCOME_UNKNOWN : exitCode(failure.code());
     int status = failure.code();
     if (failure instanceof RequestFailure request) {
