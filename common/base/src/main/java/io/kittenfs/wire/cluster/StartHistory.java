@@ -19,8 +19,8 @@ public record StartHistory(long accepted, List<String> later) {
    */
   public static final String COPIES_CLOSED_MESSAGE =
       "The copies on a disk stay closed until the store has checked that its"
-          + " directory is not from a backup. Start the other disks or machines; or, if"
-          + " the directory is not from a backup, restart with"
+          + " directory is not from a backup. That takes a few seconds. If it takes longer, start"
+          + " the other disks or machines; or, if the directory is not from a backup, restart with"
           + " KITTEN_START_WITHOUT_MASTER=true.";
 
   private static final int MAX_UNACCEPTED_STARTS = 100;
