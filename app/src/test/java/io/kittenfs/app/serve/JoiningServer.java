@@ -17,7 +17,8 @@ final class JoiningServer {
   /** Returns when its master forwards requests to that of the first. */
   static KittenServer start(KittenServer first, Path directory, Map<String, String> variables)
       throws IOException {
-    String url = first.address().toString();
+    // The first master's own URL. A change to it would abort the requests that are being forwarded.
+    String url = first.address().toString().replace("localhost", "127.0.0.1");
     MasterSettings master =
         io.kittenfs.master.Main.settings(
             variables, "--port=0", "--data=" + directory.resolve("master"), "--join=" + url);
