@@ -2,6 +2,7 @@ package io.kittenfs.browser;
 
 import static io.kittenfs.access.http.GuardedRoutes.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.common.xml.XmlEscapers;
 import io.kittenfs.access.http.GuardedRoutes;
@@ -90,6 +91,8 @@ class TextStaysTextIT {
       assertHarmless();
       page.press("Close");
       page.press("Close");
+      // Closing goes back in the history, which would close a dialog that opens meanwhile.
+      await().until(() -> !browser.getCurrentUrl().contains("open="));
     }
   }
 
