@@ -2,10 +2,8 @@ package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kittenfs.model.InternalKeys;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,17 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(OS.LINUX)
 class EventsAcrossAnUpgradeIT {
-  private static final Path PREVIOUS =
-      Path.of(System.getProperty("kittenfs.releases", ""), "882c5f2f", "kittenfs.jar")
-          .toAbsolutePath();
-
   @Test
   void theBacklogArrives(@TempDir Path directory) throws Exception {
-    assumeTrue(Files.exists(PREVIOUS), "1.2.0 is not built");
     Path data = directory.resolve("data");
     try (EventReceiver receiver = new EventReceiver("A")) {
       receiver.answer(503);
-      try (ServerProcess old = ServerProcess.kittenfs(PREVIOUS, data, receiver.variables())) {
+      try (ServerProcess old =
+          ServerProcess.kittenfs(ServerProcess.jarOf120(), data, receiver.variables())) {
         old.run(
             directory,
             "mc",

@@ -1,8 +1,5 @@
 package io.kittenfs.e2e.minio;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +17,6 @@ class InventedMarkersIT {
 
   @Test
   void theRepairBringsTheNewestVersionOrSaysWhyNot() throws Exception {
-    assumeTrue(Files.exists(RepairImportIT.RELEASE), "needs the release that .ci/run builds");
     Path drives = directory.resolve("old{1...4}");
     try (ServerProcess minio = ServerProcess.minio(drives)) {
       minio.run(
@@ -43,7 +39,7 @@ class InventedMarkersIT {
     }
     try (ServerProcess earlier =
         ServerProcess.kittenfs(
-            RepairImportIT.RELEASE, drives, Map.of("KITTEN_LEAVE_BEHIND", "damaged,parity"))) {
+            ServerProcess.jarOf120(), drives, Map.of("KITTEN_LEAVE_BEHIND", "damaged,parity"))) {
       earlier.run(directory, "mc", "fails kittenfs cat kv:box/key");
     }
     try (ServerProcess server = ServerProcess.kittenfs(drives, Map.of())) {

@@ -1,8 +1,5 @@
 package io.kittenfs.e2e.minio;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,14 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** A command that a store of 1.2.0 lacks names the upgrade, and does not exit with "not found". */
 @EnabledOnOs(OS.LINUX)
 class NewCommandsAtOldStoreIT {
-  private static final Path PREVIOUS =
-      Path.of(System.getProperty("kittenfs.releases", ""), "882c5f2f", "kittenfs.jar")
-          .toAbsolutePath();
-
   @Test
   void eachNamesTheUpgrade(@TempDir Path directory) throws Exception {
-    assumeTrue(Files.exists(PREVIOUS), "1.2.0 is not built");
-    try (ServerProcess old = ServerProcess.kittenfs(PREVIOUS, directory.resolve("old"), Map.of())) {
+    try (ServerProcess old =
+        ServerProcess.kittenfs(ServerProcess.jarOf120(), directory.resolve("old"), Map.of())) {
       old.run(
           directory,
           "grep",

@@ -1,7 +1,6 @@
 package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A store that 1.2.0 imported with wrong bytes is reported, and one command repairs it. */
 @EnabledOnOs(OS.LINUX)
 class RepairImportIT {
-  static final Path RELEASE =
-      Path.of(System.getProperty("kittenfs.releases", ""), "882c5f2f", "kittenfs.jar")
-          .toAbsolutePath();
-
   private static final int OBJECTS = 20;
 
   private static final String PRELUDE =
@@ -40,7 +35,6 @@ class RepairImportIT {
 
   @BeforeEach
   void importWithTheEarlierRelease() throws Exception {
-    assumeTrue(Files.exists(RELEASE), "needs the release 882c5f2f, which .ci/run builds");
     drives = directory.resolve("old{1...4}");
     try (ServerProcess minio = ServerProcess.minio(drives)) {
       minio.run(
@@ -73,7 +67,8 @@ class RepairImportIT {
       }
       minio.run(directory, "mc", PRELUDE + "mc retention set -r --versions compliance 2d s/locked");
     }
-    try (ServerProcess earlier = ServerProcess.kittenfs(RELEASE, drives, Map.of())) {
+    try (ServerProcess earlier =
+        ServerProcess.kittenfs(ServerProcess.jarOf120(), drives, Map.of())) {
       earlier.run(
           directory,
           "mc",

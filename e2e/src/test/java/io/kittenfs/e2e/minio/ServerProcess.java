@@ -2,6 +2,7 @@ package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kittenfs.e2e.AppJar;
 import io.kittenfs.e2e.EndedProcess;
@@ -57,6 +58,13 @@ final class ServerProcess implements AutoCloseable {
     ProcessBuilder command = serve(data, port, more);
     command.command(Stream.concat(Stream.of(prefix), command.command().stream()).toList());
     return new ServerProcess(command, port, data, ServerProcess::isHealthy);
+  }
+
+  /** The jar of KittenFS 1.2.0. Skips the test if {@code .ci/run} has not built it. */
+  static Path jarOf120() {
+    Path jar = Path.of(System.getProperty("kittenfs.releases", ""), "882c5f2f", "kittenfs.jar");
+    assumeTrue(Files.exists(jar), "1.2.0 is not built");
+    return jar.toAbsolutePath();
   }
 
   /** An earlier release of KittenFS. */

@@ -3,11 +3,9 @@ package io.kittenfs.e2e.minio;
 import static io.kittenfs.e2e.minio.SmallProvider.session;
 import static io.kittenfs.e2e.minio.SmallProvider.signOn;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.access.http.GuardedRoutes;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,21 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** People sign on while a machine with 1.2.0 still acts as the master. */
 @EnabledOnOs(OS.LINUX)
 class SignOnDuringUpgradeIT {
-  private static final Path PREVIOUS =
-      Path.of(System.getProperty("kittenfs.releases", ""), "882c5f2f", "kittenfs.jar")
-          .toAbsolutePath();
-
   private static int read(ServerProcess machine, String credentials) {
     return machine.client().send("GET", "/kv/box/missing", credentials).status();
   }
 
   @Test
   void bothReleasesObeyTheStoredPerson(@TempDir Path directory) throws Exception {
-    assumeTrue(Files.exists(PREVIOUS), "1.2.0 is not built");
     try (SmallProvider provider = new SmallProvider();
         ServerProcess old =
             ServerProcess.kittenfs(
-                PREVIOUS,
+                ServerProcess.jarOf120(),
                 directory.resolve("old"),
                 provider.variables(
                     "KITTEN_CLUSTER_SECRET",
