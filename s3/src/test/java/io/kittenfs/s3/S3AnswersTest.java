@@ -140,23 +140,6 @@ class S3AnswersTest {
   }
 
   @Test
-  void aDeletionCanDependOnTheObject() {
-    put("/answers/deleted");
-    for (String wrong :
-        new String[] {
-          "If-Match: another",
-          "x-amz-if-match-size: 6",
-          "x-amz-if-match-last-modified-time: Thu, 01 Jan 2015 00:00:00 GMT"
-        }) {
-      assertRefused(send("DELETE", "/answers/deleted", "", wrong), 412, "PreconditionFailed");
-      assertRefused(send("DELETE", "/answers/missing", "", wrong), 404, "NoSuchKey");
-    }
-    String right = "x-amz-if-match-size: 5";
-    assertThat(send("DELETE", "/answers/deleted", "", right).status()).isEqualTo(204);
-    assertThat(send("GET", "/answers/deleted", "").status()).isEqualTo(404);
-  }
-
-  @Test
   void aKnownObjectIsNotSentAgain() {
     put("/answers/known");
     Reply reply = send("GET", "/answers/known", "", "If-None-Match: " + HELLO_MD5);

@@ -86,6 +86,11 @@ public final class Deletions {
     boolean needsRead() {
       return size.isPresent() || modified.isPresent();
     }
+
+    /** As at AWS, a missing object is an error with If-Match, but not with a size or a time. */
+    boolean mustExist() {
+      return !change.condition().holds(Optional.empty());
+    }
   }
 
   public Deletions(
@@ -113,7 +118,8 @@ public final class Deletions {
             request.header("x-amz-if-match-size"),
             request.header("x-amz-if-match-last-modified-time"));
     Optional<VersionTag> removed =
-        versionRemovedBy(call(wanted, () -> wanted.read(cluster)).runOn(cluster));
+        call(wanted, () -> wanted.read(cluster))
+            .flatMap(call -> versionRemoved(wanted, call.runOn(cluster)));
     Versions.setVersionHeaders(
         request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
     request.status(204);
@@ -147,12 +153,18 @@ public final class Deletions {
 
   /**
    * Returns the call that performs a deletion. If the deletion has a condition on the size or the
-   * time, the object is read first, and a missing one fails with NoSuchKey.
+   * time, the object is read first, and a missing one needs no call.
    */
-  private static KeyCall call(ObjectToDelete object, Supplier<Optional<ValueInfo>> readValue) {
-    return object.needsRead()
-        ? callFor(object, readValue.get().orElseThrow(S3Error::noSuchKey))
-        : object.call(object.change());
+  private static Optional<KeyCall> call(
+      ObjectToDelete object, Supplier<Optional<ValueInfo>> readValue) {
+    if (!object.needsRead()) {
+      return Optional.of(object.call(object.change()));
+    }
+    Optional<ValueInfo> value = readValue.get();
+    if (value.isEmpty() && object.mustExist()) {
+      throw S3Error.noSuchKey();
+    }
+    return value.map(present -> callFor(object, present));
   }
 
   private static KeyCall callFor(ObjectToDelete object, ValueInfo value) {
@@ -174,10 +186,18 @@ public final class Deletions {
     return object.call(asRead);
   }
 
-  private static Optional<VersionTag> versionRemovedBy(KeyOutcome outcome) {
-    return outcome.orThrow() instanceof KeyOutcome.Removed removed
-        ? removed.version()
-        : Optional.empty();
+  private static Optional<VersionTag> versionRemoved(ObjectToDelete object, KeyOutcome outcome) {
+    try {
+      return outcome.orThrow() instanceof KeyOutcome.Removed removed
+          ? removed.version()
+          : Optional.empty();
+    } catch (PreconditionFailedException e) {
+      if (e.currentEtag().isPresent() || object.mustExist()) {
+        throw e;
+      }
+      // Another request deleted the object after it was read.
+      return Optional.empty();
+    }
   }
 
   /** Deletes the objects that the body lists. */
@@ -260,13 +280,12 @@ public final class Deletions {
       object.attempt(
           () ->
               object.call =
-                  Optional.of(
-                      call(
-                          object.toDelete,
-                          () ->
-                              object.toDelete.version().isPresent()
-                                  ? object.toDelete.read(cluster)
-                                  : present.get(object.toDelete.key()).foundInfo())));
+                  call(
+                      object.toDelete,
+                      () ->
+                          object.toDelete.version().isPresent()
+                              ? object.toDelete.read(cluster)
+                              : present.get(object.toDelete.key()).foundInfo()));
     }
     List<ListedDeletion> deleted =
         objects.stream().filter(object -> object.call.isPresent()).toList();
@@ -276,7 +295,7 @@ public final class Deletions {
         deleted.stream(),
         outcomes.stream(),
         (object, outcome) ->
-            object.attempt(() -> object.removedVersion = versionRemovedBy(outcome)));
+            object.attempt(() -> object.removedVersion = versionRemoved(object.toDelete, outcome)));
     objects.forEach(
         object -> object.logStatus.accept(object.refusal.map(S3Error::status).orElse(204)));
   }
