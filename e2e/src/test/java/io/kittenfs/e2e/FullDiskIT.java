@@ -1,6 +1,7 @@
 package io.kittenfs.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,27 +9,87 @@ import io.kittenfs.simulation.clients.Bytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A full disk causes only writes to be refused; they are accepted again when there is space. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
 class FullDiskIT {
   private static final int MEGABYTE = 1 << 20;
   private static final int DISK_MEGABYTES = 96;
+  private static final int KEYS = 100;
 
   @TempDir private Path directory;
+  private Path disk;
+  private boolean isMounted;
 
-  @Test
-  void writesAreRefusedReadsAndDeletesGoOnAndWritesResume() throws Exception {
-    Path disk = Files.createDirectory(directory.resolve("disk"));
+  @BeforeEach
+  void mountSmallDisk() throws Exception {
+    disk = Files.createDirectory(directory.resolve("disk"));
     List<String> mount =
         List.of(
             "mount", "-t", "tmpfs", "-o", "size=" + DISK_MEGABYTES + "m", "tmpfs", disk.toString());
-    assumeTrue(
-        isRoot() && EndedProcess.of(mount).exitCode() == 0, "needs root to mount a small disk");
+    isMounted = isRoot() && EndedProcess.of(mount).exitCode() == 0;
+    assumeTrue(isMounted, "needs root to mount a small disk");
+  }
+
+  @AfterEach
+  void unmount() throws Exception {
+    if (isMounted) {
+      assertThat(EndedProcess.of(List.of("umount", disk.toString())).exitCode()).isZero();
+    }
+  }
+
+  /** The length of the keys decides which byte of a write is the first that does not fit. */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100, 500})
+  void theLastAcknowledgedWriteBeforeTheDiskIsFullIsKept(int keyLength) throws Exception {
+    String prefix = "k".repeat(keyLength);
+    try (Node worker =
+        NodeSetup.worker(directory, "worker")
+            .data(disk.resolve("data"))
+            .flags("--min-free", "32MB", "--engine", "java")
+            .start()) {
+      assertThat(worker.send("POST", "/worker/0").statusCode()).isEqualTo(200);
+      for (int i = 0; i < KEYS; i++) {
+        assertThat(worker.put(prefix + i, "value")).isEqualTo(201);
+      }
+      Path filler = fillByAnotherProgram();
+      int deleted = 0;
+      while (worker.send("DELETE", "/delete/" + prefix + deleted).statusCode() == 204
+          && deleted < KEYS) {
+        deleted++;
+      }
+      assertThat(deleted).as("deletions before the disk failed").isLessThan(KEYS);
+
+      worker.kill();
+      Files.delete(filler);
+      worker.start();
+      for (int i = 0; i < KEYS; i++) {
+        if (i != deleted) {
+          assertThat(worker.get(prefix + i).statusCode())
+              .as("key %s, after %s deletions", i, deleted)
+              .isEqualTo(i < deleted ? 404 : 200);
+        }
+      }
+    }
+  }
+
+  private Path fillByAnotherProgram() {
+    Path filler = disk.resolve("filler");
+    assertThatIOException()
+        .isThrownBy(() -> Files.write(filler, new byte[DISK_MEGABYTES * MEGABYTE]));
+    return filler;
+  }
+
+  @Test
+  void writesAreRefusedReadsAndDeletesGoOnAndWritesResume() throws Exception {
     try (Node worker =
         NodeSetup.worker(directory, "worker")
             .data(disk.resolve("data"))
@@ -49,8 +110,6 @@ class FullDiskIT {
       assertThat(worker.get("value1").body()).isEqualTo(Bytes.of(1, MEGABYTE));
       assertThat(worker.get("value0").statusCode()).isEqualTo(404);
       assertThat(worker.isAlive()).isTrue();
-    } finally {
-      assertThat(EndedProcess.of(List.of("umount", disk.toString())).exitCode()).isZero();
     }
   }
 

@@ -47,7 +47,6 @@ final class JavaEngine implements Engine {
 
   @Override
   public EngineDatabase open(Path directory) throws IOException {
-
     // Without memory maps: unmapping needs an internal API that newer JDKs warn about, and Windows
     // cannot delete a file that is still mapped.
     return new LevelDbDirectory(
@@ -58,6 +57,6 @@ final class JavaEngine implements Engine {
             new DbImpl(
                 DatabaseOptions.create(WRITE_BUFFER_BYTES, databaseCount.getAsInt()),
                 directory.toString(),
-                EnvImpl.createEnv(MmapLimiter.newLimiter(0))));
+                new WholeWritesEnv(EnvImpl.createEnv(MmapLimiter.newLimiter(0)))));
   }
 }

@@ -25,6 +25,7 @@
  *   <li><b>Windows:</b> replacing {@code CURRENT} by a rename can be refused, and the file is then
  *       written in place. A crash at that moment leaves it empty; opening the directory completes
  *       the step.
+ *   <li><b>Short writes.</b> The Java engine must write through {@code WholeWritesEnv}.
  *   <li><b>Class order.</b> Both jars carry the interfaces in {@code org.iq80.leveldb}. Those of
  *       {@code leveldb-api} serve both engines and come first on the class path; the jars leave the
  *       other copy out.
