@@ -1,6 +1,7 @@
 package io.kittenfs.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.fixture.LogOutput;
 import io.kittenfs.fixture.Samples;
@@ -140,8 +141,12 @@ class ClusterEventsTest {
     assertThat(master.get("/problems").body().toString()).contains("2 MiB left");
     tellOfDisk(9, false);
     log.await("INFO ProblemEvents - This problem has ended: Disk 1 has");
-    assertThat(master.get("/events").body().findValuesAsText("type"))
-        .containsOnlyOnce("disk-nearly-full", "disk-has-space");
+    // An event is logged before it is listed.
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(master.get("/events").body().findValuesAsText("type"))
+                    .containsOnlyOnce("disk-nearly-full", "disk-has-space"));
   }
 
   private void tellOfDisk(long mebibytes, boolean nearlyFull) {
