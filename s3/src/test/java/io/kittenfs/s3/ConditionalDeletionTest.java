@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import io.kittenfs.http.Reply;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,10 +39,10 @@ class ConditionalDeletionTest {
   @MethodSource("combinations")
   void deletesOnlyWhatMatches(
       Given etag, Given size, Given time, boolean exists, boolean isListed) {
-    send("PUT", PATH, "hello");
-    Reply stored = send("HEAD", PATH, "");
+    SERVER.send("PUT", PATH, "hello");
+    Reply stored = SERVER.send("HEAD", PATH, "");
     if (!exists) {
-      send("DELETE", PATH, "");
+      SERVER.send("DELETE", PATH, "");
     }
     List<Condition> conditions = new ArrayList<>();
     value(etag, stored.header("ETag"), "\"another\"")
@@ -67,7 +66,7 @@ class ConditionalDeletionTest {
       assertThat(reply.status()).isEqualTo(isListed ? 200 : 204);
       assertThat(reply.text()).contains(isListed ? "<Deleted>" : "").doesNotContain("<Error>");
     }
-    assertThat(send("HEAD", PATH, "").status()).isEqualTo(differs ? 200 : 404);
+    assertThat(SERVER.send("HEAD", PATH, "").status()).isEqualTo(differs ? 200 : 404);
   }
 
   private static Stream<String> value(Given given, String right, String wrong) {
@@ -79,7 +78,7 @@ class ConditionalDeletionTest {
   }
 
   private static Reply delete(List<Condition> conditions) {
-    return send(
+    return SERVER.send(
         "DELETE",
         PATH,
         "",
@@ -91,15 +90,9 @@ class ConditionalDeletionTest {
         conditions.stream()
             .map(it -> "<" + it.element() + ">" + it.value() + "</" + it.element() + ">")
             .collect(joining());
-    return send(
+    return SERVER.send(
         "POST",
         "/conditions?delete",
         "<Delete><Object><Key>object</Key>" + elements + "</Object></Delete>");
-  }
-
-  private static Reply send(String method, String target, String body, String... headers) {
-    String[] all = Arrays.copyOf(headers, headers.length + 1);
-    all[headers.length] = "Authorization: AWS4-HMAC-SHA256 Credential=any";
-    return SERVER.client().sendText(method, target, body, all);
   }
 }

@@ -11,7 +11,6 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.history.GivenTimes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,14 +26,8 @@ class S3AnswersTest {
   private static final String HELLO_MD5 = "\"5d41402abc4b2a76b9719d911017c592\"";
   private static final String HELLO_SHA256 = "LPJNul+wow4m6DsqxbninhsWHlwfp0JecwQzYpOLmCQ=";
 
-  private static Reply send(String method, String target, String body, String... headers) {
-    String[] all = Arrays.copyOf(headers, headers.length + 1);
-    all[headers.length] = "Authorization: AWS4-HMAC-SHA256 Credential=any";
-    return SERVER.client().sendText(method, target, body, all);
-  }
-
   private static Reply put(String target, String... headers) {
-    return send("PUT", target, "hello", headers);
+    return SERVER.send("PUT", target, "hello", headers);
   }
 
   private static void assertRefused(Reply reply, int status, String code) {
@@ -48,20 +41,20 @@ class S3AnswersTest {
   void aParameterNamedKeyNamesNoObject(String query) {
     put("/linked/cat");
 
-    assertThat(send("GET", "/linked/cat?" + query, "").text()).isEqualTo("hello");
-    assertThat(send("GET", "/linked?" + query, "").text()).contains("<Key>cat</Key>");
-    assertThat(send("GET", "/?" + query, "").text()).contains("<Name>linked</Name>");
+    assertThat(SERVER.send("GET", "/linked/cat?" + query, "").text()).isEqualTo("hello");
+    assertThat(SERVER.send("GET", "/linked?" + query, "").text()).contains("<Key>cat</Key>");
+    assertThat(SERVER.send("GET", "/?" + query, "").text()).contains("<Name>linked</Name>");
     assertRefused(put("/linked/cat?" + query), 501, "NotImplemented");
   }
 
   @Test
   void aCreatedBucketIsListedUntilItIsDeleted() {
-    assertThat(send("PUT", "/created", "").status()).isEqualTo(200);
-    assertThat(send("PUT", "/created", "").status()).isEqualTo(200);
-    assertThat(send("HEAD", "/created", "").status()).isEqualTo(200);
-    assertThat(send("GET", "/", "").text()).contains("<Name>created</Name>");
-    assertThat(send("DELETE", "/created", "").status()).isEqualTo(204);
-    assertThat(send("GET", "/", "").text()).doesNotContain("<Name>created</Name>");
+    assertThat(SERVER.send("PUT", "/created", "").status()).isEqualTo(200);
+    assertThat(SERVER.send("PUT", "/created", "").status()).isEqualTo(200);
+    assertThat(SERVER.send("HEAD", "/created", "").status()).isEqualTo(200);
+    assertThat(SERVER.send("GET", "/", "").text()).contains("<Name>created</Name>");
+    assertThat(SERVER.send("DELETE", "/created", "").status()).isEqualTo(204);
+    assertThat(SERVER.send("GET", "/", "").text()).doesNotContain("<Name>created</Name>");
   }
 
   @ParameterizedTest
@@ -70,29 +63,30 @@ class S3AnswersTest {
     put("/cached/plain");
     put("/cached/lasting", "Cache-Control: max-age=60");
     for (String target : List.of("/cached/plain", "/cached/plain?partNumber=1")) {
-      assertThat(send(method, target, "").header("Cache-Control")).isEqualTo("no-cache");
-      Reply known = send(method, target, "", "If-None-Match: " + HELLO_MD5);
+      assertThat(SERVER.send(method, target, "").header("Cache-Control")).isEqualTo("no-cache");
+      Reply known = SERVER.send(method, target, "", "If-None-Match: " + HELLO_MD5);
       assertThat(known.status()).isEqualTo(304);
       assertThat(known.header("Cache-Control")).isEqualTo("no-cache");
     }
-    assertThat(send(method, "/cached/lasting", "").header("Cache-Control")).isEqualTo("max-age=60");
+    assertThat(SERVER.send(method, "/cached/lasting", "").header("Cache-Control"))
+        .isEqualTo("max-age=60");
   }
 
   @Test
   void aBucketThatNobodyCreatedCanBeUsedAtOnce() {
-    assertThat(send("HEAD", "/at-once", "").status()).isEqualTo(200);
-    assertThat(send("GET", "/at-once?list-type=2", "").status()).isEqualTo(200);
+    assertThat(SERVER.send("HEAD", "/at-once", "").status()).isEqualTo(200);
+    assertThat(SERVER.send("GET", "/at-once?list-type=2", "").status()).isEqualTo(200);
     assertThat(put("/at-once/cat").status()).isEqualTo(200);
-    assertThat(send("HEAD", "/at-once", "").status()).isEqualTo(200);
-    assertRefused(send("DELETE", "/at-once", ""), 409, "BucketNotEmpty");
-    assertThat(send("DELETE", "/at-once/cat", "").status()).isEqualTo(204);
-    assertThat(send("DELETE", "/at-once", "").status()).isEqualTo(204);
+    assertThat(SERVER.send("HEAD", "/at-once", "").status()).isEqualTo(200);
+    assertRefused(SERVER.send("DELETE", "/at-once", ""), 409, "BucketNotEmpty");
+    assertThat(SERVER.send("DELETE", "/at-once/cat", "").status()).isEqualTo(204);
+    assertThat(SERVER.send("DELETE", "/at-once", "").status()).isEqualTo(204);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"192.168.1.1", "two..dots", "a.-b", "a-.b", "UPPER", "ab"})
   void otherNamesAreNoBuckets(String name) {
-    assertRefused(send("PUT", "/" + name, ""), 400, "InvalidBucketName");
+    assertRefused(SERVER.send("PUT", "/" + name, ""), 400, "InvalidBucketName");
   }
 
   @Test
@@ -100,12 +94,13 @@ class S3AnswersTest {
     for (String name : new String[] {"page-1", "page-2", "page-3"}) {
       put("/" + name + "/cat");
     }
-    String first = send("GET", "/?prefix=page-&max-buckets=2", "").text();
+    String first = SERVER.send("GET", "/?prefix=page-&max-buckets=2", "").text();
     assertThat(first)
         .contains("<Name>page-1</Name>", "<Name>page-2</Name>")
         .doesNotContain("page-3")
         .contains("<ContinuationToken>page-2</ContinuationToken>");
-    assertThat(send("GET", "/?prefix=page-&max-buckets=2&continuation-token=page-2", "").text())
+    assertThat(
+            SERVER.send("GET", "/?prefix=page-&max-buckets=2&continuation-token=page-2", "").text())
         .contains("<Name>page-3</Name>")
         .doesNotContain("<Name>page-2</Name>", "<ContinuationToken>");
   }
@@ -115,7 +110,8 @@ class S3AnswersTest {
     put("/answers/list/a%20b");
     put("/answers/list/c/d");
     assertThat(
-            send(
+            SERVER
+                .send(
                     "GET",
                     "/answers?list-type=2&prefix=list/&delimiter=/&start-after=list/&encoding-type=url",
                     "")
@@ -123,7 +119,7 @@ class S3AnswersTest {
         .contains("<Key>list/a%20b</Key>", "<Prefix>list/c/</Prefix>")
         .contains("<StartAfter>list/</StartAfter>", "<KeyCount>2</KeyCount>")
         .doesNotContain("<Owner>");
-    assertThat(send("GET", "/answers?list-type=2&prefix=list/&fetch-owner=true", "").text())
+    assertThat(SERVER.send("GET", "/answers?list-type=2&prefix=list/&fetch-owner=true", "").text())
         .contains("<Owner>");
   }
 
@@ -142,11 +138,11 @@ class S3AnswersTest {
   @Test
   void aKnownObjectIsNotSentAgain() {
     put("/answers/known");
-    Reply reply = send("GET", "/answers/known", "", "If-None-Match: " + HELLO_MD5);
+    Reply reply = SERVER.send("GET", "/answers/known", "", "If-None-Match: " + HELLO_MD5);
     assertThat(reply.status()).isEqualTo(304);
     assertThat(reply.header("ETag")).isEqualTo(HELLO_MD5);
     String modified = reply.header("Last-Modified");
-    assertThat(send("GET", "/answers/known", "", "If-Modified-Since: " + modified).status())
+    assertThat(SERVER.send("GET", "/answers/known", "", "If-Modified-Since: " + modified).status())
         .isEqualTo(304);
   }
 
@@ -156,8 +152,10 @@ class S3AnswersTest {
     String source = "x-amz-copy-source: /answers/source";
     String condition = "x-amz-copy-source-if-none-match: ";
     assertRefused(
-        send("PUT", "/answers/copy", "", source, condition + HELLO_MD5), 412, "PreconditionFailed");
-    assertThat(send("PUT", "/answers/copy", "", source, condition + "another").status())
+        SERVER.send("PUT", "/answers/copy", "", source, condition + HELLO_MD5),
+        412,
+        "PreconditionFailed");
+    assertThat(SERVER.send("PUT", "/answers/copy", "", source, condition + "another").status())
         .isEqualTo(200);
   }
 
@@ -165,9 +163,10 @@ class S3AnswersTest {
   void checksumsAreAnsweredAndKept() {
     Reply stored = put("/answers/sum", "x-amz-checksum-sha256: " + HELLO_SHA256);
     assertThat(stored.header("x-amz-checksum-sha256")).isEqualTo(HELLO_SHA256);
-    Reply read = send("GET", "/answers/sum", "", "x-amz-checksum-mode: ENABLED");
+    Reply read = SERVER.send("GET", "/answers/sum", "", "x-amz-checksum-mode: ENABLED");
     assertThat(read.header("x-amz-checksum-sha256")).isEqualTo(HELLO_SHA256);
-    Reply part = send("GET", "/answers/sum", "", "x-amz-checksum-mode: ENABLED", "Range: bytes=1-");
+    Reply part =
+        SERVER.send("GET", "/answers/sum", "", "x-amz-checksum-mode: ENABLED", "Range: bytes=1-");
     assertThat(part.header("x-amz-checksum-sha256")).isNull();
     assertRefused(put("/answers/sum", "Content-MD5: AAAA"), 400, "InvalidDigest");
   }
@@ -176,22 +175,22 @@ class S3AnswersTest {
   void aPlusInAQueryIsASpace() {
     put("/answers/my%20dir/x");
     put("/answers/my+dir/y");
-    assertThat(send("GET", "/answers?list-type=2&prefix=my+dir/", "").text())
+    assertThat(SERVER.send("GET", "/answers?list-type=2&prefix=my+dir/", "").text())
         .contains("<Key>my dir/x</Key>", "<KeyCount>1<");
-    assertThat(send("GET", "/answers?list-type=2&prefix=my%2Bdir/", "").text())
+    assertThat(SERVER.send("GET", "/answers?list-type=2&prefix=my%2Bdir/", "").text())
         .contains("<Key>my+dir/y</Key>");
   }
 
   @Test
   void aListNeverNamesAnotherKey() {
     put("/control/a%01b");
-    assertThat(send("GET", "/control", "").text()).contains("<Key>a&#x1;b</Key>");
+    assertThat(SERVER.send("GET", "/control", "").text()).contains("<Key>a&#x1;b</Key>");
   }
 
   @Test
   void timesHaveThreeDigits() {
     put("/times/a");
-    assertThat(send("PUT", "/times/b", "", "x-amz-copy-source: times/a").text())
+    assertThat(SERVER.send("PUT", "/times/b", "", "x-amz-copy-source: times/a").text())
         .containsPattern(":\\d\\d\\.\\d{3}Z<");
     GivenTimes times =
         new GivenTimes(Optional.of(Instant.parse("2001-01-01T00:00:00Z")), Optional.empty());
@@ -201,22 +200,23 @@ class S3AnswersTest {
             Key.of("times/c"),
             PutOptions.ofType("text/plain").withTimes(times),
             ReplayableBody.of(new byte[1]));
-    assertThat(send("GET", "/times", "").text()).contains("2001-01-01T00:00:00.000Z");
+    assertThat(SERVER.send("GET", "/times", "").text()).contains("2001-01-01T00:00:00.000Z");
   }
 
   @Test
   void anObjectWithThePathOfABucketIsRefused() {
     assertRefused(put("/backup.sql"), 400, "MalformedXML");
     assertRefused(
-        send("PUT", "/backup.sql", "", "x-amz-copy-source: answers/a"), 400, "MalformedXML");
-    assertThat(send("GET", "/", "").text()).doesNotContain("backup.sql");
-    assertThat(send("PUT", "/configured", "<CreateBucketConfiguration/>").status()).isEqualTo(200);
+        SERVER.send("PUT", "/backup.sql", "", "x-amz-copy-source: answers/a"), 400, "MalformedXML");
+    assertThat(SERVER.send("GET", "/", "").text()).doesNotContain("backup.sql");
+    assertThat(SERVER.send("PUT", "/configured", "<CreateBucketConfiguration/>").status())
+        .isEqualTo(200);
   }
 
   @ParameterizedTest
   @CsvSource({"DELETE, /", "PUT, /", "POST, /?delete"})
   void aChangeNeedsABucket(String method, String target) {
-    assertRefused(send(method, target, ""), 405, "MethodNotAllowed");
+    assertRefused(SERVER.send(method, target, ""), 405, "MethodNotAllowed");
   }
 
   @ParameterizedTest
@@ -225,13 +225,13 @@ class S3AnswersTest {
     "/vault/x, x-amz-server-side-encryption: aws:kms"
   })
   void protectionThatIsNotGivenIsRefused(String target, String field) {
-    assertRefused(send("PUT", target, "", field), 501, "NotImplemented");
+    assertRefused(SERVER.send("PUT", target, "", field), 501, "NotImplemented");
   }
 
   @Test
   void listeningToAllBucketsIsRefused() {
     assertRefused(
-        send("GET", "/?events=s3%3AObjectCreated%3A%2A&ping=10", ""), 501, "NotImplemented");
+        SERVER.send("GET", "/?events=s3%3AObjectCreated%3A%2A&ping=10", ""), 501, "NotImplemented");
   }
 
   @Test
@@ -249,7 +249,8 @@ class S3AnswersTest {
   @CsvSource({"NhCmhg==, FULL_OBJECT", "FKTmaw==-1, COMPOSITE"})
   void completingChecksTheWholeObjectAndLeavesNoPart(String crc32, String type) {
     String id =
-        send("POST", "/answers/in%20parts?uploads", "")
+        SERVER
+            .send("POST", "/answers/in%20parts?uploads", "")
             .text()
             .replaceAll("(?s).*<UploadId>|</UploadId>.*", "");
     String upload = "/answers/in%20parts?uploadId=" + id;
@@ -262,8 +263,10 @@ class S3AnswersTest {
     String typed = "x-amz-checksum-type: " + type;
 
     assertRefused(
-        send("POST", upload, first, typed, "x-amz-checksum-crc32: AAAAAA=="), 400, "BadDigest");
-    assertThat(send("POST", upload, first, typed, "x-amz-checksum-crc32: " + crc32).text())
+        SERVER.send("POST", upload, first, typed, "x-amz-checksum-crc32: AAAAAA=="),
+        400,
+        "BadDigest");
+    assertThat(SERVER.send("POST", upload, first, typed, "x-amz-checksum-crc32: " + crc32).text())
         .containsPattern("<Location>http://[^/]+/answers/in%20parts</Location>");
 
     assertThat(SERVER.text(".s3/done/" + id)).isPresent();
@@ -282,8 +285,10 @@ class S3AnswersTest {
     put("/answers/quiet");
     String list = "<Delete><Quiet>true</Quiet><Object><Key>quiet</Key></Object></Delete>";
     assertRefused(
-        send("POST", "/answers?delete", list, "x-amz-checksum-crc32: AAAAAA=="), 400, "BadDigest");
-    assertThat(send("HEAD", "/answers/quiet", "").status()).isEqualTo(200);
+        SERVER.send("POST", "/answers?delete", list, "x-amz-checksum-crc32: AAAAAA=="),
+        400,
+        "BadDigest");
+    assertThat(SERVER.send("HEAD", "/answers/quiet", "").status()).isEqualTo(200);
 
     byte[] chunks =
         "%x\r\n%s\r\n0\r\n\r\n".formatted(list.length(), list).getBytes(StandardCharsets.UTF_8);
@@ -297,7 +302,7 @@ class S3AnswersTest {
                 "Transfer-Encoding: chunked",
                 "Authorization: AWS any");
     assertThat(deleted.text()).contains("DeleteResult").doesNotContain("<Key>");
-    assertThat(send("HEAD", "/answers/quiet", "").status()).isEqualTo(404);
+    assertThat(SERVER.send("HEAD", "/answers/quiet", "").status()).isEqualTo(404);
   }
 
   @Test
@@ -307,16 +312,22 @@ class S3AnswersTest {
       "x-amz-copy-source: answers/once/from", "If-None-Match: *", "amz-sdk-invocation-id: copy"
     };
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertThat(send("PUT", "/answers/once/to", "", copy).status()).isEqualTo(200);
+      assertThat(SERVER.send("PUT", "/answers/once/to", "", copy).status()).isEqualTo(200);
     }
-    assertThat(send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete").status())
+    assertThat(
+            SERVER
+                .send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete")
+                .status())
         .isEqualTo(204);
-    assertThat(send("PUT", "/answers/once/to", "", copy).status()).isEqualTo(200);
+    assertThat(SERVER.send("PUT", "/answers/once/to", "", copy).status()).isEqualTo(200);
     assertRefused(put("/answers/once/to", "amz-sdk-invocation-id: copy"), 400, "InvalidRequest");
 
     put("/answers/once/from");
-    assertThat(send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete").status())
+    assertThat(
+            SERVER
+                .send("DELETE", "/answers/once/from", "", "amz-sdk-invocation-id: delete")
+                .status())
         .isEqualTo(204);
-    assertThat(send("HEAD", "/answers/once/from", "").status()).isEqualTo(200);
+    assertThat(SERVER.send("HEAD", "/answers/once/from", "").status()).isEqualTo(200);
   }
 }
