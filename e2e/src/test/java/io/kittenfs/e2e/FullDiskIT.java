@@ -3,47 +3,30 @@ package io.kittenfs.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kittenfs.simulation.clients.Bytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A full disk causes only writes to be refused; they are accepted again when there is space. */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
 class FullDiskIT {
   private static final int MEGABYTE = 1 << 20;
   private static final int DISK_MEGABYTES = 96;
   private static final int KEYS = 100;
 
+  @RegisterExtension private final SmallDisks disks = new SmallDisks();
   @TempDir private Path directory;
   private Path disk;
-  private boolean isMounted;
 
   @BeforeEach
   void mountSmallDisk() throws Exception {
-    disk = Files.createDirectory(directory.resolve("disk"));
-    List<String> mount =
-        List.of(
-            "mount", "-t", "tmpfs", "-o", "size=" + DISK_MEGABYTES + "m", "tmpfs", disk.toString());
-    isMounted = isRoot() && EndedProcess.of(mount).exitCode() == 0;
-    assumeTrue(isMounted, "needs root to mount a small disk");
-  }
-
-  @AfterEach
-  void unmount() throws Exception {
-    if (isMounted) {
-      assertThat(EndedProcess.of(List.of("umount", disk.toString())).exitCode()).isZero();
-    }
+    disk = disks.mount(directory.resolve("disk"), DISK_MEGABYTES);
   }
 
   /** The length of the keys decides which byte of a write is the first that does not fit. */
@@ -122,10 +105,6 @@ class FullDiskIT {
       status = worker.put("little" + i, Bytes.of(i, 16_000));
     }
     assertThat(status).isEqualTo(507);
-  }
-
-  private static boolean isRoot() {
-    return System.getProperty("user.name").equals("root");
   }
 
   /** Stores values of a megabyte until one is refused, and returns how many were stored. */

@@ -5,7 +5,6 @@ import static io.kittenfs.e2e.dev.CopiesOnWorkers.roles;
 import static io.kittenfs.e2e.dev.CopiesOnWorkers.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
@@ -13,25 +12,22 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * If the disk fills up before the worker checks it, the logs of its copies fail. The copies take
  * part again when there is space.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
 class FullDiskUnderCopiesIT {
   private static final long MIN_FREE = 1 << 30;
 
+  @RegisterExtension private final SmallDisks disks = new SmallDisks();
   @TempDir private Path directory;
   private final AtomicLong free = new AtomicLong(MIN_FREE);
 
@@ -45,18 +41,7 @@ class FullDiskUnderCopiesIT {
 
   @BeforeEach
   void mount() throws Exception {
-    assumeTrue(System.getProperty("user.name").equals("root"), "needs root to mount a small disk");
-    logs = Files.createDirectories(directory.resolve("worker-0/raft"));
-    EndedProcess mounted =
-        EndedProcess.of(List.of("mount", "-t", "tmpfs", "-o", "size=8m", "tmpfs", logs.toString()));
-    assumeTrue(mounted.exitCode() == 0, "needs root to mount a small disk");
-  }
-
-  @AfterEach
-  void unmount() throws Exception {
-    if (logs != null) {
-      EndedProcess.of(List.of("umount", logs.toString()));
-    }
+    logs = disks.mount(directory.resolve("worker-0/raft"), 8);
   }
 
   private static void fill(Path file) throws IOException {

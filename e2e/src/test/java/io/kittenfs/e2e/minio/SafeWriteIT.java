@@ -1,13 +1,11 @@
 package io.kittenfs.e2e.minio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kittenfs.e2e.EndedProcess;
+import io.kittenfs.e2e.SmallDisks;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,14 +19,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * restic works with the right safe_write, and its repository outlives whatever that token sends.
  */
-@EnabledOnOs(value = OS.LINUX, disabledReason = "needs tmpfs to make a small disk")
 class SafeWriteIT {
   private static final String RESTIC =
       """
@@ -37,17 +33,12 @@ class SafeWriteIT {
       """;
 
   private final Random random = new Random(Effort.seed());
+  @RegisterExtension private final SmallDisks disks = new SmallDisks();
   @TempDir private Path directory;
 
   @Test
   void undoRestoresItEvenOnAFullDisk() throws Exception {
-    Path disk = Files.createDirectory(directory.resolve("disk"));
-    assumeTrue(
-        EndedProcess.of(
-                    List.of("mount", "-t", "tmpfs", "-o", "size=160m", "tmpfs", disk.toString()))
-                .exitCode()
-            == 0,
-        "needs root to mount a small disk");
+    Path disk = disks.mount(directory.resolve("disk"), 160);
     try (ServerProcess server =
         ServerProcess.kittenfs(disk.resolve("data"), Map.of("KITTEN_MIN_FREE", "64MB"))) {
       backUp(server);
@@ -81,8 +72,6 @@ class SafeWriteIT {
           "restic",
           RESTIC + "restic --no-cache check --read-data\nkittenfs rm kv:vault/ --held --yes");
       assertThat(digests(server)).isEqualTo(before);
-    } finally {
-      assertThat(EndedProcess.of(List.of("umount", disk.toString())).exitCode()).isZero();
     }
   }
 
