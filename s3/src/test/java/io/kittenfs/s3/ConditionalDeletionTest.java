@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each combination of the conditions of a deletion has the result that AWS documents. */
 class ConditionalDeletionTest {
@@ -67,6 +68,34 @@ class ConditionalDeletionTest {
       assertThat(reply.text()).contains(isListed ? "<Deleted>" : "").doesNotContain("<Error>");
     }
     assertThat(SERVER.send("HEAD", PATH, "").status()).isEqualTo(differs ? 200 : 404);
+  }
+
+  @ParameterizedTest(name = "in a list {0}")
+  @ValueSource(booleans = {true, false})
+  void anObjectThatIsDeletedAfterItsSizeWasCheckedIsNoError(boolean isListed) {
+    Reply reply = deleteBySize(isListed, () -> SERVER.send("DELETE", PATH, ""));
+
+    assertThat(reply.status()).isEqualTo(isListed ? 200 : 204);
+    assertThat(reply.text()).doesNotContain("<Error>");
+    assertThat(SERVER.send("HEAD", PATH, "").status()).isEqualTo(404);
+  }
+
+  @ParameterizedTest(name = "in a list {0}")
+  @ValueSource(booleans = {true, false})
+  void anObjectThatIsReplacedAfterItsSizeWasCheckedStays(boolean isListed) {
+    Reply reply = deleteBySize(isListed, () -> SERVER.send("PUT", PATH, "a longer text"));
+
+    assertThat(reply.status()).isEqualTo(isListed ? 200 : 412);
+    assertThat(reply.text()).contains("<Code>PreconditionFailed</Code>");
+    assertThat(SERVER.send("GET", PATH, "").text()).isEqualTo("a longer text");
+  }
+
+  /** Deletes an object by its size, while another request comes between check and deletion. */
+  private static Reply deleteBySize(boolean isListed, Runnable otherRequest) {
+    SERVER.send("PUT", PATH, "hello");
+    SERVER.keys().beforeNextChange(otherRequest);
+    List<Condition> size = List.of(new Condition("x-amz-if-match-size", "Size", "5"));
+    return isListed ? deleteListed(size) : delete(size);
   }
 
   private static Stream<String> value(Given given, String right, String wrong) {

@@ -43,6 +43,7 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.eclipse.jetty.io.Content;
 
@@ -55,6 +56,7 @@ public final class InMemoryKeys implements ClusterKeys {
   private final NavigableMap<Key, Entry> live = new TreeMap<>();
   private final NavigableMap<Key, Entry> kept = new TreeMap<>();
   private final Map<Key, Remembered> results = new HashMap<>();
+  private final Queue<Runnable> beforeChanges = new ConcurrentLinkedQueue<>();
   private long version;
   private boolean isIndexed = true;
 
@@ -206,8 +208,14 @@ public final class InMemoryKeys implements ClusterKeys {
     return put(key, options, ReplayableBody.of(joined.toByteArray()));
   }
 
+  /** Runs an action just before the next change other than a put, as another client might. */
+  public void beforeNextChange(Runnable action) {
+    beforeChanges.add(action);
+  }
+
   @Override
   public KeyOutcome run(KeyCall.Change call) {
+    Optional.ofNullable(beforeChanges.poll()).ifPresent(Runnable::run);
     if (call instanceof KeyCall.Delete delete) {
       return removeValue(delete.key(), delete.change(), delete.removal())
           .orElseGet(KeyOutcome.Missing::new);

@@ -119,7 +119,8 @@ public final class Deletions {
             request.header("x-amz-if-match-last-modified-time"));
     Optional<VersionTag> removed =
         call(wanted, () -> wanted.read(cluster))
-            .flatMap(call -> versionRemoved(wanted, call.runOn(cluster)));
+            .map(call -> KeyOutcome.attempt(() -> call.runOn(cluster)))
+            .flatMap(outcome -> versionRemoved(wanted, outcome));
     Versions.setVersionHeaders(
         request, removed.or(() -> named.map(id -> new VersionTag(id, false))));
     request.status(204);
