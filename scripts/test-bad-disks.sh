@@ -292,7 +292,10 @@ case_power_cut() {
     wait "$pid" 2>/dev/null || true
     for disk in d1 d2 d3; do cp --sparse=always $disk.image $disk.left; done
     for disk in d1 d2 d3; do
-      umount $disk && mv $disk.left $disk.image && mount -o loop $disk.image $disk
+      umount $disk
+      mv $disk.left $disk.image
+      # Btrfs can fail to replay its own log, which dmesg reports as "failed to recover log trees".
+      mount -o loop $disk.image $disk || fail "$case_name: the kernel cannot recover the file system of $disk"
       find $disk -name RUNNING -size +0 -exec sed -i 's/.*/another boot/' {} +
     done
     cause_unmounted $away
