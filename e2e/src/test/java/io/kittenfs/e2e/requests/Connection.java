@@ -55,10 +55,9 @@ final class Connection implements AutoCloseable {
   }
 
   private List<Reply> askNow(RandomRequest request) throws IOException {
-    boolean isHead = request.text().startsWith("HEAD ");
     if (request.isWhole()) {
       socket.getOutputStream().write(request.bytes());
-      Reply reply = read(isHead);
+      Reply reply = read(request);
       before = request.visible();
       return List.of(reply);
     }
@@ -67,8 +66,8 @@ final class Connection implements AutoCloseable {
       socket.getOutputStream().write(request.bytes());
       socket.shutdownOutput();
       // For HEAD only the first response: a server that cannot parse the request may send a body.
-      while (socket != null && !(isHead && !replies.isEmpty()) && !isAtEnd()) {
-        replies.add(read(isHead));
+      while (socket != null && !(request.isHead() && !replies.isEmpty()) && !isAtEnd()) {
+        replies.add(read(request));
       }
     } catch (IOException e) {
       // A server may close the connection before it has received everything.
@@ -84,7 +83,7 @@ final class Connection implements AutoCloseable {
     return atEnd;
   }
 
-  private Reply read(boolean isHead) throws IOException {
+  private Reply read(RandomRequest request) throws IOException {
     String statusLine = line();
     if (!statusLine.matches("HTTP/1\\.[01] [0-9]{3}.*")) {
       throw new IllegalStateException("after the answer to " + before + " came " + statusLine);
@@ -92,20 +91,27 @@ final class Connection implements AutoCloseable {
     Map<String, List<String>> headers = headers();
     int status = Integer.parseInt(statusLine.substring(9, 12));
     if (status < 200) {
-      return read(isHead);
+      return read(request);
     }
     Reply head = new Reply(status, headers, new byte[0], true);
-    if ("text/event-stream".equals(head.header("Content-Type"))) {
-      // The response has no end.
+    if (isEndless(request, head)) {
       close();
       return head;
     }
-    boolean hasBody = !isHead && status != 204 && status != 304;
+    boolean hasBody = !request.isHead() && status != 204 && status != 304;
     Reply reply = hasBody ? new Reply(status, headers, body(head), true) : head;
     if ("close".equalsIgnoreCase(head.header("Connection"))) {
       close();
     }
     return reply;
+  }
+
+  /** Lines of JSON have an end, except those of the change feed. */
+  private static boolean isEndless(RandomRequest request, Reply head) {
+    String type = head.header("Content-Type");
+    return "text/event-stream".equals(type)
+        || ("application/x-ndjson".equals(type)
+            && request.began().target().startsWith("/kv:changes"));
   }
 
   private Map<String, List<String>> headers() throws IOException {

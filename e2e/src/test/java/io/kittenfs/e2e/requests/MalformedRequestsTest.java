@@ -118,8 +118,7 @@ class MalformedRequestsTest {
     try {
       for (Reply reply : connection.ask(request)) {
         answers.incrementAndGet();
-        AnswerRules.faultOf(reply, request.text().startsWith("HEAD "))
-            .ifPresent(fault -> add(fault, request));
+        AnswerRules.faultOf(reply, request.isHead()).ifPresent(fault -> add(fault, request));
       }
     } catch (IOException | RuntimeException e) {
       add(e.toString(), request);

@@ -38,6 +38,10 @@ record RandomRequest(GoodRequest began, String text, boolean isWhole) {
     return new Maker(new SplittableRandom(number)).make();
   }
 
+  boolean isHead() {
+    return text.startsWith("HEAD ");
+  }
+
   /** The bytes to send. */
   byte[] bytes() {
     return text.getBytes(StandardCharsets.ISO_8859_1);
