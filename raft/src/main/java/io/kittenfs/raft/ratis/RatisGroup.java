@@ -82,6 +82,7 @@ final class RatisGroup implements Consensus {
     node.registerGroup(group.uuid(), this);
     boolean afterPowerLoss = runningFile.indicatesPowerLoss();
     try {
+      new LostDirectoryChanges(files).repeat(() -> Positions.ratisIndex(events.makeDurable()));
       long next = new TornTail(files).repair(afterPowerLoss);
       requireNoGapBehind(events.position());
       removeOutdatedLog(next, events);

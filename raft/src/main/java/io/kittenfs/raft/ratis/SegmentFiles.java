@@ -86,10 +86,20 @@ final class SegmentFiles {
    * meanwhile.
    */
   void removeSegments() throws IOException {
-    for (Segment segment : Lists.reverse(segments())) {
+    remove(Lists.reverse(segments()));
+  }
+
+  /** Removes these files durably, in this order. */
+  void remove(List<Segment> segments) throws IOException {
+    for (Segment segment : segments) {
       Files.delete(segment.file());
     }
     Directories.sync(directory);
+  }
+
+  /** Durably gives an open file the name of a closed one that ends with this Ratis index. */
+  void markClosed(Segment segment, long end) throws IOException {
+    Directories.moveInto(segment.file(), directory.resolve("log_" + segment.start() + "-" + end));
   }
 
   /** Removes all files of the log, and the list of members; the term and the vote stay. */

@@ -28,6 +28,7 @@
  *       seconds.
  *   <li><b>Logs are opened one by one</b>, and their ends examined first ({@code TornTail}): space
  *       is allocated ahead, so a half-written end is a wrong checksum to Ratis, not an end.
+ *   <li><b>Lost renames and deletions of log files are repeated</b> ({@code LostDirectoryChanges}).
  *   <li><b>Exceptions of the state machine do not reach Ratis</b>, whose thread would spin while a
  *       group closes. The copy stops and is closed; the group goes on.
  *   <li><b>No priorities.</b> Ratis elects nobody while a member of higher priority votes against,
@@ -59,7 +60,7 @@
  *       CloseWithAFullCacheIT}.
  *   <li>Ratis, in {@code SegmentFiles}, {@code SegmentScan}, {@code TornTail}, {@code VoteFile}:
  *       names and formats of its files. Check {@code TornTailIT}, {@code LogCompactionTest}, {@code
- *       VoteAfterPowerLossIT}.
+ *       VoteAfterPowerLossIT}, {@code LostDirectoryChangesIT}.
  *   <li>Ratis, in {@code MembersOnly}, {@code PeerNames}, {@code SilentPeers}, {@code
  *       EndedLeaders}: its shaded gRPC: interceptors, resolvers of names, reconnects. Check {@code
  *       MembersOnlyIT}, {@code MemberThatWasAwayIT}, {@code EndedLeadersIT}.
