@@ -88,6 +88,19 @@ writes() { # COUNT
   [ "$(grep -c '^20.*small' answers)" -ge "$1" ] && [ "$(grep -c '^20.*large' answers)" -ge "$1" ]
 }
 
+# Writes 12 objects of a mebibyte, and notes those that are acknowledged. An upload may get a 503 when the leader
+# changes, as it can soon after a start. Then 12 more follow, after the pause that the server asks for.
+write_huge() {
+  for _ in 1 2 3; do
+    send -Z -w '\n%{http_code} %{url}\n' -T huge "$KITTEN_URL/kv/box/cut-$((++rounds))-[1-12]" >answers || true
+    sed -n 's/^201 /url = /p' answers >>acknowledged
+    [ "$(grep -cE '^(201|503) ' answers)" -eq 12 ] || break
+    grep -q '^503 ' answers || return 0
+    sleep 1
+  done
+  fail "$case_name: $(cat answers)"
+}
+
 # Each object ends with this line, and the server checks the rest against its checksums.
 readable() { head -n "$1" acknowledged | send -K - "${@:2}" | grep -c 'meow$' || true; } # COUNT OPTION...
 
@@ -287,15 +300,21 @@ case_replaced() {
 case_power_cut() {
   local disk away
   for away in d1 d2 d3; do
-    ask "/kv/box/cut-$away-[1-12]" -Z -T huge -w '\nurl = %{url}\n' | grep '^url' >>acknowledged
+    write_huge
     kill -9 "$pid"
     wait "$pid" 2>/dev/null || true
     for disk in d1 d2 d3; do cp --sparse=always $disk.image $disk.left; done
     for disk in d1 d2 d3; do
       umount $disk
-      mv $disk.left $disk.image
-      # Btrfs can fail to replay its own log, which dmesg reports as "failed to recover log trees".
-      mount -o loop $disk.image $disk || fail "$case_name: the kernel cannot recover the file system of $disk"
+      if mount -o loop $disk.left $disk; then
+        mv $disk.left $disk.image
+      else
+        # Btrfs can fail to replay its own log, which dmesg reports as "failed to recover log trees".
+        [ "$type" = btrfs ] || fail "$case_name: $disk cannot be mounted"
+        say "warning - $case_name: the kernel cannot recover $disk, so that disk keeps its unsynced writes this time"
+        rm $disk.left
+        mount -o loop $disk.image $disk
+      fi
       find $disk -name RUNNING -size +0 -exec sed -i 's/.*/another boot/' {} +
     done
     cause_unmounted $away
