@@ -87,7 +87,9 @@ class ChangedUsersIT {
           for (int step = 0; step < 200; step++) {
             change(id, model, choices);
             RawClient node = choices.of(store.master(), store.worker());
-            check(node, credentials.get(choices.nextInt(3)), model);
+            // The password of a disabled user counts as wrong, and one client may send only 100.
+            String client = "X-Forwarded-For: 192.0.2." + step;
+            check(node, model, credentials.get(choices.nextInt(3)), client);
             assertThat(node.send("GET", link).status())
                 .isEqualTo(model.allows("get", "box/") ? 200 : 403);
           }
@@ -128,14 +130,14 @@ class ChangedUsersIT {
   }
 
   /** Compares what the node allows, and what the console is told to offer, with the model. */
-  private void check(RawClient node, String credentials, Model model) {
-    JsonNode allowed = store.master().send("GET", "/whoami", credentials).json().path("allowed");
+  private void check(RawClient node, Model model, String... headers) {
+    JsonNode allowed = store.master().send("GET", "/whoami", headers).json().path("allowed");
     for (String folder : FOLDERS) {
       for (String verb : VERBS) {
         Reply reply =
             verb.equals("list")
-                ? node.send("GET", "/kv?prefix=" + folder, credentials)
-                : node.send(Ascii.toUpperCase(verb), "/kv/" + folder + "a", credentials);
+                ? node.send("GET", "/kv?prefix=" + folder, headers)
+                : node.send(Ascii.toUpperCase(verb), "/kv/" + folder + "a", headers);
         String action = verb.equals("list") ? "s3:ListBucket" : "s3:" + verb + "Object";
         boolean isOffered =
             allowed
@@ -144,7 +146,7 @@ class ChangedUsersIT {
                 .flatMap(it -> it.path("actions").valueStream())
                 .anyMatch(it -> it.asText().equalsIgnoreCase(action));
         assertThat(List.of(reply.status() != 401 && reply.status() != 403, isOffered))
-            .as("%s %s with %s", verb, folder, model.grants)
+            .as("%s %s with %s: %s %s", verb, folder, model.grants, reply.status(), reply.text())
             .containsOnly(model.allows(verb, folder));
       }
     }
