@@ -52,7 +52,8 @@ record TypedPattern(String text, Predicate<String> means, boolean isDocumented) 
     Predicate<String> means = name -> name.startsWith(path + "/");
     String end = choices.of("/", "/**", "/*");
     if (choices.nextInt(3) == 0) {
-      return new TypedPattern(choices.of("/", "./") + path + end, means, true);
+      boolean beginsWithNameOfFolder = folder.endsWith("/d/");
+      return new TypedPattern(choices.of("/", "./") + path + end, means, !beginsWithNameOfFolder);
     }
     String bare = folder.replaceFirst("^kv:", "");
     String lastName = bare.replaceFirst("^.*/(?=.)", "");
