@@ -8,7 +8,7 @@
 #                            Its inputs are these and all code of the product
 #   inputs: docker           the same, for a slow suite whose only inputs these are
 #   needs: rclone            programs to install; programs.sh knows their packages
-#   releases: 882c5f2f       earlier commits to build
+#   releases: 163faeac       earlier commits to build
 #   seed: varies             its first seed comes from the hash of the product, so each change meets new cases
 #   apart: REASON            it does not run beside another suite that has this line
 #   waits: REASON            it needs little processor time, so it may run beside two other suites

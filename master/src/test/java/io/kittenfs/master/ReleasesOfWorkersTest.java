@@ -68,7 +68,7 @@ class ReleasesOfWorkersTest {
   void thePreviousReleaseIsRefusedOnceAllWorkersAreUpgraded() {
     cluster.heartbeat();
     FakeWorker old = cluster.workers.get(0);
-    old.format = Releases.PREVIOUS_FORMAT;
+    old.format = Releases.OLDEST_PEER_FORMAT;
 
     assertThatThrownBy(() -> old.register(master.server())).hasMessageContaining("Upgrade it");
   }

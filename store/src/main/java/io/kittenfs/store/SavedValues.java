@@ -34,7 +34,7 @@ record SavedValues(Commands commands) {
   }
 
   private boolean hasFormat7() {
-    return commands.options().commonFormat().getAsInt() >= Releases.FORMAT;
+    return commands.options().commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT;
   }
 
   /** The command that stores a value with given times; the put itself if no times are given. */

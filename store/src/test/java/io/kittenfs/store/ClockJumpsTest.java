@@ -163,7 +163,7 @@ class ClockJumpsTest {
 
   @Test
   void aStoreThatThePreviousReleaseLeftInTheFutureRecovers() throws IOException {
-    format.set(Releases.PREVIOUS_FORMAT);
+    format.set(Releases.OLDEST_PEER_FORMAT);
     open();
     Instant before = put("docs/a", "x");
     put("other/last", "x");

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The releases that can run in one cluster: this one and the previous one. Stored data opens from
- * every release.
- */
+/** The releases that can run in one cluster. Stored data opens from every release. */
 public final class Releases {
   /** The format of data directories and commands that this release writes. */
-  public static final int FORMAT = 7;
+  public static final int FORMAT = 8;
 
   /** The format of the previous release. */
-  public static final int PREVIOUS_FORMAT = 6;
+  public static final int PREVIOUS_FORMAT = 7;
 
-  private static final String PREVIOUS_VERSION = "1.2.0";
+  /** The format of the oldest release that may run beside this one. */
+  public static final int OLDEST_PEER_FORMAT = 6;
+
+  private static final String OLDEST_PEER_VERSION = "1.2.0";
   private static final Pattern TOO_OLD_VERSION_PATTERN = Pattern.compile("(0|1\\.[01])\\..*");
 
   private Releases() {}
@@ -44,7 +44,7 @@ public final class Releases {
         ("%s runs a release before %2$s, so it cannot share a cluster with releases after %2$s."
                 + " Stop all machines and upgrade them together, or first upgrade one at a time to"
                 + " %2$s. Nothing was changed.")
-            .formatted(node, PREVIOUS_VERSION));
+            .formatted(node, OLDEST_PEER_VERSION));
   }
 
   /** The refusal of something that needs the format of this release. */
@@ -62,11 +62,10 @@ public final class Releases {
   public static Refusal notUpgraded(List<Member> workers) {
     return new Refusal(
         ErrorCode.CONFLICT,
-        ("This needs a release after %s on all machines, and the store has not seen one"
+        ("This needs the newest release on all machines, and the store has not seen it"
                 + " on %s. Upgrade and start each, or remove one that is gone for good with"
                 + " `kittenfs cluster rm INDEX`. Nothing was changed.")
             .formatted(
-                PREVIOUS_VERSION,
                 workers.stream()
                     .map(worker -> "disk " + worker.index() + " at " + worker.url())
                     .collect(Collectors.joining(", "))));

@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Upgrade {
   /** The commit of the previous release. */
-  static final String PREVIOUS = "882c5f2f";
+  static final String PREVIOUS = "163faeac";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -22,6 +22,7 @@ import io.kittenfs.master.registry.settings.ChangeAccounts;
 import io.kittenfs.master.registry.settings.CreateToken;
 import io.kittenfs.master.registry.settings.DeleteToken;
 import io.kittenfs.text.DurationText;
+import io.kittenfs.wire.Releases;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class TokenRoutes {
    */
   private void requireFormatFor(Credential token) {
     if (token.keys() != null && token.keys().login() != null) {
-      node.requireFormat7();
+      node.requireFormat(Releases.PREVIOUS_FORMAT);
     }
   }
 

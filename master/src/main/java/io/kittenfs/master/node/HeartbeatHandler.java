@@ -108,7 +108,7 @@ final class HeartbeatHandler {
   }
 
   private static void requireSupportedRelease(Heartbeat heartbeat) {
-    if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.PREVIOUS_FORMAT) {
+    if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.OLDEST_PEER_FORMAT) {
       throw Releases.tooOldError("The disk at " + heartbeat.url());
     }
   }

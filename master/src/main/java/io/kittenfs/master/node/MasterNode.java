@@ -191,13 +191,13 @@ public final class MasterNode implements Closeable {
   }
 
   /**
-   * Throws unless the cluster has reached data format 7. The error is CONFLICT and names the
+   * Throws unless the cluster has reached a data format. The error is CONFLICT and names the
    * workers that are not upgraded yet, or UNAVAILABLE if no such worker is known.
    */
-  public void requireFormat7() {
+  public void requireFormat(int format) {
     RegistrySnapshot now = withStore(store -> store.registry().snapshot());
-    if (commonFormat() < Releases.FORMAT) {
-      List<Member> behind = now.workersWithoutFormat(Releases.FORMAT);
+    if (commonFormat() < format) {
+      List<Member> behind = now.workersWithoutFormat(format);
       throw behind.isEmpty()
           ? new KittenException(
               ErrorCode.UNAVAILABLE,

@@ -122,7 +122,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   }
 
   private boolean storesQueueEvents() {
-    return node.commonFormat() >= Releases.FORMAT;
+    return node.commonFormat() >= Releases.PREVIOUS_FORMAT;
   }
 
   private static SortedSet<EventQueue> queuesOf(ClusterSettings rules) {
@@ -308,7 +308,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
             "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."
                 .formatted(added.target()));
       }
-      node.requireFormat7();
+      node.requireFormat(Releases.PREVIOUS_FORMAT);
     }
     try {
       return submitCommand.get();
@@ -340,7 +340,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "No server is in charge now. Nothing was changed; try again.");
     }
-    node.requireFormat7();
+    node.requireFormat(Releases.PREVIOUS_FORMAT);
     Predicate<EventQueue> isMeant =
         pair -> pair.bucket().equals(bucket) && webhookName.map(pair.target()::equals).orElse(true);
     return surveyLock.call(

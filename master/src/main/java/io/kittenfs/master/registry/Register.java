@@ -79,7 +79,8 @@ public record Register(
    */
   private static RegistrySnapshot raiseFormat(RegistrySnapshot snapshot) {
     RegistrySnapshot after = snapshot;
-    for (int format : List.of(Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
+    for (int format :
+        List.of(Releases.OLDEST_PEER_FORMAT, Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
       if (format > snapshot.cluster().reachedFormat()
           && snapshot.workersWithoutFormat(format).isEmpty()) {
         after = snapshot.with(snapshot.cluster().withFormatAtLeast(format));

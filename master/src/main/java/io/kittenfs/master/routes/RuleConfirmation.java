@@ -26,7 +26,9 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
    */
   void await(boolean needsBucketUsage) {
     long version =
-        node.view().settings().writeRulesVersionForStores(node.commonFormat() >= Releases.FORMAT);
+        node.view()
+            .settings()
+            .writeRulesVersionForStores(node.commonFormat() >= Releases.PREVIOUS_FORMAT);
     long end = scheduler.nanoTime() + TIMEOUT.toNanos();
     while (version > 0) {
       UsagePage all = keys.usage("", 1);

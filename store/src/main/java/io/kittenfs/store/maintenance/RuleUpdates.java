@@ -34,7 +34,7 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
   @CanIgnoreReturnValue
   public long catchUp() {
     ClusterSettings known = options.buckets().rules().get();
-    boolean queuesEvents = options.commonFormat().getAsInt() >= Releases.FORMAT;
+    boolean queuesEvents = options.commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT;
     if (known.writeRulesVersionForStores(queuesEvents) > version()) {
       applyRules(known.writeRulesForStores(queuesEvents));
     }

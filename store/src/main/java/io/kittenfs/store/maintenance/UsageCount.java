@@ -55,7 +55,9 @@ public final class UsageCount {
     if (!view.countProgress().hasBegun() && !space.isFull()) {
       log.submitAndWait(new CountCommand.Begin(false));
     }
-    if (commonFormat.getAsInt() >= Releases.FORMAT && view.mayLackOverhead() && !space.isFull()) {
+    if (commonFormat.getAsInt() >= Releases.PREVIOUS_FORMAT
+        && view.mayLackOverhead()
+        && !space.isFull()) {
       log.submitAndWait(new CountCommand.AddOverhead());
     }
   }

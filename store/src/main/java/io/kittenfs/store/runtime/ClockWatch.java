@@ -50,7 +50,7 @@ public record ClockWatch(
   }
 
   private boolean maySubmitClockCommands() {
-    return options.commonFormat().getAsInt() >= Releases.FORMAT
+    return options.commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT
         && clock.objection().get().isEmpty();
   }
 

@@ -59,7 +59,7 @@ record Identity(
 
   /** Whether a master has reported that no worker runs a release older than the previous one. */
   boolean hasOnlySupportedPeers() {
-    return commonFormat != null && commonFormat >= Releases.PREVIOUS_FORMAT;
+    return commonFormat != null && commonFormat >= Releases.OLDEST_PEER_FORMAT;
   }
 
   Identity afterStart(String engineName, String processId) {

@@ -69,7 +69,7 @@ public final class ReleaseCheck {
 
   /** Why a worker must not follow this reply to its heartbeat; empty if it may. */
   Optional<String> objection(HeartbeatReply reply, NodeUrl master, WorkerIdentity identity) {
-    if (reply.commonFormat() != null && reply.commonFormat() < Releases.PREVIOUS_FORMAT) {
+    if (reply.commonFormat() != null && reply.commonFormat() < Releases.OLDEST_PEER_FORMAT) {
       return Optional.of(Releases.tooOldError("A worker of the master at " + master).getMessage());
     }
     // A reply without a format may come from 1.1.0, which is supported, or from an older master.

@@ -326,7 +326,7 @@ class RegistrationTest {
 
   @Test
   void followsNoMasterThatHasAWorkerWhichIsTooOld() {
-    master.answer(heartbeat -> ofEarlierMaster(heartbeat, Releases.PREVIOUS_FORMAT - 1));
+    master.answer(heartbeat -> ofEarlierMaster(heartbeat, Releases.OLDEST_PEER_FORMAT - 1));
 
     RegistrationStatus status = registration.registerNow();
 

@@ -198,7 +198,7 @@ public final class ReplicaStorage {
     Optional<GapsCommand.Recovered> command =
         GapsCommand.Recovered.of(
             new StoreView(database::get), group.recoveries(), stores.time().forDating());
-    if (command.isPresent() && stores.commonFormat().getAsInt() >= Releases.FORMAT) {
+    if (command.isPresent() && stores.commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT) {
       BatchApplier applier = new BatchApplier(database, machine);
       try {
         applier.write(applier.apply(List.of(command.get())), true);
