@@ -76,7 +76,7 @@ class DocumentsOfSoloGroupsTest {
             + VIEW
             + ",'session':'s','assignments':[[0,5,1]],'revoked':[[7,7,3]],"
             + "'orders':[{'slot':9,'to':1,'url':'http://b:2'}],"
-            + "'down':{'3':'1970-01-01T00:00:00Z'},'format':7}",
+            + "'down':{'3':'1970-01-01T00:00:00Z'},'format':8}",
         Samples.heartbeatReply(
             1,
             view,

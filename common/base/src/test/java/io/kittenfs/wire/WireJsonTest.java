@@ -59,7 +59,7 @@ class WireJsonTest {
                     + "'draining':true}],'slots':[[1,2,7,4],[9,9,3,1]]},"
                     + "'heard':{'session':'s','version':5,'takes_changes':true},'slots':{'owned':[[1,2,4]],'lost':[[5,5,6]],'sending_to':[3]},"
                     + "'moves':{'moving':[{'slot':1,'to':3,'keys_sent':1,'bytes_sent':2,'bytes_total':3}],"
-                    + "'moved_slots':4,'moved_keys':5,'moved_bytes':6,'last_error':'late'},'format':7}")
+                    + "'moved_slots':4,'moved_keys':5,'moved_bytes':6,'last_error':'late'},'format':8}")
                 .replace('\'', '"'));
   }
 

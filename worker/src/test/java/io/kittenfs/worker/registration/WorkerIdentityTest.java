@@ -129,7 +129,7 @@ class WorkerIdentityTest {
 
     assertThat(Files.readString(directory.resolve("identity.json")))
         .contains("\"engine\":\"java\"")
-        .contains("\"format_version\":7");
+        .contains("\"format_version\":8");
   }
 
   @Test
@@ -192,10 +192,10 @@ class WorkerIdentityTest {
   void aDirectoryOfALaterFormatIsLeftAlone() throws IOException {
     start();
     Path file = directory.resolve("identity.json");
-    String later = Files.readString(file).replace("\"format_version\":7", "\"format_version\":8");
+    String later = Files.readString(file).replace("\"format_version\":8", "\"format_version\":9");
     Files.writeString(file, later);
 
-    assertThatThrownBy(this::start).hasMessageContaining("format 8");
+    assertThatThrownBy(this::start).hasMessageContaining("format 9");
     assertThat(Files.readString(file)).isEqualTo(later);
   }
 
@@ -220,7 +220,7 @@ class WorkerIdentityTest {
         .isEqualTo(
             before
                 .replace("\"incarnation\":6", "\"incarnation\":7")
-                .replace("\"format_version\":1", "\"format_version\":7"));
+                .replace("\"format_version\":1", "\"format_version\":8"));
   }
 
   private static ClusterView viewWith(UUID worker, int index) {
