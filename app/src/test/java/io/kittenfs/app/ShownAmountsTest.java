@@ -1,6 +1,7 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.Iterables;
@@ -165,9 +166,7 @@ class ShownAmountsTest {
             "bucket create x --quota 10",
             "Warning: 10 is 10 bytes.",
             "bucket create x --lock 1y",
-            "1y is 365 days.",
-            "token create x --ttl 6M",
-            "Warning: 6M is 6 minutes, not months.")
+            "1y is 365 days.")
         .forEach(
             (line, said) -> {
               StringWriter messages = new StringWriter();
@@ -178,6 +177,21 @@ class ShownAmountsTest {
                       .execute((line + " --help").split(" ", -1));
               assertThat(messages.toString()).startsWith(said);
             });
+  }
+
+  @Test
+  void noCommandTakesACapitalMForMinutes() {
+    for (String line :
+        List.of(
+            "token create x --ttl 6M",
+            "serve --keep-deleted 6M",
+            "bucket set x --lock 6M",
+            "undo --since 6M kv:x/",
+            "ls --at 6M kv:x/")) {
+      assertThatThrownBy(() -> Main.commandLine(Map.of()).parseArgs(line.split(" ", -1)))
+          .as(line)
+          .hasMessageContaining("write 6min or 180d");
+    }
   }
 
   private static String texts(String paths) throws IOException {

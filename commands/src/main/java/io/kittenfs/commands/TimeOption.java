@@ -57,11 +57,9 @@ public record TimeOption(String text, Optional<String> understood)
           typed.matches("[0-9]+|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)")
               || (DurationText.parse(typed).isPresent()
                   && DurationText.interpretationNote(typed).isEmpty());
-      String warning =
-          DurationText.mayMeanMonths(typed) ? "Warning: M is minutes, not months. " : "";
       return new TimeOption(
           text,
-          Optional.of(warning + typed + " is " + reader.describe(time) + ".")
+          Optional.of(typed + " is " + reader.describe(time) + ".")
               .filter(any -> !isPlain || context.isAtTerminal().getAsBoolean()));
     }
   }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The reader of durations: {@code 500ms}, {@code 10min}, {@code 1h30m}, {@code 1.5 days}, {@code
- * 1y}, {@code an hour}. A month has no fixed length, so it is refused.
+ * 1y}, {@code an hour}. A month has no fixed length, so it is refused. So is {@code 6M}, which
+ * means months in many programs.
  */
 public final class DurationText {
   /** Examples of valid durations, for messages. */
@@ -30,6 +31,9 @@ public final class DurationText {
           "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten");
   private static final Pattern MONTHS_PATTERN =
       Pattern.compile("(?:last )?(?:([0-9]{1,3}) ?)?(?:months?|mo)(?: ago)?");
+  private static final Pattern MINUTES_OR_MONTHS_PATTERN =
+      Pattern.compile("([0-9][0-9.,]{0,11})\\s*M\\b");
+
   private static final int DAYS_SUGGESTED_FOR_MONTH = 30;
 
   /** The units, the largest first. */
@@ -56,11 +60,14 @@ public final class DurationText {
 
   /** Parses a duration; empty when the text is not one. */
   public static Optional<Duration> parse(String text) {
+    if (text.strip().length() > MAX_LENGTH || MINUTES_OR_MONTHS_PATTERN.matcher(text).find()) {
+      return Optional.empty();
+    }
     String lower = withDigits(text);
     Matcher part = NUMBER_AND_UNIT_PATTERN.matcher(lower);
     BigDecimal millis = BigDecimal.ZERO;
     long above = Long.MAX_VALUE;
-    while (lower.length() <= MAX_LENGTH && part.find()) {
+    while (part.find()) {
       Optional<Unit> unit =
           Stream.of(Unit.values()).filter(it -> it.names.contains(part.group(2))).findAny();
       // In 1y6m and 6m2d, the m would be meant as months.
@@ -90,10 +97,16 @@ public final class DurationText {
   }
 
   /**
-   * The end of a refusal: for a text such as "3 months", a further sentence with the days to write
-   * instead, without a final period. Empty for any other text.
+   * The end of a refusal: for a text such as "3 months" or "3M", a further sentence with the days
+   * to write instead, without a final period. Empty for any other text.
    */
   public static String adviceOnMonths(String text) {
+    Matcher ambiguous = MINUTES_OR_MONTHS_PATTERN.matcher(text);
+    if (ambiguous.find()) {
+      long count = ambiguous.group(1).matches("[0-9]+") ? Long.parseLong(ambiguous.group(1)) : 1;
+      return ". M can mean minutes or months, so write %dmin or %dd"
+          .formatted(count, count * DAYS_SUGGESTED_FOR_MONTH);
+    }
     Matcher months = MONTHS_PATTERN.matcher(withDigits(text));
     if (!months.matches()) {
       return "";
@@ -126,24 +139,13 @@ public final class DurationText {
     return count + " " + unit.word + (count == 1 ? "" : "s");
   }
 
-  /** Whether a text has the unit M, which means minutes here, and months elsewhere. */
-  public static boolean mayMeanMonths(String text) {
-    return text.matches("(?s).*[0-9]\\s*M\\b.*");
-  }
-
   /**
    * A note for the user on how a duration was understood, such as "1y is 365 days." Empty if the
    * text is invalid, or is a plain whole number with a short unit up to days.
    */
   public static Optional<String> interpretationNote(String text) {
     return parse(text)
-        .filter(
-            any -> mayMeanMonths(text) || !text.strip().matches("(?i)[0-9]+\\s*(ms|s|m|min|h|d)"))
-        .map(
-            time ->
-                (mayMeanMonths(text)
-                        ? "Warning: %s is %s, not months. For those, give days."
-                        : "%s is %s.")
-                    .formatted(text, describe(time)));
+        .filter(any -> !text.strip().matches("(?i)[0-9]+\\s*(ms|s|m|min|h|d)"))
+        .map(time -> "%s is %s.".formatted(text, describe(time)));
   }
 }

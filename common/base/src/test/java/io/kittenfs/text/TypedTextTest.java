@@ -46,7 +46,7 @@ class TypedTextTest {
   Last year               | 2026-01-02T08:30:00Z
   1h30m                   | 2027-01-02T07:00:00Z
   1y                      | 2026-01-02T08:30:00Z
-  6M                      | 2027-01-02T08:24:00Z
+  6m                      | 2027-01-02T08:24:00Z
   60                      | 2027-01-02T08:29:00Z
   2030-01-01T00:00:00Z    | 2030-01-01T00:00:00Z
   """)
@@ -101,6 +101,25 @@ class TypedTextTest {
   void monthsAreRefusedWithTheirDays(String text, String days) {
     assertThat(DurationText.parse(text)).isEmpty();
     assertThatThrownBy(() -> BERLIN.parse(text)).hasMessageEndingWith("write days: " + days);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "6M, 6min or 180d",
+    "12 M, 12min or 360d",
+    "3M ago, 3min or 90d",
+    "1.5M, 1min or 30d"
+  })
+  void aCapitalMIsRefusedWithBothMeanings(String text, String forms) {
+    assertThat(DurationText.parse(text)).isEmpty();
+    assertThat(DurationText.parseDays(text)).isEmpty();
+    assertThatThrownBy(() -> BERLIN.parse(text)).hasMessageEndingWith("so write " + forms);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6m, PT6M", "6MIN, PT6M", "6 Minutes, PT6M", "6MS, PT0.006S", "1H, PT1H"})
+  void otherCapitalsAreClear(String text, Duration meant) {
+    assertThat(DurationText.parse(text)).contains(meant);
   }
 
   @Test

@@ -57,20 +57,16 @@ public final class TimeToLive {
   }
 
   private static Duration parse(String parameterName, String text) {
-    if (text.strip().endsWith("M")) {
-      throw invalid(
-          parameterName, " M is ambiguous: write 3m for three minutes, or 90d for three months.");
-    }
     Optional<Duration> ttl =
         text.matches("[0-9]{1,9}")
             ? Optional.of(Duration.ofSeconds(Long.parseLong(text)))
             : DurationText.parse(text);
     return ttl.filter(time -> time.compareTo(MAX_TTL) <= 0)
-        .orElseThrow(() -> invalid(parameterName, ""));
+        .orElseThrow(() -> invalid(parameterName, DurationText.adviceOnMonths(text)));
   }
 
   private static KittenException missingTtlError() {
-    return invalid(TTL_PARAMETER, " 0 removes the expiry time.");
+    return invalid(TTL_PARAMETER, ". 0 removes the expiry time");
   }
 
   private static KittenException invalid(String parameterName, String extraAdvice) {
@@ -78,7 +74,8 @@ public final class TimeToLive {
         "The parameter ?"
             + parameterName
             + "= must be a time such as 30s, 10m, 2h or 7d, or a number of seconds, and"
-            + " at most ten years."
-            + extraAdvice);
+            + " at most ten years"
+            + extraAdvice
+            + ".");
   }
 }

@@ -49,7 +49,7 @@ record TypedText(InstantSource clock) {
                                   + DurationText.adviceOnMonths(text)));
           case "duration" ->
               DurationText.parse(text)
-                  .filter(time -> time.toSeconds() > 0 && !DurationText.mayMeanMonths(text))
+                  .filter(time -> time.toSeconds() > 0)
                   .map(time -> new ParsedValue(time.toSeconds() + "s", DurationText.describe(time)))
                   .orElseThrow(
                       () ->
