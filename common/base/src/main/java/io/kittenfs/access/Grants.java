@@ -1,5 +1,7 @@
 package io.kittenfs.access;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import io.kittenfs.access.Credential.Right;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +14,11 @@ import java.util.stream.Stream;
  *
  * @param holds whether the token's writes must hold the values that they delete or replace
  * @param denied what a Deny forbids, whatever a grant or a public folder allows
+ * @param uploadOnly the prefixes of the grants that were written with the verb put, and without
+ *     delete. Policies add none, because PutObject replaces objects as it does at AWS
  */
-public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant> denied) {
+public record Grants(
+    List<Grant> all, boolean isAdmin, boolean holds, List<Grant> denied, Set<String> uploadOnly) {
   /** Nothing. */
   public static final Grants NONE = new Grants(List.of(), false, false);
 
@@ -24,6 +29,11 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
   /** Clears the admin right if there is any Deny, because an admin could remove the Deny. */
   public Grants {
     isAdmin &= denied.isEmpty();
+  }
+
+  /** Grants that hold nothing because of their verbs. */
+  public Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant> denied) {
+    this(all, isAdmin, holds, denied, Set.of());
   }
 
   /** Grants without a Deny. */
@@ -51,6 +61,33 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
                 .stream().map(prefix -> new Grant(prefix, false, actions)).toList(),
             isAdmin,
             holds);
+  }
+
+  /** The grants that people have written as prefixes and verbs. */
+  public static Grants ofVerbs(List<Grant.PrefixAndVerbs> written, boolean holds) {
+    return new Grants(
+        written.stream().map(Grant.PrefixAndVerbs::grant).toList(),
+        false,
+        holds,
+        List.of(),
+        written.stream()
+            .filter(
+                it ->
+                    it.actions().contains(Action.Verb.PUT)
+                        && !it.actions().contains(Action.Verb.DELETE))
+            .map(Grant.PrefixAndVerbs::prefix)
+            .collect(ImmutableSet.toImmutableSet()));
+  }
+
+  /**
+   * Whether a write must hold the former value of this key. Otherwise, a token that may only upload
+   * could destroy an object by replacing it.
+   */
+  public boolean holdFormerValueOf(String key) {
+    return holds
+        || (!uploadOnly.isEmpty()
+            && uploadOnly.stream().anyMatch(key::startsWith)
+            && !allow(Action.DELETE_OBJECT, key, true));
   }
 
   /**
@@ -102,7 +139,8 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
         forDelimiter(all, delimiter).filter(it -> hasPrefix || !it.needsPrefix()).toList(),
         isAdmin,
         holds,
-        forDelimiter(denied, delimiter).toList());
+        forDelimiter(denied, delimiter).toList(),
+        uploadOnly);
   }
 
   private static Stream<Grant> forDelimiter(List<Grant> grants, Optional<String> delimiter) {
@@ -150,7 +188,8 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
         Stream.concat(all.stream(), other.all.stream()).distinct().toList(),
         isAdmin || other.isAdmin,
         holds || other.holds,
-        deniedByEither(other));
+        deniedByEither(other),
+        Sets.union(uploadOnly, other.uploadOnly).immutableCopy());
   }
 
   /** The intersection of these grants and others. */
@@ -162,7 +201,8 @@ public record Grants(List<Grant> all, boolean isAdmin, boolean holds, List<Grant
             .toList(),
         isAdmin && other.isAdmin,
         holds || other.holds,
-        deniedByEither(other));
+        deniedByEither(other),
+        Sets.union(uploadOnly, other.uploadOnly).immutableCopy());
   }
 
   private List<Grant> deniedByEither(Grants other) {

@@ -83,13 +83,7 @@ public final class UserPolicy {
     Grants own =
         account.is(Account.Flag.INHERITS) && account.parent() != null
             ? Grants.ADMIN
-            : token
-                .grants()
-                .plus(
-                    new Grants(
-                        account.grants().stream().map(Grant.PrefixAndVerbs::grant).toList(),
-                        false,
-                        account.is(Account.Flag.HOLDS)));
+            : token.grants().plus(Grants.ofVerbs(account.grants(), account.is(Account.Flag.HOLDS)));
     Set<String> names = new LinkedHashSet<>(account.policies());
     boolean isDisabled = false;
     for (String name : account.groups()) {

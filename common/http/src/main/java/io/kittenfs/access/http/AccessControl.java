@@ -82,7 +82,7 @@ public final class AccessControl {
             .map(known -> new Callers(known, root.map(Credential::ofRoot), tokens, rules, clock))
             .orElse(null);
     this.signedUrls = callers == null ? null : new SignedUrls(callers, clock);
-    this.history = new HistoryAccess(rules, clock);
+    this.history = new HistoryAccess(rules, tokens, clock);
     this.failedAttempts = new FailedAttempts(clock);
   }
 
@@ -130,7 +130,8 @@ public final class AccessControl {
               exchange,
               access,
               access == Access.PER_FOLDER ? UrlSignature.ZIP_PSEUDO_METHOD : exchange.method(),
-              keyOrPrefix));
+              keyOrPrefix),
+          keyOrPrefix);
     }
     if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
       return ofAnybody.get();
@@ -150,7 +151,7 @@ public final class AccessControl {
         requireOwnHistory(exchange, keyOrPrefix);
       }
     }
-    return restricted(exchange, access, caller);
+    return restricted(exchange, access, caller, keyOrPrefix);
   }
 
   /** A token that lacks a right may still read what is public, unless its policy denies that. */
@@ -189,9 +190,14 @@ public final class AccessControl {
     return history;
   }
 
-  private static Exchange restricted(Exchange exchange, Access access, Caller caller) {
-    if (caller.mayDestroy() || READING_METHODS.contains(exchange.method())) {
+  private static Exchange restricted(Exchange exchange, Access access, Caller caller, String key) {
+    if (READING_METHODS.contains(exchange.method())) {
       return exchange;
+    }
+    if (caller.mayDestroy()) {
+      return access == Access.PER_KEY_OR_SIGNED && caller.holdsFormerValueOf(key)
+          ? new SafeWriteExchange(exchange)
+          : exchange;
     }
     return access == Access.KNOWN
         ? new SafeWriteExchange(exchange)
@@ -288,20 +294,14 @@ public final class AccessControl {
 
   /**
    * Whether the sender of a request for {@code /kv}, who may read a key, may also see its tags.
-   * Blocks only if the key is in a view of a bucket at a past time.
+   * That needs credentials, also in a public folder and with a signed URL, as in S3. Blocks only if
+   * the key is in a view of a bucket at a past time.
    */
   public boolean showsTags(Exchange exchange, String key) {
-    if (callers == null || rules().of(key).publicPrefixes().mayRead(key)) {
-      return true;
-    }
     try {
-      Caller caller =
-          UrlSignature.isIn(exchange.query())
-              ? signedUrls.signerOf(exchange, UrlSignature.of(exchange.query()), "GET", key)
-              : identifyCaller(exchange);
-      return caller.token().map(token -> showsTags(token, key)).orElse(true);
+      return tokenOf(exchange).map(token -> showsTags(token, key)).orElse(true);
     } catch (KittenException e) {
-      // The credentials have expired or were deleted since the request was admitted.
+      // The request has no credentials, or they have ended since it was admitted.
       return false;
     }
   }

@@ -36,6 +36,10 @@ record Caller(String name, Optional<Credential> token) {
     return token.map(Credential::mayDestroy).orElse(true);
   }
 
+  boolean holdsFormerValueOf(String key) {
+    return token.isPresent() && token.get().grants().holdFormerValueOf(key);
+  }
+
   boolean has(Right right) {
     return token.map(known -> known.has(right)).orElse(true);
   }

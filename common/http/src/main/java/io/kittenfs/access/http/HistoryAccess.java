@@ -11,6 +11,7 @@ import io.kittenfs.model.history.PastBucket;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,13 +20,23 @@ import java.util.function.Supplier;
 /** The part of {@link AccessControl} for the history of buckets. Thread-safe. */
 public final class HistoryAccess {
   private final Supplier<ClusterSettings> rules;
+  private final Supplier<List<Credential>> tokens;
   private final InstantSource clock;
   private volatile Function<String, Optional<PastBucket>> pastBucketFinder =
       any -> Optional.empty();
 
-  HistoryAccess(Supplier<ClusterSettings> rules, InstantSource clock) {
+  HistoryAccess(
+      Supplier<ClusterSettings> rules, Supplier<List<Credential>> tokens, InstantSource clock) {
+    this.tokens = tokens;
     this.rules = rules;
     this.clock = clock;
+  }
+
+  /** Whether this node knows a shared link into a bucket. A new bucket must not inherit it. */
+  public boolean hasLinksInto(String bucket) {
+    return tokens.get().stream()
+        .anyMatch(
+            token -> token.standsForLink() && token.prefixes().get(0).startsWith(bucket + "/"));
   }
 
   /** Sets the function behind {@link #pastBucketOf}. Call this before the node serves requests. */

@@ -7,7 +7,7 @@ import io.kittenfs.http.ForwardingExchange;
 import io.kittenfs.wire.KvProtocol;
 import java.util.List;
 
-/** A request of a token with the right safe_write. */
+/** A request that must hold what it deletes or replaces, as all with the right safe_write do. */
 final class SafeWriteExchange extends ForwardingExchange {
   /**
    * The query parameters that safe_write does not allow. {@code FOREVER} and {@code HELD} destroy
