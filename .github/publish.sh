@@ -66,7 +66,7 @@ notes() {
 
 With Docker:
 
-    docker run -d -p 127.0.0.1:3000:3000 -v kittenfs:/data $image:$version
+    docker run -d -p 127.0.0.1:3000:3000 -v kittenfs:/data -e KITTEN_ROOT_USER=admin -e KITTEN_ROOT_PASSWORD=choose-a-password $image:$version
 
 In a compose file for MinIO, [change only the image]($site/blob/$GITHUB_REF_NAME/docs/minio.md):
 

@@ -44,8 +44,8 @@ COPY --from=build /build/app/target/kittenfs.jar /opt/kittenfs/node.jar
 RUN cd /opt/kittenfs && ./archive.sh node java $JAVA_OPTS -jar /opt/kittenfs/node.jar serve
 # A star allows host names without a dot, such as those of containers and services. Web sites cannot have such names.
 ENV KITTEN_HOST=0.0.0.0 KITTEN_ALLOWED_HOST=*
-# Without a secret, anyone in the container's network has full access.
-ENV KITTEN_INSECURE=without-secret
+# The store then needs a password, a secret or KITTEN_INSECURE=true. With a password, it serves plain HTTP.
+ENV KITTEN_IN_IMAGE=true
 VOLUME /data
 USER kitten
 HEALTHCHECK --interval=5s --timeout=3s --start-period=20s CMD ["/opt/kittenfs/healthy.sh"]

@@ -13,6 +13,7 @@ services:
         - KITTEN_BUILD_IMAGE
         - KITTEN_RUNTIME_IMAGE
     environment:
+      KITTEN_INSECURE: "true"
       KITTEN_REPLICAS: ${KITTEN_REPLICAS:-}
     # The nodes require no authentication, so the port is open on this machine only.
     ports:
@@ -34,6 +35,7 @@ services:
     # Workers do not wait until the master is healthy: they serve without one, and register later.
     depends_on: [master]
     environment:
+      KITTEN_INSECURE: "true"
       KITTEN_MASTER: http://master:3000
     # Each worker takes a free port.
     ports:

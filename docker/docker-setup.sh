@@ -54,13 +54,14 @@ make_volume() { # NAME
   fi
 }
 
-# run NAME ROLE PORT [OPTION...]: starts a container with the volume of the same name
+# run NAME ROLE PORT [OPTION...]: starts a container with the volume of the same name. It requires no
+# authentication, so its port is open on this machine only.
 run() {
   local name=$1 role=$2 port=$3
   shift 3
   docker run --detach --name "$name" --label "$LABEL" --network "$NETWORK" --volume "$name:/data" \
     --publish "127.0.0.1:$port:$([ "$role" = master ] && echo 3000 || echo 3001)" \
-    --restart unless-stopped --stop-timeout 15 --cap-drop ALL --security-opt no-new-privileges:true \
+    --env KITTEN_INSECURE=true --restart unless-stopped --stop-timeout 15 --cap-drop ALL --security-opt no-new-privileges:true \
     "$@" "kittenfs-$role:$TAG" >/dev/null
 }
 

@@ -50,7 +50,7 @@ publishes() {
   image=$(sed -n 's/^ *docker run .* //p' <<<"$notes")
   contains "$(helm template kittenfs ./*-chart.tgz)" "$image"
   contains "$(docker buildx imagetools inspect "${image%:*}:latest")" linux/arm64
-  quietly docker run --pull always --detach --name "$cluster-published" --publish 127.0.0.1::3000 "$image"
+  quietly docker run --pull always --detach --name "$cluster-published" --publish 127.0.0.1::3000 --env KITTEN_INSECURE=true "$image"
   keeps_a_file "$cluster-published"
   quietly docker run --pull always --detach --name "$cluster-minio" --publish 127.0.0.1::9000 \
     --env MINIO_ROOT_USER=admin --env MINIO_ROOT_PASSWORD=a-password "$(sed -n 's/^ *image: //p' <<<"$notes")"

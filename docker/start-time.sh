@@ -6,7 +6,7 @@ set -euo pipefail
 case ${1:-} in -h | --help) sed -n -e 1d -e '/^#/!q' -e 's/^# \{0,1\}//p' "$0" && exit ;; esac
 [ $# -le 1 ] || { echo "usage: start-time.sh [IMAGE]" >&2; exit 2; }
 
-docker run --rm --interactive --entrypoint bash "${1:-kittenfs-worker}" -s <<'INSIDE'
+docker run --rm --interactive --env KITTEN_INSECURE=true --entrypoint bash "${1:-kittenfs-worker}" -s <<'INSIDE'
 set -euo pipefail
 median() { sort -n "$1" | sed -n 11p; }
 

@@ -1,5 +1,5 @@
 # Three equal services with three copies of each value: docker compose -f docker/three-machines.yml up --build
-# Any one of them may fail. KITTEN_CLUSTER_SECRET in the shell turns tokens and TLS on.
+# Any one of them may fail. Set KITTEN_CLUSTER_SECRET in the shell, or KITTEN_INSECURE=true for no tokens and no TLS.
 x-machine: &machine
   image: kittenfs:${KITTEN_TAG:-latest}
   build:
@@ -9,6 +9,7 @@ x-machine: &machine
   environment:
     KITTEN_JOIN: a,b,c
     KITTEN_CLUSTER_SECRET: ${KITTEN_CLUSTER_SECRET:-}
+    KITTEN_INSECURE: ${KITTEN_INSECURE:-}
   restart: unless-stopped
   stop_grace_period: 15s
   read_only: true

@@ -74,6 +74,8 @@ spec:
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
             - name: KITTEN_CLUSTER_SECRET_FILE
               value: /secret/cluster-secret
+            - name: KITTEN_INSECURE
+              value: "false"
           ports:
             - {name: https, containerPort: 3000}
             - {name: worker, containerPort: 3001}

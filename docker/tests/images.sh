@@ -16,6 +16,7 @@ takes_flags() {
   contains "$(docker run --rm "kittenfs-master:$KITTEN_TAG" --help)" "--port"
 }
 check "an image runs its node with flags" takes_flags
+check "a node without a secret does not start" refuses KITTEN_INSECURE timeout 120 docker run --rm "kittenfs-master:$KITTEN_TAG"
 
 needs_token() { [ "$(curl -sk -m 30 -o /dev/null -w '%{http_code}' -X PUT -d x "$1")" = 401 ]; } # URL
 
@@ -24,7 +25,8 @@ serves_alone() {
   quietly docker build --tag "$image" --file "$ROOT/docker/Dockerfile" \
     --build-arg "KITTEN_BUILD_IMAGE=${KITTEN_BUILD_IMAGE:-}" \
     --build-arg "KITTEN_RUNTIME_IMAGE=${KITTEN_RUNTIME_IMAGE:-}" "$ROOT"
-  id=$(docker run --detach --publish 127.0.0.1::3000 "$image")
+  refuses "no password" timeout 120 docker run --rm --env KITTEN_ROOT_USER= --env KITTEN_ROOT_PASSWORD= "$image"
+  id=$(docker run --detach --publish 127.0.0.1::3000 --env KITTEN_INSECURE=true "$image")
   await "that it stores a value" put "http://$(address_of "$id" 3000)/kv/mood" happy
   has "http://$(address_of "$id" 3000)/kv/mood" happy || fail "the value is gone"
   docker rm -f -v "$id" >/dev/null
@@ -34,7 +36,7 @@ serves_alone() {
   docker rm -f -v "$id" >/dev/null
   docker rmi "$image" >/dev/null
 }
-check "the image for a single container stores a value, and is closed with a secret" serves_alone
+check "the image for a single container needs a password, a secret or KITTEN_INSECURE" serves_alone
 
 archive_fits() { # ROLE
   contains "$(docker run --rm --env JDK_JAVA_OPTIONS=-Xlog:class+load "kittenfs-$1:$KITTEN_TAG" --version |

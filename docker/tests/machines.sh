@@ -6,7 +6,7 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 . "${self%/*}/../test-lib.sh"
 
 compose_file=three-machines.yml
-export KITTEN_TAG=$KITTEN_TAG-machines PORT_A=$base PORT_B=$((base + 1)) PORT_C=$((base + 2))
+export KITTEN_INSECURE=true KITTEN_TAG=$KITTEN_TAG-machines PORT_A=$base PORT_B=$((base + 1)) PORT_C=$((base + 2))
 remove_cluster() { compose down --volumes --timeout 0 --rmi all; }
 
 is_complete() {

@@ -61,7 +61,7 @@ check "the archive does, with the Java of the machine" archive_works
 image_works() {
   quietly docker rmi --no-prune "kittenfs:$version"
   quietly docker load -i "$release"/*-image-*.tar.gz
-  quietly docker run --detach --name "$cluster-image" --publish 127.0.0.1::3000 "kittenfs:$version"
+  quietly docker run --detach --name "$cluster-image" --publish 127.0.0.1::3000 --env KITTEN_INSECURE=true "kittenfs:$version"
   keeps_a_file "$cluster-image"
 }
 check "the image does" image_works

@@ -84,7 +84,7 @@ check "a second run keeps the values with any flags, and adds or stops workers" 
 names_the_port() {
   contains "$("$down")" "kept the volumes"
   quietly docker run -d --rm --name "$squatter" -p "127.0.0.1:$((KITTEN_BASE_PORT + 1)):3001" \
-    "kittenfs-worker:$KITTEN_TAG"
+    --env KITTEN_INSECURE=true "kittenfs-worker:$KITTEN_TAG"
   refuses "port $((KITTEN_BASE_PORT + 1)) is in use" "$setup" -num_workers 1
   quietly docker rm -f -v "$squatter"
 }

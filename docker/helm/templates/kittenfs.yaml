@@ -81,14 +81,11 @@ spec:
               value: {{ $name }},{{ $name }}.$(NAMESPACE),{{ $name }}.$(NAMESPACE).svc,{{ $name }}.$(NAMESPACE).svc.{{ .Values.clusterDomain }}{{ range .Values.hosts }},{{ . }}{{ end }}
             - name: KITTEN_ZONE
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
-            {{- if eq $machines 3 }}
             - name: KITTEN_CLUSTER_SECRET_FILE
               value: /secret/cluster-secret
-            {{- else }}
-            # With its secret in a file, a single machine would issue no certificate.
-            - name: KITTEN_CLUSTER_SECRET
-              valueFrom: {secretKeyRef: {name: "{{ $name }}", key: cluster-secret}}
-            {{- end }}
+            # TLS, also for a single machine with a root user.
+            - name: KITTEN_INSECURE
+              value: "false"
             {{- with .Values.env }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
             - {name: https, containerPort: 3000}

@@ -47,7 +47,7 @@ class AdvertisedNameIT {
   private Node start(NodeSetup setup, String name) throws IOException {
     return setup
         .options("-Djdk.net.hosts.file=" + names)
-        .flags("--advertise", "http://" + name + ":" + setup.port())
+        .flags("--advertise", "http://" + name + ":" + setup.port(), "--insecure")
         .start();
   }
 

@@ -65,6 +65,7 @@ class FlagsOfAWorkerTest {
             Map.of(),
             "--master=http://127.0.0.1:3000/",
             "--advertise=http://worker_1:3005",
+            "--insecure",
             "--port=4000",
             "--data-pool=pool",
             "--max-value=16MB",
@@ -78,6 +79,7 @@ class FlagsOfAWorkerTest {
             Map.of(
                 "KITTEN_MASTER", "http://127.0.0.1:3000",
                 "KITTEN_ADVERTISE", "http://worker_1:3005",
+                "KITTEN_INSECURE", "true",
                 "KITTEN_PORT", "4000",
                 "KITTEN_DATA_POOL", "pool",
                 "KITTEN_MAX_VALUE", "16MB",
@@ -104,7 +106,8 @@ class FlagsOfAWorkerTest {
 
   @Test
   void urlsMayLeaveOutTheScheme() {
-    WorkerSettings flags = parse(Map.of(), "--master=localhost:3000", "--advertise=worker_1:3005");
+    WorkerSettings flags =
+        parse(Map.of(), "--master=localhost:3000", "--advertise=worker_1:3005", "--insecure");
     assertThat(flags.masters()).contains(new NodeUrl("localhost", 3000));
     assertThat(flags.advertise()).contains(new NodeUrl("worker_1", 3005));
     WorkerSettings environment = parse(Map.of("KITTEN_MASTER", "localhost:3000"));

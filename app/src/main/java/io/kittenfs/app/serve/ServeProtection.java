@@ -12,6 +12,7 @@ import io.kittenfs.cli.AllowedHosts;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.NodeProtection.StartupFact;
+import io.kittenfs.cli.S3Options;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
@@ -92,10 +93,12 @@ final class ServeProtection {
    */
   NodeFlags provideSecretAndCertificate(NodeProtection protection)
       throws IOException, GeneralSecurityException {
+    if (variable("MINIO_ROOT_USER").isPresent()
+        && variable(S3Options.ROOT_USER_VARIABLE).isEmpty()) {
+      warn("MINIO_ROOT_USER has no effect without --minio.");
+    }
     if (protection.hasTokens()) {
       provideSecret();
-    } else if (variable("MINIO_ROOT_USER").isPresent()) {
-      warn("MINIO_ROOT_USER has no effect without --minio.");
     }
     if (home.hasCertificate() && (isPlainHttp || variable(CERTIFICATE_VARIABLE).isPresent())) {
       warn(
@@ -177,6 +180,14 @@ final class ServeProtection {
               + SECRET_VARIABLE
               + ". For a new store, make one with: openssl rand -hex 32");
     }
+    Set<StartupFact> facts = facts();
+    if (facts.contains(StartupFact.IMAGE)
+        && !facts.contains(StartupFact.ROOT_USER)
+        && !isPlainHttp) {
+      throw KittenException.invalid(
+          "This store has no password. Set KITTEN_ROOT_USER and KITTEN_ROOT_PASSWORD, or"
+              + " KITTEN_INSECURE=true to let anyone who reaches it read and change everything.");
+    }
     Protection.addSecret(home);
   }
 
@@ -199,8 +210,9 @@ final class ServeProtection {
   /** The allowed hosts and the S3 domains of buckets, as far as a certificate can name them. */
   private List<String> extraCertificateNames() {
     return Stream.concat(
-            AllowedHosts.parse(variable("KITTEN_ALLOWED_HOST").orElse("")).stream(),
-            splitVariable("KITTEN_S3_DOMAIN").flatMap(domain -> Stream.of(domain, "*." + domain)))
+            AllowedHosts.parse(variable(NodeProtection.ALLOWED_HOST_VARIABLE).orElse("")).stream(),
+            splitVariable(NodeProtection.S3_DOMAIN_VARIABLE)
+                .flatMap(domain -> Stream.of(domain, "*." + domain)))
         .filter(name -> name.matches("([*][.])?[A-Za-z0-9._:-]+"))
         .toList();
   }

@@ -25,12 +25,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -49,7 +51,8 @@ class ProtectionOfServeTest {
           List.of("", "plain-http"),
           List.of("", "insecure", "image"),
           List.of("", "certificate"),
-          List.of("", "stored-secret", "stored-certificate", "earlier-secret-file"));
+          List.of("", "stored-secret", "stored-certificate", "earlier-secret-file"),
+          List.of("", "allowed-host"));
 
   @TempDir private Path scratch;
   private Home elsewhere;
@@ -60,7 +63,7 @@ class ProtectionOfServeTest {
     Protection.saveSecret(elsewhere, SECRET);
   }
 
-  /** An effort of 100 reaches all combinations. */
+  /** An effort of 250 reaches all combinations. */
   @Test
   void combinationsInAnySpelling() {
     List<List<String>> all = new ArrayList<>(Lists.cartesianProduct(SETTINGS));
@@ -85,23 +88,23 @@ class ProtectionOfServeTest {
         settings.get(0).isEmpty()
             ? hasList || (joins && hasSecret)
             : !settings.contains("host=127.0.0.1");
-    boolean isTrusted =
-        hasAny(settings, "insecure")
-            || (hasAny(settings, "image") && !isGiven && !hasAny(settings, "plain-http"));
+    boolean isTrusted = hasAny(settings, "insecure");
     boolean needsTokens =
         hasSecret
             || hasAny(settings, "root", "plain-http", "earlier-secret-file")
-            || (isNetwork && !isTrusted);
-    if (needsTokens && !hasSecret && (joins || hasAny(settings, "earlier-secret-file"))) {
+            || ((isNetwork || hasAny(settings, "allowed-host")) && !isTrusted);
+    boolean lacksPassword = hasAny(settings, "image") && !hasAny(settings, "root", "plain-http");
+    if (needsTokens
+        && !hasSecret
+        && (joins || lacksPassword || hasAny(settings, "earlier-secret-file"))) {
       assertThatThrownBy(start::plan, "%s", start).isInstanceOf(KittenException.class);
       return;
     }
-    boolean isByHand =
-        !hasList
-            && (hasAny(settings, "secret-file") || settings.containsAll(List.of("image", "root")));
+    boolean isPlainContainer =
+        !hasList && hasAny(settings, "image") && (hasAny(settings, "root") || !isGiven);
     boolean needsTls =
         hasAny(settings, "certificate", "stored-certificate")
-            || (isNetwork && !isTrusted && !isByHand && !hasAny(settings, "plain-http"));
+            || (isNetwork && !isTrusted && !isPlainContainer && !hasAny(settings, "plain-http"));
     Serve.StartPlan plan = start.plan();
     Home.Node node = new Home.Node(start.directory.resolve("node"), 3000);
     for (HttpSettings http :
@@ -130,6 +133,10 @@ class ProtectionOfServeTest {
           --host=127.0.0.1 --plain-http | KITTEN_INSECURE=      | this machine only (127.0.0.1), with tokens, without TLS.
           --host=127.0.0.51             | KITTEN_INSECURE=false | this machine only (127.0.0.51), with tokens, with TLS.
           --host=0.0.0.0                | KITTEN_INSECURE=1     | other machines (0.0.0.0), without tokens, without TLS: anyone
+          --allowed-host=a.example.org  | KITTEN_INSECURE=      | this machine and through its proxies (127.0.0.1), with tokens, without TLS.
+          --s3-domain=s3.example.org    | KITTEN_INSECURE=true  | this machine and through its proxies (127.0.0.1), without tokens, without TLS: anyone
+          --s3-domain=localhost         | KITTEN_INSECURE=      | this machine only (127.0.0.1), without tokens, without TLS.
+          --host=0.0.0.0                | KITTEN_IN_IMAGE=true KITTEN_INSECURE=false | other machines (0.0.0.0), with tokens, with TLS.
           """)
   void theFirstLine(String flags, String variable, String line) throws Exception {
     Start start = new Start(scratch.resolve("home"));
@@ -139,6 +146,46 @@ class ProtectionOfServeTest {
 
     assertThat(plan.protection().describe(plan.nodes().flags().host()))
         .startsWith("Reachable from " + line);
+  }
+
+  @Test
+  void anAddressWithASecretFileGetsTls() throws Exception {
+    Start start = new Start(scratch.resolve("home"));
+    start.flags.addAll(List.of("--host=127.0.0.51", "--cluster-secret-file=" + elsewhere.secret()));
+
+    assertThat(start.plan().nodes().flags().hasTls()).isTrue();
+  }
+
+  /** The variables are those of a compose file without its .env, and of one for MinIO. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "KITTEN_INSECURE=",
+        "KITTEN_ROOT_USER= KITTEN_ROOT_PASSWORD= KITTEN_CLUSTER_SECRET=",
+        "MINIO_ROOT_USER=admin MINIO_ROOT_PASSWORD=a-password"
+      })
+  void theImageWaitsForAPassword(String variables) throws Exception {
+    Start start = new Start(scratch.resolve("home"));
+    start.variables.putAll(variablesOfImage());
+    start.variables.putAll(Splitter.on(' ').withKeyValueSeparator('=').split(variables));
+
+    assertThatThrownBy(start::plan).hasMessageContaining("Set KITTEN_ROOT_USER");
+    assertThat(start.directory).doesNotExist();
+
+    start.variables.putAll(Map.of("KITTEN_ROOT_USER", "root", "KITTEN_ROOT_PASSWORD", SECRET));
+    assertThat(start.plan().protection().describe("0.0.0.0")).contains("with tokens, without TLS");
+    start.variables.keySet().removeIf(name -> name.startsWith("KITTEN_ROOT"));
+    assertThat(start.plan().protection().describe("0.0.0.0")).contains("with tokens, without TLS");
+  }
+
+  /** The variables that all images share. */
+  private static Map<String, String> variablesOfImage() throws IOException {
+    return Files.readAllLines(Path.of("../docker/Dockerfile")).stream()
+        .takeWhile(line -> !line.startsWith("FROM node"))
+        .filter(line -> line.startsWith("ENV KITTEN_"))
+        .flatMap(line -> Splitter.on(' ').splitToStream(line).skip(1))
+        .map(pair -> pair.split("=", 2))
+        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
   }
 
   @Test
@@ -178,7 +225,10 @@ class ProtectionOfServeTest {
           case "root" ->
               variables.putAll(Map.of("KITTEN_ROOT_USER", "root", "KITTEN_ROOT_PASSWORD", SECRET));
           case "plain-http", "insecure" -> turnOn("--" + setting, spelling);
-          case "image" -> variables.put("KITTEN_INSECURE", "without-secret");
+          case "image" ->
+              variables.putAll(Map.of("KITTEN_IN_IMAGE", "true", "KITTEN_INSECURE", ""));
+          case "allowed-host" ->
+              set(spelling.of("allowed-host", "s3-domain"), "a.example.org", spelling);
           case "certificate" -> {
             set("tls-cert", "cert.pem", spelling);
             set("tls-key", "key.pem", spelling);

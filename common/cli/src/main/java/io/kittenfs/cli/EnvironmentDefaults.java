@@ -36,6 +36,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_DATA_POOL",
           "KITTEN_HOME",
           "KITTEN_IMPORT_DIR",
+          NodeProtection.IMAGE_VARIABLE,
           "KITTEN_JOIN",
           "KITTEN_KEEP_DELETED",
           "KITTEN_LEAVE_BEHIND",

@@ -1,5 +1,6 @@
 package io.kittenfs.cli;
 
+import com.google.common.base.Joiner;
 import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.cli.NodeProtection.StartupFact;
 import io.kittenfs.error.ErrorCode;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -80,7 +82,7 @@ public final class NodeOptions {
       split = ",",
       description =
           "Host name that requests may use, besides IP addresses, localhost and the advertised"
-              + " name. A * stands for any part without a dot, as in worker-*. Repeat it, or"
+              + " name. Turns on tokens. A * stands for any part without a dot, as in worker-*. Repeat it, or"
               + " separate names with commas. [KITTEN_ALLOWED_HOST]")
   private List<String> allowedHosts;
 
@@ -116,10 +118,9 @@ public final class NodeOptions {
       arity = "0..1",
       defaultValue = "false",
       fallbackValue = "true",
-      converter = Switch.Insecure.class,
       paramLabel = "true|false",
       description =
-          "Allow addresses other than loopback without authentication, and copies"
+          "Allow addresses and names other than loopback without authentication, and copies"
               + " without TLS. [KITTEN_INSECURE]")
   private boolean insecure;
 
@@ -242,18 +243,38 @@ public final class NodeOptions {
     if (NodeProtection.decide(facts).hasTokens()
         && !facts.contains(StartupFact.SECRET)
         && !facts.contains(StartupFact.SECRET_FILE)) {
-      throw facts.contains(StartupFact.ROOT_USER)
-          ? new ParameterException(
-              line,
-              S3Options.ROOT_USER_VARIABLE
-                  + " needs --cluster-secret-file: without a secret, no password is checked.")
-          : flagError(
-              "--host",
-              host
-                  + " can be reached from other machines, where anyone could read and change"
-                  + " everything. Add --cluster-secret-file to require a token, or --insecure to"
-                  + " allow this.");
+      throw missingSecret(facts);
     }
+  }
+
+  private ParameterException missingSecret(Set<StartupFact> facts) {
+    if (facts.contains(StartupFact.ROOT_USER)) {
+      return new ParameterException(
+          command.commandLine(),
+          S3Options.ROOT_USER_VARIABLE
+              + " needs --cluster-secret-file: without a secret, no password is checked.");
+    }
+    String rest =
+        " from other machines, where anyone could read and change everything. Add"
+            + " --cluster-secret-file to require a token, or --insecure ("
+            + NodeProtection.INSECURE_VARIABLE
+            + "=true) to allow this.";
+    return facts.contains(StartupFact.NETWORK)
+        ? flagError("--host", host + " can be reached" + rest)
+        : flagError(flagWithOutsideName().orElseThrow(), "lets a proxy bring requests" + rest);
+  }
+
+  /** A flag with a name by which other machines may reach this node, if there is one. */
+  private Optional<String> flagWithOutsideName() {
+    return Stream.of("--allowed-host", "--s3-domain", "--advertise")
+        .filter(flag -> namesIn(flag).stream().anyMatch(AllowedHosts::isOutsideName))
+        .findFirst();
+  }
+
+  private List<String> namesIn(String flag) {
+    Object value = Objects.requireNonNullElse(command.findOption(flag).<Object>getValue(), "");
+    return AllowedHosts.parse(
+        value instanceof List<?> names ? Joiner.on(',').join(names) : value.toString());
   }
 
   private Set<StartupFact> protectionFacts() {
@@ -265,6 +286,9 @@ public final class NodeOptions {
     }
     Set<StartupFact> facts = NodeProtection.factsOf(settings);
     facts.add(StartupFact.SINGLE_NODE);
+    // The flags win over the variables.
+    facts.remove(StartupFact.OUTSIDE_NAME);
+    flagWithOutsideName().ifPresent(flag -> facts.add(StartupFact.OUTSIDE_NAME));
     try {
       if (!InetAddress.getByName(host).isLoopbackAddress()) {
         facts.add(StartupFact.NETWORK);

@@ -19,9 +19,14 @@ import picocli.CommandLine.TypeConversionException;
  * @param hasTls whether the node accepts only TLS
  * @param issuesCertificate whether the node makes its own certificate from the secret
  * @param trustsNetwork whether replicated groups may run without TLS beyond loopback
+ * @param hasOutsideName whether the node answers to a name by which other machines may reach it
  */
 public record NodeProtection(
-    boolean hasTokens, boolean hasTls, boolean issuesCertificate, boolean trustsNetwork) {
+    boolean hasTokens,
+    boolean hasTls,
+    boolean issuesCertificate,
+    boolean trustsNetwork,
+    boolean hasOutsideName) {
   /**
    * The variable with the cluster's secret. It has no flag, because other users of the machine can
    * see flags.
@@ -32,10 +37,11 @@ public record NodeProtection(
   public static final String CERTIFICATE_VARIABLE = "KITTEN_TLS_CERT";
   public static final String INSECURE_VARIABLE = "KITTEN_INSECURE";
 
-  /**
-   * The value of {@link #INSECURE_VARIABLE} in the images: true unless a setting asks for a secret.
-   */
-  public static final String INSECURE_WITHOUT_SECRET_VALUE = "without-secret";
+  public static final String ALLOWED_HOST_VARIABLE = "KITTEN_ALLOWED_HOST";
+  public static final String S3_DOMAIN_VARIABLE = "KITTEN_S3_DOMAIN";
+
+  /** The variable that the container images set. */
+  public static final String IMAGE_VARIABLE = "KITTEN_IN_IMAGE";
 
   /** A fact about a start, from its flags, its variables or its data directory. */
   public enum StartupFact {
@@ -45,12 +51,18 @@ public record NodeProtection(
     CERTIFICATE,
     PLAIN_HTTP,
     INSECURE,
-    INSECURE_WITHOUT_SECRET,
+    /** The process runs in an image, and {@link #INSECURE_VARIABLE} is neither on nor off. */
+    IMAGE,
     /** The directory has a secret, or an earlier start had one. */
     STORED_SECRET,
     STORED_CERTIFICATE,
     /** The address is meant for other machines. */
     NETWORK,
+    /**
+     * The node answers to a host name that is not only this machine's, so a proxy or a tunnel can
+     * bring requests to it even on loopback.
+     */
+    OUTSIDE_NAME,
     /** {@code --join} names several machines. */
     MACHINE_LIST,
     /**
@@ -75,11 +87,17 @@ public record NodeProtection(
         .forEach(
             (name, fact) ->
                 EnvironmentDefaults.read(variables, name).ifPresent(value -> facts.add(fact)));
-    String insecure = EnvironmentDefaults.read(variables, INSECURE_VARIABLE).orElse("");
-    if (insecure.equals(INSECURE_WITHOUT_SECRET_VALUE)) {
-      facts.add(StartupFact.INSECURE_WITHOUT_SECRET);
-    } else if (isInsecureOn(insecure)) {
+    Optional<String> insecure = EnvironmentDefaults.read(variables, INSECURE_VARIABLE);
+    if (insecure.filter(NodeProtection::isInsecureOn).isPresent()) {
       facts.add(StartupFact.INSECURE);
+    }
+    if (insecure.isEmpty() && EnvironmentDefaults.read(variables, IMAGE_VARIABLE).isPresent()) {
+      facts.add(StartupFact.IMAGE);
+    }
+    if (Stream.of(ALLOWED_HOST_VARIABLE, S3_DOMAIN_VARIABLE)
+        .flatMap(name -> AllowedHosts.parse(variables.getOrDefault(name, "")).stream())
+        .anyMatch(AllowedHosts::isOutsideName)) {
+      facts.add(StartupFact.OUTSIDE_NAME);
     }
     return facts;
   }
@@ -109,30 +127,31 @@ public record NodeProtection(
 
   /** Applies the rules of docs/access.md. */
   public static NodeProtection decide(Set<StartupFact> facts) {
-    boolean asksForSecret =
-        hasAny(facts, StartupFact.SECRET, StartupFact.SECRET_FILE, StartupFact.PLAIN_HTTP);
-    boolean isImage = facts.contains(StartupFact.INSECURE_WITHOUT_SECRET);
-    boolean trustsNetwork = facts.contains(StartupFact.INSECURE) || (isImage && !asksForSecret);
+    boolean isSecretGiven = hasAny(facts, StartupFact.SECRET, StartupFact.SECRET_FILE);
+    boolean trustsNetwork = facts.contains(StartupFact.INSECURE);
     boolean isExposed = facts.contains(StartupFact.NETWORK) && !trustsNetwork;
-    // A node that was configured by hand, with a secret file or as an image with a root user,
-    // issues no certificate: its clients use plain HTTP unless a certificate is given.
-    boolean isSetUpByHand =
-        !facts.contains(StartupFact.MACHINE_LIST)
-            && (facts.contains(StartupFact.SECRET_FILE)
-                || (isImage && facts.contains(StartupFact.ROOT_USER)));
+    boolean hasOutsideName = facts.contains(StartupFact.OUTSIDE_NAME);
+    // The applications beside a single container log in with a password, over plain HTTP. A start
+    // that lacks the password by mistake must not leave a certificate, which would stay in use.
+    boolean servesItsNeighbors =
+        facts.contains(StartupFact.IMAGE)
+            && !facts.contains(StartupFact.MACHINE_LIST)
+            && (facts.contains(StartupFact.ROOT_USER) || !isSecretGiven);
+    boolean wantsPlainHttp = facts.contains(StartupFact.PLAIN_HTTP) || servesItsNeighbors;
     boolean issuesCertificate =
         isExposed
-            && !isSetUpByHand
             && !hasAny(facts, StartupFact.CERTIFICATE, StartupFact.SINGLE_NODE)
-            && (!facts.contains(StartupFact.PLAIN_HTTP)
-                || facts.contains(StartupFact.STORED_CERTIFICATE));
+            && (!wantsPlainHttp || facts.contains(StartupFact.STORED_CERTIFICATE));
     return new NodeProtection(
-        asksForSecret
+        isSecretGiven
             || isExposed
-            || hasAny(facts, StartupFact.ROOT_USER, StartupFact.STORED_SECRET),
+            || (hasOutsideName && !trustsNetwork)
+            || hasAny(
+                facts, StartupFact.PLAIN_HTTP, StartupFact.ROOT_USER, StartupFact.STORED_SECRET),
         issuesCertificate || hasAny(facts, StartupFact.CERTIFICATE, StartupFact.STORED_CERTIFICATE),
         issuesCertificate,
-        trustsNetwork);
+        trustsNetwork,
+        hasOutsideName);
   }
 
   private static boolean hasAny(Set<StartupFact> facts, StartupFact... wanted) {
@@ -142,12 +161,15 @@ public record NodeProtection(
   /** The first line that a start prints, for nodes that listen on this address. */
   public String describe(String host) throws UnknownHostException {
     boolean isLocal = InetAddress.getByName(host).isLoopbackAddress();
+    String local = hasOutsideName ? "this machine and through its proxies" : "this machine only";
     return "Reachable from %s (%s), %s tokens, %s TLS%s."
         .formatted(
-            isLocal ? "this machine only" : "other machines",
+            isLocal ? local : "other machines",
             host,
             hasTokens ? "with" : "without",
             hasTls ? "with" : "without",
-            hasTokens || isLocal ? "" : ": anyone there can read and change everything");
+            hasTokens || (isLocal && !hasOutsideName)
+                ? ""
+                : ": anyone there can read and change everything");
   }
 }

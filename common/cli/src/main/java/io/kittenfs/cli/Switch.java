@@ -14,16 +14,4 @@ final class Switch implements ITypeConverter<Boolean> {
       default -> throw new TypeConversionException("'" + text + "' is not true, false, 1 or 0");
     };
   }
-
-  /**
-   * Reads the value of {@code --insecure}. It also accepts {@link
-   * NodeProtection#INSECURE_WITHOUT_SECRET_VALUE}, which it reads as false.
-   */
-  static final class Insecure implements ITypeConverter<Boolean> {
-    @Override
-    public Boolean convert(String text) {
-      return !text.equals(NodeProtection.INSECURE_WITHOUT_SECRET_VALUE)
-          && new Switch().convert(text);
-    }
-  }
 }

@@ -61,12 +61,13 @@ class FlagsForTlsTest {
     assertThat(parse(new String[0]).url("--master", "a:1")).isEqualTo(clear);
     assertThat(parse(CERTIFICATE).url("--master", "a:1")).isEqualTo(tls);
     assertThat(parse(CERTIFICATE).url("--master", "http://a:1")).isEqualTo(clear);
-    assertThat(parse(CERTIFICATE, "--advertise=a:1").advertisedUrl()).contains(tls);
+    assertThat(parse(CERTIFICATE, "--advertise=a:1", "--insecure").advertisedUrl()).contains(tls);
   }
 
   @Test
   void aNodeThatSpeaksTlsIsNotAdvertisedInClear() {
-    assertThatThrownBy(() -> parse(CERTIFICATE, "--advertise=http://a:1").advertisedUrl())
+    assertThatThrownBy(
+            () -> parse(CERTIFICATE, "--advertise=http://a:1", "--insecure").advertisedUrl())
         .isInstanceOf(ParameterException.class)
         .hasMessageContaining("--advertise must begin with https://");
   }

@@ -1,10 +1,11 @@
 package io.kittenfs.cli;
 
 import static io.kittenfs.cli.NodeProtection.StartupFact.CERTIFICATE;
+import static io.kittenfs.cli.NodeProtection.StartupFact.IMAGE;
 import static io.kittenfs.cli.NodeProtection.StartupFact.INSECURE;
-import static io.kittenfs.cli.NodeProtection.StartupFact.INSECURE_WITHOUT_SECRET;
 import static io.kittenfs.cli.NodeProtection.StartupFact.MACHINE_LIST;
 import static io.kittenfs.cli.NodeProtection.StartupFact.NETWORK;
+import static io.kittenfs.cli.NodeProtection.StartupFact.OUTSIDE_NAME;
 import static io.kittenfs.cli.NodeProtection.StartupFact.PLAIN_HTTP;
 import static io.kittenfs.cli.NodeProtection.StartupFact.ROOT_USER;
 import static io.kittenfs.cli.NodeProtection.StartupFact.SECRET;
@@ -19,9 +20,12 @@ import io.kittenfs.cli.NodeProtection.StartupFact;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of docs/access.md hold for every combination of facts. */
 class NodeProtectionTest {
@@ -49,14 +53,38 @@ class NodeProtectionTest {
 
   @Test
   void theNetworkNeedsTokensUnlessItIsTrusted() {
-    check(any(NETWORK).and(none(INSECURE, INSECURE_WITHOUT_SECRET)), NodeProtection::hasTokens);
+    check(any(NETWORK, OUTSIDE_NAME).and(none(INSECURE)), NodeProtection::hasTokens);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          files.example.org               | true
+          https://Files.Example.org:8443/ | true
+          *                               | true
+          *localhost                      | true
+          localhost.example.org           | true
+          localhost,nas                   | true
+          192.0.2.1                       | true
+          LOCALHOST.                      | false
+          *.localhost, s3.localhost:3000  | false
+          127.0.0.2 http://[::1]:3000     | false
+          '# files.example.org'           | false
+          """)
+  void onlyNamesOfLoopbackLeaveAStoreOpen(String names, boolean hasTokens) {
+    for (String variable : List.of("KITTEN_ALLOWED_HOST", "KITTEN_S3_DOMAIN")) {
+      Set<StartupFact> facts = NodeProtection.factsOf(Map.of(variable, names));
+      assertThat(NodeProtection.decide(facts).hasTokens()).as(variable).isEqualTo(hasTokens);
+    }
   }
 
   @Test
   void serveUsesTlsOnTheNetwork() {
     Predicate<Set<StartupFact>> serve = any(NETWORK).and(none(INSECURE, PLAIN_HTTP, SINGLE_NODE));
-    check(serve.and(none(SECRET_FILE, INSECURE_WITHOUT_SECRET)), NodeProtection::hasTls);
-    check(serve.and(any(SECRET)).and(none(SECRET_FILE, ROOT_USER)), NodeProtection::hasTls);
+    check(serve.and(none(IMAGE)), NodeProtection::hasTls);
+    check(serve.and(any(SECRET, SECRET_FILE)).and(none(ROOT_USER)), NodeProtection::hasTls);
     check(serve.and(any(MACHINE_LIST)).and(any(SECRET, SECRET_FILE)), NodeProtection::hasTls);
   }
 
@@ -67,27 +95,24 @@ class NodeProtectionTest {
 
   @Test
   void clientsOfPlainHttpKeepWorking() {
-    Predicate<Set<StartupFact>> byHand =
-        none(MACHINE_LIST)
-            .and(any(SECRET_FILE).or(any(INSECURE_WITHOUT_SECRET).and(any(ROOT_USER))));
+    Predicate<Set<StartupFact>> container =
+        any(IMAGE).and(none(MACHINE_LIST)).and(any(ROOT_USER).or(none(SECRET, SECRET_FILE)));
     check(
         none(CERTIFICATE, STORED_CERTIFICATE)
-            .and(any(PLAIN_HTTP, INSECURE, SINGLE_NODE).or(none(NETWORK)).or(byHand)),
+            .and(any(PLAIN_HTTP, INSECURE, SINGLE_NODE).or(none(NETWORK)).or(container)),
         protection -> !protection.hasTls());
   }
 
   @Test
-  void withASecretOnlyTheUserCanTrustTheNetwork() {
-    check(
-        any(SECRET, SECRET_FILE, PLAIN_HTTP).and(none(INSECURE)),
-        protection -> !protection.trustsNetwork());
+  void onlyTheUserCanTrustTheNetwork() {
+    check(none(INSECURE), protection -> !protection.trustsNetwork());
   }
 
   @Test
-  void withoutASecretLoopbackAndTheImagesStayOpen() {
+  void withoutASecretLoopbackAndTrustedNetworksStayOpen() {
     check(
         none(SECRET, SECRET_FILE, STORED_SECRET, ROOT_USER, PLAIN_HTTP)
-            .and(none(NETWORK).or(any(INSECURE, INSECURE_WITHOUT_SECRET))),
+            .and(none(NETWORK, OUTSIDE_NAME).or(any(INSECURE))),
         protection -> !protection.hasTokens());
   }
 }

@@ -22,7 +22,12 @@ final class SmallCluster extends TestServer {
   }
 
   SmallCluster(Path directory, int port, Map<String, String> settings) {
-    super(directory, port, merged(settings, Map.of("KITTEN_ALLOWED_HOST", Chromium.HOST_NAME)));
+    super(
+        directory,
+        port,
+        merged(
+            settings,
+            Map.of("KITTEN_ALLOWED_HOST", Chromium.HOST_NAME, "KITTEN_INSECURE", "true")));
     await().until(() -> worker().send("GET", "/ready").status() == 200);
   }
 
