@@ -141,11 +141,6 @@ choose_certificate() {
     refuse "KittenFS serves one certificate. Put all names into $folder/public.crt, and remove ${other%/*}."
   done
   export KITTEN_TLS_CERT=$folder/public.crt KITTEN_TLS_KEY=$folder/private.key
-  # Several drives become three copies, which must accept only this certificate from each other.
-  if [ -z "${KITTEN_TLS_CA:-}" ] && ! has_flag --tls-ca && [[ ${#directories[@]} -gt 1 || ${directories[0]} == *...* ]]; then
-    export KITTEN_TLS_CA=/dev/shm/kittenfs-certificate.pem
-    sed '/-----END CERTIFICATE-----/q' "$KITTEN_TLS_CERT" >"$KITTEN_TLS_CA"
-  fi
 }
 
 [[ ${1:-} != ?(/usr/bin/)@(minio|silo|kittenfs) ]] || shift

@@ -65,6 +65,8 @@ import picocli.CommandLine.Spec;
     abbreviateSynopsis = true,
     sortOptions = false)
 public final class Serve implements Callable<Integer> {
+  static final String REPLICAS_VARIABLE = "KITTEN_REPLICAS";
+
   @Parameters(
       arity = "0..*",
       paramLabel = "DIR",

@@ -97,6 +97,7 @@ final class ServeProtection {
         && variable(S3Options.ROOT_USER_VARIABLE).isEmpty()) {
       warn("MINIO_ROOT_USER has no effect without --minio.");
     }
+    requireAuthorityForCopies();
     if (protection.hasTokens()) {
       provideSecret();
     }
@@ -133,6 +134,23 @@ final class ServeProtection {
         Objects.requireNonNullElse(host, hasAddress ? address : "127.0.0.1"),
         address,
         variable(CERTIFICATE_VARIABLE).isPresent());
+  }
+
+  /** Refuses at the start what the workers would refuse once they are asked to keep copies. */
+  private void requireAuthorityForCopies() {
+    int machines = placement.join().map(list -> list.masters().size()).orElse(0);
+    boolean keepsCopies =
+        variable(Serve.REPLICAS_VARIABLE).map(count -> !count.equals("1")).orElse(machines >= 3);
+    if (machines > 0
+        && keepsCopies
+        && !home.hasCertificate()
+        && variable(CERTIFICATE_VARIABLE).isPresent()
+        && variable("KITTEN_TLS_CA").isEmpty()) {
+      throw KittenException.invalid(
+          "Servers with three copies identify each other by certificate, and anybody can get one"
+              + " that Java trusts. Add --tls-ca with an authority of your own, or --replicas 1 if"
+              + " the store keeps one copy.");
+    }
   }
 
   private void provideSecret() throws IOException {

@@ -156,6 +156,31 @@ class ProtectionOfServeTest {
     assertThat(start.plan().nodes().flags().hasTls()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --join=127.0.0.51,127.0.0.52,127.0.0.53                 | true
+          --join=127.0.0.51,127.0.0.52,127.0.0.53 --insecure      | true
+          --join=127.0.0.51,127.0.0.52 --replicas=3               | true
+          --join=127.0.0.51,127.0.0.52,127.0.0.53 --replicas=1    | false
+          --join=127.0.0.51,127.0.0.52,127.0.0.53 --tls-ca=ca.pem | false
+          --replicas=3                                            | false
+          """)
+  void copiesOnSeveralMachinesNeedAnAuthority(String flags, boolean isRefused) throws Exception {
+    Start start = new Start(scratch.resolve("home"));
+    start.variables.put("KITTEN_CLUSTER_SECRET", SECRET);
+    start.flags.addAll(List.of("--host=127.0.0.51", "--tls-cert=cert.pem", "--tls-key=key.pem"));
+    Splitter.on(' ').split(flags).forEach(start.flags::add);
+
+    if (isRefused) {
+      assertThatThrownBy(start::plan).hasMessageContaining("Add --tls-ca");
+    } else {
+      assertThat(start.plan().protection().hasTls()).isTrue();
+    }
+  }
+
   /** The variables are those of a compose file without its .env, and of one for MinIO. */
   @ParameterizedTest
   @ValueSource(

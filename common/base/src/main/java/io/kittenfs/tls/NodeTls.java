@@ -150,6 +150,20 @@ public final class NodeTls implements Closeable {
     return trustManager.get();
   }
 
+  /**
+   * The trust manager for connections on which the certificate is the only proof of membership.
+   * Without its own authorities, the node accepts only its own certificate there, because anybody
+   * can get one that Java trusts. Changes together with the files.
+   */
+  public X509ExtendedTrustManager trustManagerForMembers() {
+    if (hasOwnAuthorities) {
+      return trustManager();
+    }
+    OwnCertificate own = certificate.orElseThrow();
+    return TrustedCertificates.alsoTrusting(
+        () -> own.chain().get(0), TrustManagerUtils.createDummyTrustManager());
+  }
+
   /** The context for connections to other nodes; changes together with the file. */
   public SSLContext clientContext() {
     return clientContext.get();

@@ -68,15 +68,19 @@ final class TrustedCertificates {
     own.ifPresent(all::add);
     X509ExtendedTrustManager checking = TrustManagerUtils.createTrustManager(all);
     if (trustsOwnCertificateUnchecked && own.isPresent()) {
-      // The handshake proves that the peer has this node's private key. The list of accepted
-      // issuers is concealed, because a peer would otherwise withhold a certificate whose issuer
-      // it lacks.
-      checking =
-          TrustManagerUtils.createEnhanceableTrustManager(
-              checking, peer -> own.get().equals(peer.getChain()[0]), true);
+      checking = alsoTrusting(own::get, checking);
     }
     TrustManagerUtils.swapTrustManager(manager(), checking);
     signers = findSigners();
+  }
+
+  /** Accepts a node's own certificate unchecked, and leaves all others to {@code others}. */
+  static X509ExtendedTrustManager alsoTrusting(
+      Supplier<X509Certificate> own, X509ExtendedTrustManager others) {
+    // The handshake proves that the peer has this node's private key. The list of accepted issuers
+    // is concealed, because a peer would otherwise withhold a certificate whose issuer it lacks.
+    return TrustManagerUtils.createEnhanceableTrustManager(
+        others, peer -> own.get().equals(peer.getChain()[0]), true);
   }
 
   /**

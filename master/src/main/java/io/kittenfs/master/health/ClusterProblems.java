@@ -219,13 +219,18 @@ public final class ClusterProblems {
     if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
       return "Start the servers of the disks that are down.";
     }
-    if (facts.snapshot().view().copies() > 1
-        && facts.members().values().stream()
-            .anyMatch(
-                worker -> worker.peerId().isEmpty() && worker.member().url().startsWith("http:"))) {
-      return "Wait a few seconds. If it lasts: without TLS, disks on several machines keep"
-          + " copies only with KITTEN_INSECURE=true, and a firewall for their ports for"
-          + " copies. Their logs name other causes.";
+    Optional<String> urlWithoutVote =
+        facts.members().values().stream()
+            .filter(worker -> facts.snapshot().view().copies() > 1 && worker.peerId().isEmpty())
+            .map(worker -> worker.member().url())
+            .findFirst();
+    if (urlWithoutVote.isPresent()) {
+      return urlWithoutVote.get().startsWith("http:")
+          ? "Wait a few seconds. If it lasts: without TLS, disks on several machines keep"
+              + " copies only with KITTEN_INSECURE=true, and a firewall for their ports for"
+              + " copies. Their logs name other causes."
+          : "Wait a few seconds. If it lasts: with --tls-cert, disks on several machines keep"
+              + " copies only with --tls-ca. Their logs name other causes.";
     }
     List<DiskReport> disks =
         facts.members().values().stream()

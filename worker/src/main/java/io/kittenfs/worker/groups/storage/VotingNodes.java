@@ -57,7 +57,8 @@ public record VotingNodes(
   /**
    * Listens for the other members.
    *
-   * @throws IOException when it cannot listen, or would listen beyond loopback without TLS
+   * @throws IOException when it cannot listen, or would listen beyond loopback without TLS, or
+   *     cannot tell members from strangers
    * @param self the peer ID of this worker
    * @param logsDirectory the directory of the groups' logs
    * @param lastPort the port of the last start; 0 when there was none
@@ -71,10 +72,10 @@ public record VotingNodes(
               + " protected. Give all servers --tls-cert and --tls-key, or --insecure if no"
               + " one else can reach them");
     }
-    if (tls.servesTls() && !tls.hasOwnAuthorities()) {
-      LOGGER.warn(
-          "Anyone with a certificate that Java trusts can connect to the copies on this"
-              + " disk. Set --tls-ca to an authority of your own.");
+    if (tls.servesTls() && !tls.hasOwnAuthorities() && !isOneServer.getAsBoolean()) {
+      throw new IOException(
+          "Servers with three copies identify each other by certificate, and anybody can get one"
+              + " that Java trusts. Give all servers --tls-ca with an authority of your own");
     }
     if (port != 0 || lastPort == 0) {
       return listenAt(self, logsDirectory, port);
