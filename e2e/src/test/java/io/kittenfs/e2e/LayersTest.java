@@ -131,7 +131,10 @@ class LayersTest {
         .check(CLASSES);
   }
 
-  /** Except for Jetty's threads, hooks for the JVM, and the Java client, which has no scheduler. */
+  /**
+   * Except for the threads of Jetty and Ratis, hooks for the JVM, and the Java client, which has no
+   * scheduler.
+   */
   @Test
   void onlyTheSchedulerCreatesThreads() {
     noClasses()
@@ -139,7 +142,7 @@ class LayersTest {
         .resideOutsideOfPackages("io.kittenfs.tasks", "io.kittenfs.app..", "io.kittenfs.commands..")
         .and()
         .haveNameNotMatching(
-            ".*\\.(RequestThread|JettyConnections|NodeProcess).*|.*\\.client\\.Lock")
+            ".*\\.(RequestThread|JettyConnections|MonotonicTimers|NodeProcess).*|.*\\.client\\.Lock")
         .should()
         .callConstructorWhere(
             target(owner(assignableTo(Thread.class).or(assignableTo(ThreadPoolExecutor.class)))))

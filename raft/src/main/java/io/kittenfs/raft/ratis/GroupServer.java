@@ -206,7 +206,7 @@ final class GroupServer {
   /**
    * Makes sure that the group accepts entries after a transfer. Ratis refuses them until the
    * transfer times out, or a leader is elected. But it sets no timer if its call to the successor
-   * fails at once, and its timers stand still for as long as the wall clock was set back.
+   * fails at once.
    */
   private void endTransfer(CompletableFuture<RaftClientReply> reply) {
     try {

@@ -43,6 +43,10 @@ public final class RatisNode implements ConsensusNode {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
+  static {
+    MonotonicTimers.install();
+  }
+
   /** Kept in a field, because a logger without references loses its level. */
   private final Logger grpcLog = Logger.getLogger("org.apache.ratis.thirdparty.io.grpc");
 

@@ -43,6 +43,7 @@
  *       GuardedAppends}). Ratis would commit one more, which may be from a former leader and could
  *       then never be replaced.
  *   <li><b>A replaced leader's list of members is ignored</b> ({@code LateConfigurations}).
+ *   <li><b>Timeouts follow the monotonic clock</b> ({@code MonotonicTimers}).
  *   <li><b>Clients of Ratis are refused</b>: otherwise any client could append entries.
  *   <li><b>Reads do not go through Ratis</b>, neither its linearizable reads nor its lease.
  * </ul>
@@ -58,6 +59,8 @@
  *       once its test passes without it.
  *   <li>Ratis, in {@code LogCache}: a private field of {@code SegmentedRaftLog}. Check {@code
  *       CloseWithAFullCacheIT}.
+ *   <li>Ratis, in {@code MonotonicTimers}: a private field of {@code TimeoutTimer}. Check {@code
+ *       TimersAfterClockJumpIT}.
  *   <li>Ratis, in {@code SegmentFiles}, {@code SegmentScan}, {@code TornTail}, {@code VoteFile}:
  *       names and formats of its files. Check {@code TornTailIT}, {@code LogCompactionTest}, {@code
  *       VoteAfterPowerLossIT}, {@code LostDirectoryChangesIT}.
