@@ -523,7 +523,8 @@ public final class Store implements Closeable {
     return new Housekeeping(
         parts.verification.lastFinishedAt().orElse(null),
         null,
-        parts.view.jumpState().jump().orElse(null));
+        parts.view.jumpState().jump().orElse(null),
+        null);
   }
 
   /** The number of locked versions whose file no copy has. */

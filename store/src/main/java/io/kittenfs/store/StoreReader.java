@@ -15,6 +15,7 @@ import io.kittenfs.store.blob.BlobKeeper;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.command.ExpireCommand;
+import io.kittenfs.store.command.HorizonCommand;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.record.ExpiryTime;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -236,12 +238,27 @@ final class StoreReader {
       if (record.isEmpty() || !isExpired(record.get())) {
         return record;
       }
-      long now = clock.millisForExpiry();
-      if (log.submitAndWait(new ExpireCommand(hash.slot(slotCount), List.of(hash), now))) {
+      if (makeExpiryFinal(hash, record.get(), clock.millisForExpiry())) {
         return Optional.empty();
       }
       // The record was replaced before it expired: look again.
     }
+  }
+
+  /**
+   * Makes sure that later reads on all copies find an expired record gone. Returns false if it has
+   * not expired after all.
+   */
+  private boolean makeExpiryFinal(KeyHash hash, StoredRecord record, long nowMillis) {
+    if (view.expiryTime(nowMillis).hasExpiredOnlyBy(clock.skipped().get(), record)) {
+      if (!view.expiryTime(0).hasExpired(record)) {
+        log.submitAndWait(HorizonCommand.onlyTakingVersion(nowMillis));
+      }
+      return true;
+    }
+    // If the clock has just been corrected, the versions of the wrong time must not expire it.
+    CompletableFuture<?> unused = watch.checkForBackwardJump();
+    return log.submitAndWait(new ExpireCommand(hash.slot(slotCount), List.of(hash), nowMillis));
   }
 
   /** Finds a record even if it has expired. */
@@ -290,7 +307,7 @@ final class StoreReader {
     SlotState state = view.slot(slot);
     Optional<StoredRecord> record = view.record(slot, state.generation(), hash);
     if (record.isPresent() && isExpired(record.get(), nowMillis)) {
-      log.submitAndWait(new ExpireCommand(slot, List.of(hash), nowMillis));
+      boolean unused = makeExpiryFinal(hash, record.get(), nowMillis);
     }
   }
 

@@ -24,6 +24,7 @@ import io.kittenfs.model.history.CheckedTime;
 import io.kittenfs.model.history.ClockTrust;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.record.PutOutcome;
@@ -83,6 +84,7 @@ class ClockJumpsTest {
                 System::nanoTime,
                 () -> time.get().toEpochMilli(),
                 trust::get,
+                () -> SkippedTime.NONE,
                 Optional::empty,
                 new SystemScheduler()),
             new Random(1),

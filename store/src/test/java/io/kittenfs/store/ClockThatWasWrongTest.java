@@ -12,6 +12,7 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.history.CheckedTime;
 import io.kittenfs.model.history.ClockTrust;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreClock;
@@ -57,6 +58,7 @@ class ClockThatWasWrongTest {
                 System::nanoTime,
                 () -> now.get().toEpochMilli(),
                 () -> ClockTrust.PLAUSIBLE,
+                () -> SkippedTime.NONE,
                 Optional::empty,
                 new SystemScheduler()),
             new Random(1),

@@ -163,6 +163,7 @@ final class StoredData {
                 nodeLocalStore.applyIfOpen(Store::housekeeping).orElse(Housekeeping.UNKNOWN),
                 Housekeeping::plus)
             .with(earlyRemovals.get())
+            .withSkipped(cautiousClock.skipped())
             .withoutJumpBefore(cautiousClock.confirmedAt().filter(old::isBefore).orElse(old));
     return cautiousClock
         .implausibleForwardJump()

@@ -16,6 +16,11 @@ import io.kittenfs.store.record.SlotState;
  */
 public record HorizonCommand(int from, int to, boolean isAfterLoss, long recoveries, long nowMillis)
     implements StoreCommand<Void> {
+  /** A command for no slot. Its version shows all copies that this time was reached. */
+  public static HorizonCommand onlyTakingVersion(long nowMillis) {
+    return new HorizonCommand(0, -1, false, 0, nowMillis);
+  }
+
   @Override
   public Void apply(StoreTransaction transaction) {
     if (recoveries > 0) {

@@ -11,6 +11,7 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.Leadership;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.cluster.SlotArrival;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.IdempotentPut;
@@ -23,6 +24,7 @@ import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.feed.Horizons;
+import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
@@ -66,6 +68,9 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   private static final Duration REPORT_PAUSE = Duration.ofMinutes(1);
 
+  /** Each search reads the keys again that only a jump of the clock has ended. */
+  private static final Duration PAUSE_PER_LEFT_KEY = Duration.ofMillis(1);
+
   private final Database database;
   private final StoreOptions options;
   private final CommandLog log;
@@ -92,6 +97,9 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   /** When the layers were last searched for old records, in milliseconds; used only by the task. */
   private long lastOldRecordSearchMillis = NEVER;
+
+  /** When expired keys may be searched again, by the steady clock; used only by the task. */
+  private long nextExpiryNanos;
 
   /** The command index at which there was last nothing to do; used only by the task. */
   private long idleAtCommandIndex = NEVER;
@@ -153,6 +161,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.rules = new RuleUpdates(database, log, options);
     this.gaps = new GapUpdates(database, log, options, clock);
     this.reportedAt = clock.steady().getAsLong() - REPORT_PAUSE.toNanos();
+    this.nextExpiryNanos = clock.steady().getAsLong();
     this.lifecycleLock = new Mutex(clock.scheduler());
   }
 
@@ -330,13 +339,16 @@ public final class Janitor implements Leadership, AutoCloseable {
 
   private void removeOldRecords(SlotSweep sweep, Duration retentionTime, long now) {
     if (Math.abs(now - lastOldRecordSearchMillis) >= OLD_RECORD_SEARCH_INTERVAL_MILLIS) {
-      removedUndoValues += sweep.removeWrittenUpTo(Layer.KEPT, now - retentionTime.toMillis());
+      SkippedTime skipped = clock.skipped().get();
+      removedUndoValues +=
+          sweep.removeWrittenUpTo(Layer.KEPT, skipped.latestDateWithAge(retentionTime, now));
       removedUndoValues +=
           sweep.removeWrittenUpTo(
               Layer.HELD, clock.millisForReleasing().orElse(0) - retentionTime.toMillis());
-      sweep.removeWrittenUpTo(Layer.ANSWERS, now - IdempotentPut.RESULT_RETENTION.toMillis());
-      sweep.removeOldMarks(now);
-      removedExpiredKeys += sweep.expireByVersion(now);
+      sweep.removeWrittenUpTo(
+          Layer.ANSWERS, skipped.latestDateWithAge(IdempotentPut.RESULT_RETENTION, now));
+      sweep.removeOldMarks(skipped.latestDateWithAge(ChangeMark.LIFETIME, now));
+      removedExpiredKeys += sweep.expireByVersion(now, skipped);
       lastOldRecordSearchMillis = now;
     }
   }
@@ -362,13 +374,19 @@ public final class Janitor implements Leadership, AutoCloseable {
   private void removeExpiredAndDroppedData(long now) {
     endDeadMoves();
     endSilentImports();
-    if (!watch.mayBeAhead()) {
-      clock.millisForDeleting().ifPresent(millis -> removedExpiredKeys += sweep().expire(millis));
+    if (!watch.mayBeAhead() && clock.steady().getAsLong() - nextExpiryNanos >= 0) {
+      clock.millisForDeleting().ifPresent(this::removeExpiredKeys);
     }
     sweep().removeChangesOfEndedMoves();
     sweepGenerations();
     deleteBlobs();
     idleAtCommandIndex = hasNothingToDo() ? now : NEVER;
+  }
+
+  private void removeExpiredKeys(long nowMillis) {
+    SlotSweep.ExpiredKeys keys = sweep().expire(nowMillis, clock.skipped().get());
+    removedExpiredKeys += keys.removed();
+    nextExpiryNanos = clock.steady().getAsLong() + keys.left() * PAUSE_PER_LEFT_KEY.toNanos();
   }
 
   /** Whether there will be nothing to do before the next command. */

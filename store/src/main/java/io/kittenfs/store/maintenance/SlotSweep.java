@@ -12,6 +12,7 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
 import io.kittenfs.store.command.SweepCommand;
@@ -86,14 +87,35 @@ final class SlotSweep {
     this.isClosed = isClosed;
   }
 
-  /** Removes the keys that have expired by a time, and returns their number. */
-  long expire(long nowMillis) {
-    long reached = view.expiryTime(nowMillis).millis();
-    return sweep(
-        RowKeys.expiries(),
-        SlotSweep::generationPrefixOf,
-        key -> RowKeys.timeMillisOf(key) <= reached && isWritable(key, Layer.VALUES),
-        batch -> Optional.of(expireCommand(batch, nowMillis)));
+  /** The numbers of expired keys that a sweep has removed, and that it has left. */
+  record ExpiredKeys(long removed, long left) {}
+
+  /** Removes the keys that have expired by a time, unless only skipped time has ended them. */
+  ExpiredKeys expire(long nowMillis, SkippedTime skipped) {
+    ExpiryTime time = view.expiryTime(nowMillis);
+    return expire(
+        time.millis(),
+        nowMillis,
+        key ->
+            skipped.spans().isEmpty()
+                || record(key).filter(it -> !time.hasExpiredOnlyBy(skipped, it)).isPresent());
+  }
+
+  private ExpiredKeys expire(long upToMillis, long nowMillis, Predicate<byte[]> isRemoved) {
+    AtomicLong removed = new AtomicLong();
+    long due =
+        sweep(
+            RowKeys.expiries(),
+            SlotSweep::generationPrefixOf,
+            key -> RowKeys.timeMillisOf(key) <= upToMillis && isWritable(key, Layer.VALUES),
+            batch -> {
+              List<byte[]> over = batch.stream().filter(isRemoved).toList();
+              removed.addAndGet(over.size());
+              return over.isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(expireCommand(over, nowMillis));
+            });
+    return new ExpiredKeys(removed.get(), Math.max(0, due - removed.get()));
   }
 
   private static Command<?> expireCommand(List<byte[]> timeKeys, long nowMillis) {
@@ -105,25 +127,14 @@ final class SlotSweep {
    * expiry time, and returns their number. Keys that were written after the clock went back stay,
    * even with the same expiry time, so this reads the record of each key.
    */
-  long expireByVersion(long nowMillis) {
+  long expireByVersion(long nowMillis, SkippedTime skipped) {
     ExpiryTime time = view.expiryTime(nowMillis);
     long reached = time.reached() / Metadata.VERSIONS_PER_MILLI;
-    AtomicLong removed = new AtomicLong();
-    if (reached > time.millis()) {
-      sweep(
-          RowKeys.expiries(),
-          SlotSweep::generationPrefixOf,
-          key -> RowKeys.timeMillisOf(key) <= reached && isWritable(key, Layer.VALUES),
-          batch -> {
-            List<byte[]> over =
-                batch.stream()
-                    .filter(key -> record(key).filter(time::hasExpired).isPresent())
-                    .toList();
-            removed.addAndGet(over.size());
-            return over.isEmpty() ? Optional.empty() : Optional.of(expireCommand(over, nowMillis));
-          });
-    }
-    return removed.get();
+    Predicate<StoredRecord> isOver =
+        it -> time.hasExpired(it) && !time.hasExpiredOnlyBy(skipped, it);
+    return reached > time.millis()
+        ? expire(reached, nowMillis, key -> record(key).filter(isOver).isPresent()).removed()
+        : 0;
   }
 
   /** Removes the logged changes of moves that have ended. */
@@ -183,11 +194,9 @@ final class SlotSweep {
   }
 
   /**
-   * Removes the feed's change marks that are too old, and the oldest marks of slots that have too
-   * many.
+   * Removes the feed's change marks up to a time, and the oldest marks of slots that have too many.
    */
-  void removeOldMarks(long nowMillis) {
-    long upTo = nowMillis - ChangeMark.LIFETIME.toMillis();
+  void removeOldMarks(long upToMillis) {
     Map<Integer, AtomicLong> excess = new HashMap<>();
     sweep(
         RowKeys.writeTimes(),
@@ -196,7 +205,7 @@ final class SlotSweep {
             isWritable(key, Layer.MARKS)
                 && (excess.computeIfAbsent(RowKeys.slotOf(key), this::excessMarks).getAndDecrement()
                         > 0
-                    || RowKeys.timeMillisOf(key) <= upTo),
+                    || RowKeys.timeMillisOf(key) <= upToMillis),
         some ->
             Optional.of(
                 new ForgetCommand(

@@ -1,6 +1,7 @@
 package io.kittenfs.store.record;
 
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.history.SkippedTime;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -21,6 +22,20 @@ public record ExpiryTime(long millis, long reached) {
     long end = record.metadata().expires().get().toEpochMilli();
     return end <= millis
         || (record.metadata().version() <= reached && end <= reached / Metadata.VERSIONS_PER_MILLI);
+  }
+
+  /**
+   * Whether the time to live of a record has ended only because the clock has jumped ahead. Reads
+   * do not find such a record, but it is not erased, so it is back if the clock is corrected.
+   */
+  public boolean hasExpiredOnlyBy(SkippedTime skipped, StoredRecord record) {
+    Instant now = Instant.ofEpochMilli(millis);
+    return record
+        .metadata()
+        .expires()
+        .filter(end -> !end.isAfter(now))
+        .filter(end -> !skipped.hasEnded(record.metadata().written(), end, now))
+        .isPresent();
   }
 
   /** The time at which a time to live that begins now ends. */

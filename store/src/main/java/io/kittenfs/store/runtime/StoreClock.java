@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.history.CheckedTime;
 import io.kittenfs.model.history.ClockTrust;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -25,6 +26,8 @@ import java.util.function.Supplier;
  * @param cautious the time in milliseconds since 1970 by a clock that runs only while its worker
  *     does, and that no wall clock sets
  * @param trust how far the worker believes its wall clock
+ * @param skipped the times over which the wall clock has jumped. Read it after the time to which it
+ *     is applied, so that it includes a jump just before
  * @param objection why commands must not use this time, and what to do about it, as a message;
  *     empty while they may
  * @param scheduler runs the background work of the store
@@ -36,6 +39,7 @@ public record StoreClock(
     LongSupplier steady,
     LongSupplier cautious,
     Supplier<ClockTrust> trust,
+    Supplier<SkippedTime> skipped,
     Supplier<Optional<String>> objection,
     Scheduler scheduler) {
   /**
@@ -59,6 +63,7 @@ public record StoreClock(
         steady,
         source::millis,
         () -> ClockTrust.PLAUSIBLE,
+        () -> SkippedTime.NONE,
         objection,
         scheduler);
   }

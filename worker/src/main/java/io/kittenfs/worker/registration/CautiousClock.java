@@ -4,6 +4,7 @@ import io.kittenfs.files.PinnedDirectory;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.model.history.ClockSkew;
 import io.kittenfs.model.history.ClockTrust;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * jumps ahead makes nothing expire. It never catches up with the wall clock, because running faster
  * after such a jump would shorten every lock. So it falls behind while the worker is stopped, until
  * the operator confirms the time with a file in the data directory. It also shows whether a wall
- * clock that was set back is plausible. Safe for use by many threads.
+ * clock that was set back is plausible, and which times the wall clock has {@linkplain SkippedTime
+ * skipped}. Safe for use by many threads.
  */
 public final class CautiousClock implements Closeable {
   /** The file with a time that the operator has confirmed. The worker takes it and deletes it. */
@@ -69,6 +71,12 @@ public final class CautiousClock implements Closeable {
 
   /** Guarded by this. */
   private ClockLeads leads;
+
+  /**
+   * Whether the clocks were not compared since the start. The first comparison cannot tell a jump
+   * from the time for which the worker was stopped. Guarded by this.
+   */
+  private boolean isJustResumed;
 
   /**
    * When the settling time after the wall clock's last jump ahead ends, in milliseconds of the
@@ -110,6 +118,7 @@ public final class CautiousClock implements Closeable {
    */
   private synchronized void resume(Optional<Instant> time) {
     set(time.orElse(Instant.EPOCH).toEpochMilli());
+    isJustResumed = true;
     if (time.isEmpty()) {
       leads = leads.shiftedToEndAt(wallClockMillis.getAsLong());
     }
@@ -165,13 +174,18 @@ public final class CautiousClock implements Closeable {
     if (offsetFromMonotonicMillis.get() == null) {
       return ClockTrust.PLAUSIBLE;
     }
-    long lead = wallClockMillis.getAsLong() - millis();
-    if (new ClockSkew(lead - leads.lastLeadMillis()).isFarAhead()) {
+    long now = wallClockMillis.getAsLong();
+    long lead = now - millis();
+    long step = lead - leads.lastLeadMillis();
+    if (new ClockSkew(step).isFarAhead()) {
       distrustEndsAtMillis =
           OptionalLong.of(monotonicMillis() + DISTRUST_PERIOD_AFTER_JUMP.toMillis());
     }
     Optional<ClockLeads> next = leads.withMeasuredLead(lead);
-    leads = next.orElse(leads);
+    if (next.isPresent() && new ClockSkew(step).isFar()) {
+      leads = next.get().withSkipped(skippedAfter(step, now));
+    }
+    isJustResumed = false;
     if (next.isEmpty()) {
       return ClockTrust.DOUBTED;
     }
@@ -180,6 +194,26 @@ public final class CautiousClock implements Closeable {
       return ClockTrust.AHEAD;
     }
     return leads.confirmedAt() == null ? ClockTrust.PLAUSIBLE : ClockTrust.CONFIRMED;
+  }
+
+  private synchronized SkippedTime skippedAfter(long stepMillis, long nowMillis) {
+    if (stepMillis < 0) {
+      return leads.skipped().afterCorrection(-stepMillis, nowMillis);
+    }
+    if (isJustResumed) {
+      return leads.skipped();
+    }
+    LOGGER.info(
+        "The clock has jumped ahead by {} minutes, or the machine has slept. That time does not"
+            + " count for lifecycle rules, old versions and undo",
+        Duration.ofMillis(stepMillis).toMinutes());
+    return leads.skipped().afterJump(stepMillis, nowMillis);
+  }
+
+  /** The times that the wall clock has skipped up to now. */
+  public synchronized SkippedTime skipped() {
+    ClockTrust unused = trust();
+    return leads.skipped();
   }
 
   /**

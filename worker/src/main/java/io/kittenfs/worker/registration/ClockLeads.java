@@ -2,6 +2,7 @@ package io.kittenfs.worker.registration;
 
 import com.google.common.collect.Iterables;
 import io.kittenfs.model.history.ClockSkew;
+import io.kittenfs.model.history.SkippedTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,8 +17,9 @@ import java.util.stream.IntStream;
  *
  * @param millis the leads, the present one last
  * @param confirmedAt when the operator has last confirmed the clock; null if never
+ * @param skipped the jumps ahead that the worker saw while it ran
  */
-record ClockLeads(List<Long> millis, Instant confirmedAt) {
+record ClockLeads(List<Long> millis, Instant confirmedAt, SkippedTime skipped) {
   static final ClockLeads INITIAL = confirmedAt(null);
 
   private static final int MAX_LEADS = 8;
@@ -37,10 +39,11 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
 
   ClockLeads {
     millis = millis == null || millis.isEmpty() ? List.of(0L) : List.copyOf(millis);
+    skipped = skipped == null ? SkippedTime.NONE : skipped;
   }
 
   static ClockLeads confirmedAt(Instant time) {
-    return new ClockLeads(List.of(0L), time);
+    return new ClockLeads(List.of(0L), time, SkippedTime.NONE);
   }
 
   /** A jump ahead that is too large to be believed without the operator. */
@@ -58,7 +61,13 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
   /** These leads, all shifted by the same amount so that the last one equals this lead. */
   ClockLeads shiftedToEndAt(long leadMillis) {
     return new ClockLeads(
-        millis.stream().map(it -> it + leadMillis - lastLeadMillis()).toList(), confirmedAt);
+        millis.stream().map(it -> it + leadMillis - lastLeadMillis()).toList(),
+        confirmedAt,
+        skipped);
+  }
+
+  ClockLeads withSkipped(SkippedTime changed) {
+    return new ClockLeads(millis, confirmedAt, changed);
   }
 
   /**
@@ -93,7 +102,7 @@ record ClockLeads(List<Long> millis, Instant confirmedAt) {
     if (kept.size() > MAX_LEADS) {
       kept.remove(isImplausible(Duration.ofMillis(kept.get(1) - kept.get(0))) ? 2 : 0);
     }
-    return new ClockLeads(kept, confirmedAt);
+    return new ClockLeads(kept, confirmedAt, skipped);
   }
 
   private static boolean isImplausible(Duration jump) {

@@ -12,10 +12,13 @@ import java.time.Instant;
  * @param undoGivenUp the values kept for undo that the worker, in all its stores, has erased early
  *     to free space; null if there are none, and in the report of a single store
  * @param clockJump the last jump of the clock; null if there is none to report
+ * @param skipped the times over which the worker's clock has jumped ahead; null if there are none,
+ *     and in the report of a single store
  */
-public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJump clockJump) {
+public record Housekeeping(
+    Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJump clockJump, SkippedTime skipped) {
   /** For a store that is closed. */
-  public static final Housekeeping UNKNOWN = new Housekeeping(null, null, null);
+  public static final Housekeeping UNKNOWN = new Housekeeping(null, null, null, null);
 
   /** Combines this report with the report of further stores. */
   public Housekeeping plus(Housekeeping other) {
@@ -26,7 +29,8 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
         undoGivenUp,
         clockJump == null
             ? other.clockJump
-            : other.clockJump == null ? clockJump : clockJump.moreUrgentOf(other.clockJump));
+            : other.clockJump == null ? clockJump : clockJump.moreUrgentOf(other.clockJump),
+        skipped);
   }
 
   /**
@@ -34,7 +38,13 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
    * space; null for none.
    */
   public Housekeeping with(EarlyRemovals removals) {
-    return new Housekeeping(verifiedAt, removals, clockJump);
+    return new Housekeeping(verifiedAt, removals, clockJump, skipped);
+  }
+
+  /** A copy of this report with the times that its worker's clock has skipped. */
+  public Housekeeping withSkipped(SkippedTime time) {
+    return new Housekeeping(
+        verifiedAt, undoGivenUp, clockJump, time.spans().isEmpty() ? null : time);
   }
 
   /**
@@ -43,7 +53,10 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
   public Housekeeping withJumpAhead(Duration jump, Instant now) {
     ClockJump ahead = new ClockJump(now.minus(jump), now, null);
     return new Housekeeping(
-        verifiedAt, undoGivenUp, clockJump == null ? ahead : clockJump.moreUrgentOf(ahead));
+        verifiedAt,
+        undoGivenUp,
+        clockJump == null ? ahead : clockJump.moreUrgentOf(ahead),
+        skipped);
   }
 
   /** Leaves out a jump of the clock that was settled before a time. */
@@ -51,7 +64,7 @@ public record Housekeeping(Instant verifiedAt, EarlyRemovals undoGivenUp, ClockJ
     return clockJump != null
             && clockJump.settledAt() != null
             && clockJump.settledAt().isBefore(time)
-        ? new Housekeeping(verifiedAt, undoGivenUp, null)
+        ? new Housekeeping(verifiedAt, undoGivenUp, null, skipped)
         : this;
   }
 }

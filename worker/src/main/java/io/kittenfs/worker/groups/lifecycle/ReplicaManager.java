@@ -355,7 +355,8 @@ public final class ReplicaManager implements Closeable {
   private void createStorageAndSupervisor(Member.Vote ownVote) {
     files =
         new ReplicaStorage(
-            new ReplicaDirectories(stores.data(), stores::directoryOf, stores::time),
+            new ReplicaDirectories(
+                stores.data(), stores::directoryOf, stores::time, stores.cautious()::skipped),
             node,
             nodes,
             ownVote);

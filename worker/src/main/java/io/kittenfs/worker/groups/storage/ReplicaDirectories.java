@@ -7,6 +7,7 @@ import io.kittenfs.files.Directories;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.model.history.CheckedTime;
+import io.kittenfs.model.history.SkippedTime;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ public final class ReplicaDirectories {
   private final IntFunction<Path> directoryOfGroup;
   private final Path formerCopiesDirectory;
   private final Supplier<CheckedTime> clock;
+  private final Supplier<SkippedTime> skipped;
 
   /**
    * @param data the worker's directory
@@ -39,10 +41,14 @@ public final class ReplicaDirectories {
    * @param clock measures how long former copies were kept
    */
   public ReplicaDirectories(
-      Path data, IntFunction<Path> directoryOfGroup, Supplier<CheckedTime> clock) {
+      Path data,
+      IntFunction<Path> directoryOfGroup,
+      Supplier<CheckedTime> clock,
+      Supplier<SkippedTime> skipped) {
     this.directoryOfGroup = directoryOfGroup;
     this.formerCopiesDirectory = data.resolve("former-copies");
     this.clock = clock;
+    this.skipped = skipped;
   }
 
   /** The directory of a group's copy. */
@@ -167,7 +173,7 @@ public final class ReplicaDirectories {
       for (Path copy : copies) {
         String name = copy.getFileName().toString();
         Long since = Longs.tryParse(name.substring(name.indexOf('-') + 1));
-        if (since != null && (minAge.isZero() || hasTimePassed(since + minAge.toMillis()))) {
+        if (since != null && (minAge.isZero() || hasAge(since, minAge))) {
           MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
           LOGGER.info("The former copy {} was deleted", copy);
           isAny = true;
@@ -177,7 +183,8 @@ public final class ReplicaDirectories {
     return isAny;
   }
 
-  private boolean hasTimePassed(long millis) {
-    return clock.get().forDeleting().stream().anyMatch(now -> now >= millis);
+  private boolean hasAge(long sinceMillis, Duration age) {
+    return clock.get().forDeleting().stream()
+        .anyMatch(now -> sinceMillis <= skipped.get().latestDateWithAge(age, now));
   }
 }

@@ -123,6 +123,7 @@ public record StoreOpener(
             scheduler::nanoTime,
             cautious::millis,
             cautious::trust,
+            cautious::skipped,
             whyWritesAreRefused,
             scheduler);
     return Store.open(

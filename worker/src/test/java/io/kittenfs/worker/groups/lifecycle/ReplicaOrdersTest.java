@@ -7,6 +7,7 @@ import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.model.history.CheckedTime;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.raft.ConsensusNode;
 import io.kittenfs.raft.ratis.RatisNode;
 import io.kittenfs.raft.ratis.RatisSettings;
@@ -72,7 +73,10 @@ class ReplicaOrdersTest {
             new SystemScheduler());
     ReplicaDirectories directories =
         new ReplicaDirectories(
-            data, group -> data.resolve("copy-" + group), () -> CheckedTime.trusted(0));
+            data,
+            group -> data.resolve("copy-" + group),
+            () -> CheckedTime.trusted(0),
+            () -> SkippedTime.NONE);
     orders =
         new ReplicaOrders(
             identity,
