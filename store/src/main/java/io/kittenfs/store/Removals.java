@@ -99,8 +99,11 @@ final class Removals {
         || (hasVersions && removal.kind() == Removal.Kind.VERSION)) {
       return holdsOldValue ? Layer.HELD : Layer.VALUES;
     }
-    if ((hasVersions || holdsOldValue) && condition instanceof Precondition.Matches) {
-      // Going back in time deletes new keys with such a condition, and must work on a full disk.
+    if ((hasVersions || holdsOldValue)
+        && (condition instanceof Precondition.Matches
+            || condition instanceof Precondition.AsScanned)) {
+      // Going back in time and lifecycle rules delete with such a condition, and must work on a
+      // full disk.
       // Each such deletion needs a present value, so their number is bounded.
       space.awaitHalfOfMinFree(commands.submitter().scheduler());
     } else if (hasVersions) {

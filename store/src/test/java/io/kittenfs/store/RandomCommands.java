@@ -355,7 +355,14 @@ public final class RandomCommands {
             Precondition.Absent.class, Precondition.Absent::new,
             Precondition.Present.class, Precondition.Present::new,
             Precondition.Matches.class,
-                () -> new Precondition.Matches(many(() -> choices.text(0, 50))));
+                () -> new Precondition.Matches(many(() -> choices.text(0, 50))),
+            Precondition.AsScanned.class,
+                () ->
+                    new Precondition.AsScanned(
+                        choices.text(0, 50),
+                        optional(() -> choices.ascii(0, 200)).orElse(null),
+                        choices.nextLong(),
+                        choices.between(0, 101)));
     Class<?>[] kinds = Precondition.class.getPermittedSubclasses();
     assertThat(conditions).containsOnlyKeys(kinds);
     return conditions.get(choices.of(kinds)).get();

@@ -34,6 +34,24 @@ public sealed interface Precondition {
     }
   }
 
+  /**
+   * Applies only while a value is as a lifecycle rule has found it, in every fact by which the rule
+   * has selected it. Needs format 8, and no client can send it.
+   *
+   * @param etag stands for the value's size and age
+   * @param tags as {@link RepresentationFields#TAGS}; null if the rule has not read them
+   * @param endedMillis an old version must have been replaced or deleted by this time
+   * @param newerVersions an old version must have at least this many versions above it, the newest
+   *     one included
+   */
+  record AsScanned(String etag, String tags, long endedMillis, int newerVersions)
+      implements Precondition {
+    /** The condition for a present value. */
+    public AsScanned(String etag, String tags) {
+      this(etag, tags, 0, 0);
+    }
+  }
+
   /** Whether a key with this current state may be written. */
   default boolean holds(Optional<Metadata> present) {
     if (this instanceof Absent) {
@@ -44,6 +62,14 @@ public sealed interface Precondition {
     }
     if (this instanceof Matches matches) {
       return present.isPresent() && matches.etags().stream().anyMatch(present.get()::matchesEtag);
+    }
+    if (this instanceof AsScanned scanned) {
+      return present
+          .filter(value -> value.etag().equals(scanned.etag()))
+          .filter(
+              value ->
+                  scanned.tags() == null || value.fields().tags().orElse("").equals(scanned.tags()))
+          .isPresent();
     }
     return true;
   }

@@ -60,7 +60,8 @@ public final class KeyCallsJson {
     NONE,
     ABSENT,
     PRESENT,
-    MATCHES
+    MATCHES,
+    AS_SCANNED
   }
 
   /**
@@ -95,6 +96,7 @@ public final class KeyCallsJson {
   record Change(
       Condition condition,
       List<String> etags,
+      Precondition.AsScanned scanned,
       String idempotencyKey,
       String fingerprint,
       boolean holds,
@@ -187,6 +189,9 @@ public final class KeyCallsJson {
     if (json.change() != null && json.change().etags() != null) {
       bytes += json.change().etags().stream().mapToInt(String::length).sum();
     }
+    if (json.change() != null && json.change().scanned() != null) {
+      bytes += Strings.nullToEmpty(json.change().scanned().tags()).length();
+    }
     return call instanceof KeyCall.Put put
         ? bytes + put.fields().totalBytes() + put.value().length
         : bytes;
@@ -254,9 +259,13 @@ public final class KeyCallsJson {
   private static Change json(ChangeOptions options) {
     Condition condition = Condition.NONE;
     List<String> etags = null;
+    Precondition.AsScanned scanned = null;
     if (options.condition() instanceof Precondition.Matches matches) {
       condition = Condition.MATCHES;
       etags = matches.etags();
+    } else if (options.condition() instanceof Precondition.AsScanned asScanned) {
+      condition = Condition.AS_SCANNED;
+      scanned = asScanned;
     } else if (options.condition() instanceof Precondition.Absent) {
       condition = Condition.ABSENT;
     } else if (options.condition() instanceof Precondition.Present) {
@@ -265,6 +274,7 @@ public final class KeyCallsJson {
     return new Change(
         condition,
         etags,
+        scanned,
         options.idempotencyKey().map(IdempotencyKey::text).orElse(null),
         options.idempotencyKey().flatMap(IdempotencyKey::fingerprint).orElse(null),
         options.holds(),
@@ -329,6 +339,7 @@ public final class KeyCallsJson {
           case ABSENT -> new Precondition.Absent();
           case PRESENT -> new Precondition.Present();
           case MATCHES -> new Precondition.Matches(json.etags());
+          case AS_SCANNED -> Objects.requireNonNull(json.scanned());
         },
         Optional.ofNullable(json.idempotencyKey())
             .map(text -> new IdempotencyKey(text, Optional.ofNullable(json.fingerprint()))),

@@ -29,7 +29,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Finds the objects, versions and delete markers that a lifecycle rule removes at a given time.
+ * Finds the objects, versions and delete markers that a lifecycle rule removes at a given time. A
+ * removal may run long after the scan, so it has a condition with each fact that made it due.
  *
  * @param keepDeleted how long a version is kept after a token with the right safe_write has deleted
  *     or replaced it
@@ -83,24 +84,20 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   public RemovalScan scanCurrentValues() {
     KeyListing listing =
         keys.list(ListScope.of(rule.prefix()), Optional.empty(), Integer.MAX_VALUE);
-    List<DueRemoval> oldEnough = new ArrayList<>();
+    List<ListingEntry> oldEnough = new ArrayList<>();
     return due -> {
       Optional<ListedKey> key = listing.next();
       if (key.isPresent()) {
         ListingEntry value = key.get().entry();
         if (!now.isBefore(rule.expiryOfValue(value.modifiedAt()))
             && rule.appliesToSize(value.size())) {
-          // The condition spares a key that is stored again meanwhile.
-          ChangeOptions unchanged =
-              ChangeOptions.BY_LIFECYCLE_RULE.when(Precondition.matching(value.etag()));
-          oldEnough.add(
-              new DueRemoval(new KeyCall.Delete(key.get().key(), unchanged, false), value));
+          oldEnough.add(value);
         }
       }
       if (rule.tags().isEmpty()
           || key.isEmpty()
           || oldEnough.size() == ClusterKeys.KEYS_PER_BATCH) {
-        due.addAll(withTags(oldEnough));
+        due.addAll(deletionsOf(oldEnough));
         oldEnough.clear();
       }
       return key.isPresent();
@@ -108,24 +105,29 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
   }
 
   /**
-   * Returns the candidates that have the tags of the rule. A listing does not include tags, so this
-   * reads them, for all candidates in one batch.
+   * Returns the deletions of the candidates that have the tags of the rule. A listing does not
+   * include tags, so this reads them, for all candidates in one batch.
    */
-  private List<DueRemoval> withTags(List<DueRemoval> candidates) {
-    if (rule.tags().isEmpty() || candidates.isEmpty()) {
-      return candidates;
+  private List<DueRemoval> deletionsOf(List<ListingEntry> candidates) {
+    Map<Key, KeyOutcome> values =
+        rule.tags().isEmpty() || candidates.isEmpty()
+            ? Map.of()
+            : keys.headAll(Lists.transform(candidates, value -> Key.of(value.key())));
+    List<DueRemoval> deletions = new ArrayList<>();
+    for (ListingEntry value : candidates) {
+      Key key = Key.of(value.key());
+      Optional<String> tags =
+          Optional.ofNullable(values.get(key))
+              .flatMap(KeyOutcome::foundInfo)
+              .flatMap(found -> found.fields().tags());
+      if (hasTags(rule, tags)) {
+        ChangeOptions unchanged =
+            ChangeOptions.BY_LIFECYCLE_RULE.when(
+                new Precondition.AsScanned(value.etag(), tags.orElse(null)));
+        deletions.add(new DueRemoval(new KeyCall.Delete(key, unchanged, false), value));
+      }
     }
-    Map<Key, KeyOutcome> values = keys.headAll(Lists.transform(candidates, it -> it.call().key()));
-    return candidates.stream()
-        .filter(
-            it ->
-                hasTags(
-                    rule,
-                    values
-                        .get(it.call().key())
-                        .foundInfo()
-                        .flatMap(value -> value.fields().tags())))
-        .toList();
+    return deletions;
   }
 
   /**
@@ -191,7 +193,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       } else if (++olderVersionCount > rule.newerVersions()
           && isDue(entry, newerEntryOfKey.get())
           && isSelected(item)) {
-        due.add(removal(entry));
+        due.add(removal(entry, conditionOf(item)));
       } else {
         marker = Optional.empty();
       }
@@ -199,7 +201,9 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
           Optional.of(entry)
               .filter(any -> entries.hasNext() && entries.peek().name().equals(entry.key()));
       if (newerEntryOfKey.isEmpty()) {
-        marker.filter(this::isExpired).ifPresent(alone -> due.add(removal(alone)));
+        marker
+            .filter(this::isExpired)
+            .ifPresent(alone -> due.add(removal(alone, new Precondition.None())));
       }
       return true;
     }
@@ -207,10 +211,26 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
     private boolean isSelected(VersionListing.Item item) {
       ListingEntry value = item.entry().orElseThrow().value();
       return !rule.filtersByTagsOrSize()
-          || (value != null
-              && rule.appliesToSize(value.size())
-              && hasTags(
-                  rule, item.details().map(it -> it.fields().get(RepresentationFields.TAGS))));
+          || (value != null && rule.appliesToSize(value.size()) && hasTags(rule, tagsOf(item)));
+    }
+
+    private Optional<String> tagsOf(VersionListing.Item item) {
+      return item.details().map(it -> it.fields().get(RepresentationFields.TAGS));
+    }
+
+    /**
+     * A delete marker needs no condition. It has no content, and the owner of its key keeps it if
+     * it hides a version.
+     */
+    private Precondition conditionOf(VersionListing.Item item) {
+      VersionEntry old = item.entry().orElseThrow();
+      return old.value() == null
+          ? new Precondition.None()
+          : new Precondition.AsScanned(
+              old.value().etag(),
+              tagsOf(item).orElse(null),
+              old.endedAt().toEpochMilli(),
+              rule.newerVersions() + 1);
     }
 
     private boolean isDue(VersionEntry old, VersionEntry successor) {
@@ -236,11 +256,11 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
               && !now.isBefore(rule.expiryOfValue(loneDeleteMarker.storedAt())));
     }
 
-    private DueRemoval removal(VersionEntry entry) {
+    private DueRemoval removal(VersionEntry entry, Precondition condition) {
       return new DueRemoval(
           new KeyCall.Delete(
               Key.of(entry.key()),
-              ChangeOptions.BY_LIFECYCLE_RULE,
+              ChangeOptions.BY_LIFECYCLE_RULE.when(condition),
               Removal.ofOldVersion(VersionId.of(entry.version()))),
           entry.value());
     }

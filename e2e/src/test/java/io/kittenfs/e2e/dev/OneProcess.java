@@ -10,6 +10,7 @@ import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.cluster.map.UnreachableWorkers;
 import io.kittenfs.fixture.GenerousWaits;
+import io.kittenfs.http.RawClient;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
@@ -17,6 +18,7 @@ import io.kittenfs.wire.cluster.ClusterMap;
 import io.kittenfs.worker.WorkerMachine;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -42,6 +44,11 @@ public final class OneProcess implements Closeable {
     server.startNodes();
     assertThat(server.awaitReady()).isTrue();
     map = connections.map(NodeAddress.ofMaster(server.address()), GenerousWaits.TIMEOUT);
+  }
+
+  /** A client of the master. */
+  public RawClient master() {
+    return new RawClient(URI.create(server.address().toString()).getPort());
   }
 
   /** Has the worker. */

@@ -11,6 +11,7 @@ import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
+import io.kittenfs.wire.Releases;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,8 +82,9 @@ public final class ExpirySweep implements Closeable {
     job.wake();
   }
 
+  /** Returns no rule during an upgrade, until every worker can check a rule's conditions. */
   private List<LifecycleRule> rules() {
-    return node.isActing() && !job.isClosed()
+    return node.isActing() && !job.isClosed() && node.commonFormat() >= Releases.FORMAT
         ? node.view().settings().allLifecycleRules()
         : List.of();
   }

@@ -1,5 +1,6 @@
 package io.kittenfs.store.command;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Primitives;
@@ -41,6 +42,7 @@ final class CommandParts {
   private static final byte ABSENT = 1;
   private static final byte PRESENT = 2;
   private static final byte MATCHES = 3;
+  private static final byte AS_SCANNED = 4;
 
   private static final byte REMOVAL = 0;
 
@@ -206,6 +208,12 @@ final class CommandParts {
     if (condition instanceof Precondition.Matches matches) {
       out.put(MATCHES);
       putList(out, matches.etags(), CommandParts::putText);
+    } else if (condition instanceof Precondition.AsScanned scanned) {
+      out.put(AS_SCANNED);
+      putText(out, scanned.etag());
+      out.put((byte) (scanned.tags() == null ? 0 : 1));
+      putText(out, Strings.nullToEmpty(scanned.tags()));
+      out.putLong(scanned.endedMillis()).putInt(scanned.newerVersions());
     } else if (condition instanceof Precondition.Present) {
       out.put(PRESENT);
     } else if (condition instanceof Precondition.Absent) {
@@ -221,11 +229,23 @@ final class CommandParts {
       case ABSENT -> new Precondition.Absent();
       case PRESENT -> new Precondition.Present();
       case MATCHES -> new Precondition.Matches(list(in, CommandParts::text));
+      case AS_SCANNED -> asScanned(in);
       default -> throw damaged(null);
     };
   }
 
+  private static Precondition asScanned(ByteBuffer in) {
+    String etag = text(in);
+    boolean hasTags = flag(in);
+    String tags = text(in);
+    return new Precondition.AsScanned(etag, hasTags ? tags : null, in.getLong(), in.getInt());
+  }
+
   static int weight(Precondition condition) {
+    if (condition instanceof Precondition.AsScanned scanned) {
+      int characters = scanned.etag().length() + Strings.nullToEmpty(scanned.tags()).length();
+      return 2 + 3 * Integer.BYTES + Long.BYTES + MAX_BYTES_PER_CHAR * characters;
+    }
     return condition instanceof Precondition.Matches matches
         ? 1
             + Integer.BYTES

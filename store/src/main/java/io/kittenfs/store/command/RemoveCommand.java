@@ -116,11 +116,23 @@ public record RemoveCommand(
             .filter(
                 found ->
                     removal.kind() == Removal.Kind.VERSION
-                        || isRemovableByLifecycle(locks, history, found));
+                        || (isRemovableByLifecycle(locks, history, found)
+                            && isAsOldAsScanned(history, found)));
     condition.require(
         entry.filter(found -> !found.isMarker()).map(found -> found.recordForReaders().metadata()));
     entry.ifPresent(history::removeVersion);
     return entry.map(HistoryEntry::recordForReaders);
+  }
+
+  /** Checks the parts of the condition that the metadata of one version cannot show. */
+  private boolean isAsOldAsScanned(History history, HistoryEntry entry) {
+    return !(condition instanceof Precondition.AsScanned scanned)
+        || (entry.metadata().written().toEpochMilli() <= scanned.endedMillis()
+            && history
+                .entries()
+                .entriesOlderThan(Long.MAX_VALUE, KeyHistory.VERSION_LAYERS)
+                .limit(scanned.newerVersions())
+                .allMatch(newer -> newer.id() > entry.id()));
   }
 
   /**
