@@ -65,7 +65,7 @@ public final class UserConfig {
   private static Map<String, String> read(Path file) throws IOException {
     Map<String, String> variables = new HashMap<>();
     List<String> lines =
-        TextFile.readUtf8(file).lines().map(CharMatcher.whitespace()::trimFrom).toList();
+        TextFile.read(file).lines().map(CharMatcher.whitespace()::trimFrom).toList();
     for (int number = 1; number <= lines.size(); number++) {
       String line = lines.get(number - 1);
       if (line.isEmpty() || line.startsWith("#")) {

@@ -291,7 +291,7 @@ public final class Background {
 
   private static String lastLogLines(BackgroundNode node) {
     try {
-      List<String> lines = TextFile.read(node.log()).lines().toList();
+      List<String> lines = TextFile.readLeniently(node.log()).lines().toList();
       return "\nThe last lines of "
           + node.log()
           + ":\n  | "

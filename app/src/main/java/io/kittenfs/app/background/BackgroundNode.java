@@ -57,7 +57,8 @@ public record BackgroundNode(Home home, String role, int port) {
     }
     // The Windows scripts of earlier versions wrote the start time after the process ID.
     Matcher pid =
-        Pattern.compile("([0-9]{1,18})( [0-9]+)?").matcher(TextFile.read(pidFile()).strip());
+        Pattern.compile("([0-9]{1,18})( [0-9]+)?")
+            .matcher(TextFile.readLeniently(pidFile()).strip());
     if (!pid.matches()) {
       return Optional.empty();
     }

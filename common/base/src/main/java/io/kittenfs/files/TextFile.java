@@ -1,44 +1,39 @@
 package io.kittenfs.files;
 
-import com.google.common.base.Utf8;
+import io.kittenfs.error.KittenException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads short text files that were saved with any editor. */
+/**
+ * Reads short text files that were saved with any editor. They are UTF-8, unless a byte order mark
+ * says UTF-16, which Windows PowerShell writes. The mark is no part of the text.
+ */
 public final class TextFile {
-  private static final String UTF_8_BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
+  private static final char UNDECODABLE = '\ufffd';
 
   private TextFile() {}
 
   /**
-   * The text of a file, with each byte beyond ASCII as one character. Leaves out what Windows
-   * editors add: a byte order mark, and the zero bytes of UTF-16.
+   * The text of a file in which every character matters, such as a password.
+   *
+   * @throws KittenException INVALID_REQUEST if the file has another encoding
    */
   public static String read(Path file) throws IOException {
-    return decode(Files.readAllBytes(file));
-  }
-
-  /**
-   * The text of a file, decoded as UTF-8 if it is valid UTF-8, and otherwise in the same way as by
-   * {@link #read}.
-   */
-  public static String readUtf8(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    return Utf8.isWellFormed(bytes)
-        ? new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "")
-        : decode(bytes);
-  }
-
-  private static String decode(byte[] bytes) {
-    if (startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)) {
-      return new String(bytes, StandardCharsets.UTF_16);
+    String text = readLeniently(file);
+    if (text.indexOf(UNDECODABLE) >= 0 || text.indexOf('\0') >= 0) {
+      throw KittenException.invalid(file + " is not text in UTF-8. Save it in that encoding.");
     }
-    String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    return text.startsWith(UTF_8_BYTE_ORDER_MARK)
-        ? text.substring(UTF_8_BYTE_ORDER_MARK.length())
-        : text;
+    return text;
+  }
+
+  /** The text of a file such as a log, with U+FFFD for each byte that cannot be decoded. */
+  public static String readLeniently(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    return startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)
+        ? new String(bytes, StandardCharsets.UTF_16)
+        : new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "");
   }
 
   private static boolean startsWith(byte[] bytes, int firstByte, int secondByte) {

@@ -78,7 +78,7 @@ final class WatchedFiles {
     List<String> texts = new ArrayList<>();
     for (Path file : files) {
       // A file that is not text is no certificate either, which the reader reports.
-      texts.add(TextFile.read(file));
+      texts.add(TextFile.readLeniently(file));
     }
     if (texts.equals(lastContents)) {
       return false;

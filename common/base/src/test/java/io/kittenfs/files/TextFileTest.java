@@ -1,6 +1,7 @@
 package io.kittenfs.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A text is the same whichever editor saved it. */
 class TextFileTest {
@@ -18,7 +20,17 @@ class TextFileTest {
   @CsvSource({"UTF-8, ''", "UTF-8, \ufeff", "UTF-16LE, \ufeff", "UTF-16BE, \ufeff"})
   void theEncodingIsNoPartOfIt(String encoding, String mark) throws IOException {
     Path file = directory.resolve("file");
-    Files.writeString(file, mark + "text\r\n", Charset.forName(encoding));
-    assertThat(TextFile.read(file)).isEqualTo("text\r\n");
+    Files.writeString(file, mark + "pässwörd123 €🐈\r\n", Charset.forName(encoding));
+
+    assertThat(TextFile.read(file)).isEqualTo("pässwörd123 €🐈\r\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "windows-1252", "UTF-16LE", "UTF-16BE", "UTF-32"})
+  void anotherEncodingIsRefusedByName(String encoding) throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "pässwörd", Charset.forName(encoding));
+
+    assertThatThrownBy(() -> TextFile.read(file)).hasMessageContainingAll(file.toString(), "UTF-8");
+    assertThat(TextFile.readLeniently(file)).contains("p");
   }
 }

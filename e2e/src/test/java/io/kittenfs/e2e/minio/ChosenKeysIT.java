@@ -50,13 +50,13 @@ class ChosenKeysIT {
           .doesNotContain("its own");
       assertThat(server.root().s3("DELETE", "/two", "").status()).isEqualTo(409);
     }
-    Path file = Files.writeString(directory.resolve("password"), "\ufeffanother one\r\n");
+    Path file = Files.writeString(directory.resolve("password"), "\ufeffpässwörd123\r\n");
     try (ServerProcess server =
         ServerProcess.kittenfs(
             data,
             Map.of(
                 "MINIO_ROOT_PASSWORD_FILE", file.toString(), "KITTEN_STRICT_BUCKETS", "false"))) {
-      SigningClient root = new SigningClient(server.client(), ServerProcess.USER, "another one");
+      SigningClient root = new SigningClient(server.client(), ServerProcess.USER, "pässwörd123");
       assertThat(server.root().s3("GET", "/", "").status()).isEqualTo(403);
       assertThat(
               new SigningClient(server.client(), "my-app", "its own secret")
