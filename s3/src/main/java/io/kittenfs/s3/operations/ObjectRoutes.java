@@ -35,7 +35,6 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /** Stores, copies and tags objects. Safe for use by many threads. */
 public final class ObjectRoutes {
@@ -189,6 +188,7 @@ public final class ObjectRoutes {
     ChangeOptions change = ObjectFields.changeOptionsOfCopy(request, source);
     try {
       ValueInfo value = source.describe(request, cluster);
+      SelfCopies.checkCopy(request.fields(), source, target);
       PutOptions fields = fieldsOfCopy(request, value.fields());
       // A copy of an object onto itself must not overwrite an upload that arrives meanwhile.
       boolean needsGuard =
@@ -218,16 +218,14 @@ public final class ObjectRoutes {
   }
 
   private static PutOptions fieldsOfCopy(S3Request request, RepresentationFields source) {
-    Predicate<String> isReplaced =
-        what ->
-            request
-                .fields()
-                .header("x-amz-" + what + "-directive")
-                .filter("REPLACE"::equals)
-                .isPresent();
     PutOptions options =
-        isReplaced.test("metadata") ? ObjectFields.putOptions(request) : PutOptions.of(source);
-    String tags = isReplaced.test("tagging") ? Tags.of(request).text() : source.tags().orElse("");
+        SelfCopies.replaces(request.fields(), "metadata")
+            ? ObjectFields.putOptions(request)
+            : PutOptions.of(source);
+    String tags =
+        SelfCopies.replaces(request.fields(), "tagging")
+            ? Tags.of(request).text()
+            : source.tags().orElse("");
     RepresentationFields fields =
         LockFields.of(request.fields()).addTo(options.fields().withTags(tags));
     return PutOptions.of(StoredChecksum.of(source).map(sum -> sum.addTo(fields)).orElse(fields))

@@ -38,6 +38,7 @@ import io.kittenfs.s3.body.Checks;
 import io.kittenfs.s3.operations.CopySource;
 import io.kittenfs.s3.operations.ObjectFields;
 import io.kittenfs.s3.operations.ObjectRoutes;
+import io.kittenfs.s3.operations.SelfCopies;
 import io.kittenfs.s3.operations.StoredChecksum;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.operations.Versions;
@@ -241,14 +242,16 @@ public final class MultipartUploads {
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
       ValueInfo value = source.describe(request, keys);
-      Optional<String> range = request.header("x-amz-copy-source-range");
+      Optional<ByteRange.Part> range =
+          request.header("x-amz-copy-source-range").map(text -> range(text, value.size()));
       CopiedValues body =
           range.isPresent()
-              ? source
-                  .body(keys)
-                  .add(source.object().key(), value, range(range.get(), value.size()))
+              ? source.body(keys).add(source.object().key(), value, range.get())
               : source.body(keys).add(source.object().key(), value);
-      String etag = ObjectFields.etag(answer.await(() -> keys.put(part, options, body)));
+      String tags =
+          SelfCopies.tagsOfPart(source, value, range.map(ByteRange.Part::first).orElse(0L), target);
+      PutOptions tagged = options.withFields(options.fields().withTags(tags));
+      String etag = ObjectFields.etag(answer.await(() -> keys.put(part, tagged, body)));
       refuseIfUploadEnded(id, part);
       answer.end(Xml.of("CopyPartResult").add("LastModified", clock.instant()).add("ETag", etag));
     } catch (S3Error | KittenException e) {
@@ -349,6 +352,8 @@ public final class MultipartUploads {
       if (size.isPresent() && !size.get().equals(Long.toString(bytes))) {
         throw new S3Error(400, "InvalidRequest", "The parts have " + bytes + " bytes.");
       }
+      List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
+      SelfCopies.checkParts(cluster, entries, fields, target);
       objects.setExpirationHeader(request, target.key());
       String type = request.header("x-amz-checksum-type").orElse("");
       // The last of these checksums is stored and returned: the one in the request's headers, or
@@ -357,7 +362,6 @@ public final class MultipartUploads {
       WriteResult object =
           answer.await(
               () -> {
-                List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
                 PartChecksums.SavedChecksums saved = partChecksums.of(entries);
                 sums.addAll(ObjectChecksum.verifyListed(wanted, entries, saved, type));
                 for (ObjectChecksum checksum : checksums) {

@@ -1,0 +1,108 @@
+package io.kittenfs.s3.operations;
+
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ValueInfo;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.s3.protocol.RequestFields;
+import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.Target;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Refuses a copy of an object onto itself that changes nothing. Clients move an object by copying
+ * it and deleting the source, so after a move onto itself they would delete the only object.
+ */
+public final class SelfCopies {
+  private SelfCopies() {}
+
+  /** Checks CopyObject. A copy that names a version is allowed, since that restores the version. */
+  static void checkCopy(RequestFields request, CopySource source, Target target) {
+    if (isOntoItself(source, target) && !asksForAChange(request)) {
+      throw refusal();
+    }
+  }
+
+  private static boolean isOntoItself(CopySource source, Target target) {
+    return source.version().isEmpty() && source.object().key().equals(target.key());
+  }
+
+  private static boolean asksForAChange(RequestFields request) {
+    return replaces(request, "metadata")
+        || replaces(request, "tagging")
+        // s3cmd names the standard class in every copy.
+        || request.nonEmpty("x-amz-storage-class").filter(it -> !it.equals("STANDARD")).isPresent()
+        || request.nonEmpty(Encryption.HEADER).isPresent()
+        || LockFields.of(request).addTo(RepresentationFields.NONE).totalBytes() > 0;
+  }
+
+  /** Whether a copy replaces the {@code metadata} or the {@code tagging} of its source. */
+  static boolean replaces(RequestFields request, String what) {
+    return request.header("x-amz-" + what + "-directive").filter("REPLACE"::equals).isPresent();
+  }
+
+  /**
+   * The tags by which {@link #checkParts} recognises a part that was copied from the upload's own
+   * target. Empty for a part from another source.
+   */
+  public static String tagsOfPart(
+      CopySource source, ValueInfo value, long firstByte, Target target) {
+    return isOntoItself(source, target) ? tagsOfPart(value, firstByte) : "";
+  }
+
+  private static String tagsOfPart(ValueInfo source, long firstByte) {
+    return "own-" + source.etag().replace("\"", "") + "=" + firstByte;
+  }
+
+  /**
+   * Checks the completion of an upload, because clients copy a large object in parts. Such a copy
+   * has no directive, so it counts as a change only if it names a header that the object lacks.
+   *
+   * @param fields the headers of the upload
+   */
+  public static void checkParts(
+      ClusterKeys keys, List<ListingEntry> parts, RepresentationFields fields, Target target) {
+    long size = parts.stream().mapToLong(ListingEntry::size).sum();
+    if (keys.head(target.key())
+        .filter(present -> present.size() == size && hasAll(present, fields))
+        .filter(present -> areCopiesOf(present, parts, keys))
+        .isPresent()) {
+      throw refusal();
+    }
+  }
+
+  private static boolean hasAll(ValueInfo present, RepresentationFields fields) {
+    RepresentationFields named =
+        fields.contentType().equals(Optional.of(MediaTypes.BYTES))
+            ? fields.without(RepresentationFields.CONTENT_TYPE)
+            : fields;
+    return present.fields().values().entrySet().containsAll(named.values().entrySet());
+  }
+
+  private static boolean areCopiesOf(
+      ValueInfo present, List<ListingEntry> parts, ClusterKeys keys) {
+    Map<Key, KeyOutcome> heads = keys.headAll(parts.stream().map(it -> Key.of(it.key())).toList());
+    long firstByte = 0;
+    for (ListingEntry part : parts) {
+      Optional<String> tags =
+          heads.get(Key.of(part.key())).foundInfo().flatMap(found -> found.fields().tags());
+      if (!tags.equals(Optional.of(tagsOfPart(present, firstByte)))) {
+        return false;
+      }
+      firstByte += part.size();
+    }
+    return true;
+  }
+
+  private static S3Error refusal() {
+    return new S3Error(
+        400,
+        "InvalidRequest",
+        "This request copies an object onto itself, and changes nothing. Choose another target, or change the metadata.");
+  }
+}
