@@ -54,9 +54,10 @@ public final class Descriptions {
         .begin("AccessControlList")
         .begin("Grant")
         .begin("Grantee", "CanonicalUser")
+        // After a copy, s3cmd sends this ACL back with only the last of Type and ID.
+        .add("Type", "CanonicalUser")
         .add("ID", Listings.OWNER_NAME)
         .add("DisplayName", Listings.OWNER_NAME)
-        .add("Type", "CanonicalUser")
         .end("Grantee")
         .add("Permission", FULL_CONTROL)
         .end("Grant")
