@@ -89,6 +89,18 @@ final class ServerProcess implements AutoCloseable {
     return new ServerProcess(command, port, data, ServerProcess::isHealthy);
   }
 
+  /** Starts KittenFS with the same root user, but without {@code --minio}. */
+  static ServerProcess kittenfsWithItsOwnDefaults(Path data) throws IOException {
+    int port = LeasedPorts.next();
+    ProcessBuilder command =
+        AppJar.command(
+            Map.of("KITTEN_ROOT_USER", USER, "KITTEN_ROOT_PASSWORD", PASSWORD),
+            "serve",
+            data.toString(),
+            "--port=" + port);
+    return new ServerProcess(command, port, data, ServerProcess::isHealthy);
+  }
+
   private static ProcessBuilder serve(Path data, int port, Map<String, String> more) {
     ProcessBuilder command =
         AppJar.command(
