@@ -569,7 +569,6 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-classfile</arg>
-            <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -666,19 +665,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- Failsafe itself ignores -DskipTests. -->
-      <id>no-tests</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <skipITs>true</skipITs>
-      </properties>
-    </profile>
-    <profile>
       <!-- The last google-java-format for JDK 17 does not run here; one version decides for all. -->
       <id>format-checked-on-older-jdk</id>
       <activation>
@@ -689,11 +675,15 @@
       </properties>
     </profile>
     <profile>
-      <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
+      <!-- Error Prone, and warnings as errors, up to the newest JDK that we test. 2.42.0 is the last Error Prone that
+           runs on JDK 17. -->
       <id>error-prone</id>
       <activation>
-        <jdk>[17,)</jdk>
+        <jdk>[17,26)</jdk>
       </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -724,6 +714,21 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Users build without tests, so no warning stops them. This profile must follow error-prone to override it.
+           Failsafe itself ignores -DskipTests. -->
+      <id>no-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
     </profile>
     <profile>
       <!-- With "clean": classes change between builds, and data about old ones is a flood of warnings. -->

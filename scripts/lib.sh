@@ -184,7 +184,7 @@ build_modules() { # JAVA LOG TREE MODULES [ARGUMENT OF MAVEN]...
   (cd "$3" && mvn -q -B -DskipTests "${@:5}" -pl "$4" -am package) >"$2" 2>&1 </dev/null || {
     # `down` needs a jar to stop running nodes.
     for jar in "${jars[@]}"; do [ ! -f "$jar.old" ] || mv -f "$jar.old" "$jar"; done
-    fail_with_log "the build failed" "$2"
+    fail_with_maven_log "the build failed" "$2"
   }
   rm -f "${jars[@]/%/.old}"
   # Give the build output to the user who called sudo.
@@ -259,6 +259,16 @@ fail_with_log() { # WHAT LOG
     printf 'error: %s\n' "$1"
     printf 'The last lines of %s:\n' "$2"
     tail -n 20 "$2" 2>/dev/null | sed 's/^/  | /'
+  } >&2
+  exit 1
+}
+
+# Maven names the cause first, and ends with the same advice for every failure. Lines with "WARNING: " are Java's.
+fail_with_maven_log() { # WHAT LOG
+  {
+    printf 'error: %s\n' "$1"
+    printf 'The first lines of %s:\n' "$2"
+    sed '/^WARNING: /d' "$2" | sed -n '1,20s/^/  | /p'
   } >&2
   exit 1
 }

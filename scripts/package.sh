@@ -25,7 +25,7 @@ if [ ! -f "$libraries" ] || [ -n "$(find "$ROOT"/{,*/,common/*/}pom.xml -newer "
   need_build_tools "$java"
   rm -f "$libraries"
   (cd "$ROOT" && mvn -q -B -P 'release,built' -Dmaven.javadoc.skip -Dmaven.source.skip -pl app -am package) \
-    >"$scratch/log" 2>&1 </dev/null || fail_with_log "the licences could not be listed" "$scratch/log"
+    >"$scratch/log" 2>&1 </dev/null || fail_with_maven_log "the licences could not be listed" "$scratch/log"
 fi
 
 # Installs the files of both packages below a directory such as /usr.

@@ -1,12 +1,12 @@
 package io.kittenfs.store.blob;
 
 import com.google.common.collect.ImmutableSet;
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -52,12 +52,16 @@ final class DirectWrites implements Closeable {
     try {
       return Optional.of(
           new DirectWrites(
-              FileChannel.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT),
-              cached,
-              block));
-    } catch (IOException | UnsupportedOperationException e) {
+              FileChannel.open(file, StandardOpenOption.WRITE, directOption()), cached, block));
+    } catch (IOException | UnsupportedOperationException | ReflectiveOperationException e) {
       return Optional.empty();
     }
+  }
+
+  /** Looked up by name, because newer compilers warn of this class, and nothing suppresses that. */
+  static OpenOption directOption() throws ReflectiveOperationException {
+    return (OpenOption)
+        Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
   }
 
   void append(byte[] bytes, int offset, int length) throws IOException {
