@@ -11,6 +11,7 @@ is_installed() { # PROGRAM
     terraform-provider-aws) [ -d "$CACHE/programs/plugins/registry.terraform.io/hashicorp/aws" ] ;;
     ruby-aws-sdk-s3) /usr/bin/ruby -r aws-sdk-s3 -e "" 2>/dev/null ;;
     faketime) ls /usr/lib/*/faketime >/dev/null 2>&1 ;;
+    jdk-*) [ -n "$(home_of_jdk "${1#jdk-}")" ] ;;
     *) type -P "$1" >/dev/null ;;
   esac
 }
@@ -35,7 +36,7 @@ packages_of() { # PROGRAM
     helm) echo conda kubernetes-helm ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
-    kc.sh | minio-2023) ;;
+    jdk-* | kc.sh | minio-2023) ;;
     npm) echo conda nodejs ;;
     pwsh) echo conda powershell ;;
     tofu) echo conda opentofu ;;
@@ -78,6 +79,11 @@ install_programs() { # PROGRAM...
     micromamba create -y -q -p "$CACHE/minio-2023" --override-channels -c conda-forge minio-server=2023.08.23.10.07.06 &&
       ln -sf minio "$CACHE/minio-2023/bin/minio-2023"
   fi
+  for program in "$@"; do
+    if [[ $program = jdk-* ]] && ! is_installed "$program" && is_installed micromamba; then
+      micromamba create -y -q -p "$CACHE/$program" --override-channels -c conda-forge "openjdk=${program#jdk-}"
+    fi
+  done
   if [[ " $* " == *" kc.sh "* ]] && ! is_installed kc.sh; then install_keycloak; fi
   for program in java mvn git curl "$@"; do
     is_installed "$program" || { echo "$program is missing, and could not be installed." >&2 && status=$CANNOT_RUN; }

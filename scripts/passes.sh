@@ -8,10 +8,13 @@ PASSES=$CACHE/passes
 # shellcheck disable=SC2034
 PRODUCT=('*/src/main/*' '*pom.xml' .mvn)
 
+# Prints the names of these files, committed or not.
+files_of() { comm -23 <(git ls-files -co --exclude-standard -- "$@" | sort -u) <(git ls-files -d -- "$@" | sort); } # PATHSPEC...
+
 # Prints one hash of the names and the contents of these files, committed or not.
 hash_of_files() ( # PATHSPEC...
   cd "$ROOT" || exit
-  files=$(comm -23 <(git ls-files -co --exclude-standard -- "$@" | sort -u) <(git ls-files -d -- "$@" | sort))
+  files=$(files_of "$@")
   { say "$files" && git hash-object --stdin-paths <<<"$files"; } | git hash-object --stdin
 )
 

@@ -17,14 +17,15 @@ PATH=$PATH:/usr/sbin:/sbin
 mapfile -t PAGES < <(basename -s .sh "$ROOT"/scripts/guide-steps/*.sh | grep -vx common)
 
 run_pages() { # PAGE...
-  local program
+  local program programs="age ansible aws caddy ccache certbot chromium duckdb gcc git ip mc minio nginx node pebble pgbackrest
+    promtool rclone restic ruby s3fs tofu traefik"
+  [ "$*" != README ] || programs="aws ip"
   if [ "$(id -u)" -ne 0 ] || ! unshare --net --mount true; then
     say "The guides need root, and namespaces of Linux." >&2
     exit 77
   fi
-  for program in age ansible aws caddy ccache certbot chromium duckdb gcc git mc minio nginx node pebble pgbackrest promtool rclone \
-    restic ruby s3fs tofu traefik; do
-    command -v $program >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
+  for program in $programs; do
+    command -v "$program" >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done
   build_if_needed "$(find_java)"
   # The recipe for Maven has no network.
