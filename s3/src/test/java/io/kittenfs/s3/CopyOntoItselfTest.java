@@ -2,6 +2,7 @@ package io.kittenfs.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Reply;
 import java.util.ArrayList;
@@ -53,40 +54,44 @@ class CopyOntoItselfTest {
   @Test
   void inParts() {
     Seeds.each(
-        100,
+        3,
         choices -> {
-          store();
-          List<Range> ranges = new ArrayList<>();
-          for (int first = 0; first < TEXT.length(); first = ranges.get(ranges.size() - 1).end()) {
-            ranges.add(new Range(first, choices.between(first + 1, TEXT.length())));
+          for (int round = 0; round < 40; round++) {
+            copyDrawnParts(choices);
           }
-          switch (choices.nextInt(6)) {
-            case 0 -> Collections.shuffle(ranges, choices);
-            case 1 -> ranges.add(ranges.get(0));
-            case 2 -> ranges.subList(1, ranges.size()).clear();
-            default -> {}
-          }
-          List<String> headers =
-              choices.of(
-                  List.of(),
-                  List.of(TYPE),
-                  List.of(TYPE, COLOUR),
-                  List.of("Content-Type: text/csv", COLOUR),
-                  List.of(TYPE, COLOUR, "x-amz-tagging: new=yes"));
-          int uploaded = choices.nextInt(4) == 0 ? choices.nextInt(ranges.size()) : -1;
-          StringBuilder text = new StringBuilder();
-          ranges.forEach(range -> text.append(TEXT, range.first(), range.end()));
-          boolean changesNothing =
-              uploaded < 0
-                  && TEXT.contentEquals(text)
-                  && List.of(TYPE, COLOUR).containsAll(headers);
-
-          Reply reply = copy(ranges, uploaded, headers);
-
-          assertThat(reply.text())
-              .contains(changesNothing ? "InvalidRequest" : "CompleteMultipartUploadResult");
-          assertThat(SERVER.text("desk/in/a.txt")).contains(text.toString());
         });
+  }
+
+  private void copyDrawnParts(Choices choices) {
+    store();
+    List<Range> ranges = new ArrayList<>();
+    for (int first = 0; first < TEXT.length(); first = ranges.get(ranges.size() - 1).end()) {
+      ranges.add(new Range(first, choices.between(first + 1, TEXT.length())));
+    }
+    switch (choices.nextInt(6)) {
+      case 0 -> Collections.shuffle(ranges, choices);
+      case 1 -> ranges.add(ranges.get(0));
+      case 2 -> ranges.subList(1, ranges.size()).clear();
+      default -> {}
+    }
+    List<String> headers =
+        choices.of(
+            List.of(),
+            List.of(TYPE),
+            List.of(TYPE, COLOUR),
+            List.of("Content-Type: text/csv", COLOUR),
+            List.of(TYPE, COLOUR, "x-amz-tagging: new=yes"));
+    int uploaded = choices.nextInt(4) == 0 ? choices.nextInt(ranges.size()) : -1;
+    StringBuilder text = new StringBuilder();
+    ranges.forEach(range -> text.append(TEXT, range.first(), range.end()));
+    boolean changesNothing =
+        uploaded < 0 && TEXT.contentEquals(text) && List.of(TYPE, COLOUR).containsAll(headers);
+
+    Reply reply = copy(ranges, uploaded, headers);
+
+    assertThat(reply.text())
+        .contains(changesNothing ? "InvalidRequest" : "CompleteMultipartUploadResult");
+    assertThat(SERVER.text("desk/in/a.txt")).contains(text.toString());
   }
 
   /** Copies these ranges, except that the client sends the bytes of the one at {@code uploaded}. */

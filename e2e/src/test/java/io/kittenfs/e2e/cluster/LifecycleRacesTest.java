@@ -73,34 +73,40 @@ class LifecycleRacesTest {
   @Test
   void whatIsRemovedWouldBeFoundByANewScan() {
     Seeds.each(
-        60,
+        3,
         choices -> {
-          String folder = choices.of("plain/", "versions/", "versions/") + UUID.randomUUID() + "/";
-          LifecycleRule rule =
-              rule(
-                  folder,
-                  choices.nextInt(2),
-                  choices.nextInt(3),
-                  choices.nextBoolean(),
-                  choices.of(null, 1L));
-          for (int i = 0; i < 12; i++) {
-            run(put(anyKey(choices, folder), choices.of(TAG, TAG, ""), choices.of(1, 2, 2)));
-          }
-          List<DueRemoval> due = scan(rule);
-          int changes = choices.nextInt(6);
-          for (int i = 0; i < changes; i++) {
-            run(anyChange(choices, folder));
-          }
-          List<String> stillDue = scan(rule).stream().map(LifecycleRacesTest::name).toList();
-
-          List<String> removed = remove(due);
-
-          if (changes == 0) {
-            assertThat(removed).isEqualTo(stillDue);
-          } else {
-            assertThat(removed).isSubsetOf(stillDue);
+          for (int round = 0; round < 40; round++) {
+            raceWithDrawnChanges(choices);
           }
         });
+  }
+
+  private static void raceWithDrawnChanges(Choices choices) throws IOException {
+    String folder = choices.of("plain/", "versions/", "versions/") + UUID.randomUUID() + "/";
+    LifecycleRule rule =
+        rule(
+            folder,
+            choices.nextInt(2),
+            choices.nextInt(3),
+            choices.nextBoolean(),
+            choices.of(null, 1L));
+    for (int i = 0; i < 12; i++) {
+      run(put(anyKey(choices, folder), choices.of(TAG, TAG, ""), choices.of(1, 2, 2)));
+    }
+    List<DueRemoval> due = scan(rule);
+    int changes = choices.nextInt(6);
+    for (int i = 0; i < changes; i++) {
+      run(anyChange(choices, folder));
+    }
+    List<String> stillDue = scan(rule).stream().map(LifecycleRacesTest::name).toList();
+
+    List<String> removed = remove(due);
+
+    if (changes == 0) {
+      assertThat(removed).isEqualTo(stillDue);
+    } else {
+      assertThat(removed).isSubsetOf(stillDue);
+    }
   }
 
   /** A rule for present objects if it has days, and otherwise for old versions. */
