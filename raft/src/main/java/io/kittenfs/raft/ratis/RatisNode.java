@@ -140,7 +140,7 @@ public final class RatisNode implements ConsensusNode {
   private static GrpcTlsConfig mutualTlsConfig(NodeTls tls) {
     return GrpcTlsConfig.newBuilder()
         .setKeyManager(tls.keyManager())
-        .setTrustManager(tls.trustManager())
+        .setTrustManager(tls.trustManagerForMembers())
         .setMutualTls(true)
         // Uses the JDK's TLS, because the native library would have to be unpacked.
         .setSslProvider(SslProvider.JDK)
