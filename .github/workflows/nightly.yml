@@ -83,13 +83,13 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: sudo apt-get install -y --no-install-recommends faketime strace
-      # Torture must find each planted fault; otherwise its success proves nothing.
-      - name: Find each planted fault
+      - run: sudo apt-get update -qq && sudo apt-get install -y --no-install-recommends faketime strace
+      # Torture must find these planted faults; otherwise its success proves nothing. The others need the precise timing
+      # of the simulation, or requests that torture does not send.
+      - name: Find the planted faults
         run: |
-          for patch in simulation/src/test/planted/*.patch; do
-            # These need the precise timing of the simulation.
-            [[ $patch != */masters-* && $patch != */feed-* ]] || continue
+          for fault in blob-before-majority no-fsync no-wait own-before-release ratis-reads sent-twice; do
+            patch=simulation/src/test/planted/$fault.patch
             status=0
             sudo --preserve-env=KITTEN_HOME,JAVA_HOME env "PATH=$PATH" scripts/torture.sh --patch "$patch" --minutes 15 || status=$?
             [ "$status" -eq 3 ] || { echo "error: $patch was not found" >&2; exit 1; }
