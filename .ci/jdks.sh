@@ -1,10 +1,9 @@
 # shellcheck shell=bash
 # For .ci/run: runs commands with another JDK than the default. Sourced, never run.
 
-# Prints the major version and the home of each JDK, the newest first. GitHub's runners name theirs in variables.
+# Prints the major version and the home of each JDK, the newest first.
 all_jdks() {
-  local home variable homes=("${JAVA_HOME:-}" /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "$CACHE"/jdk-*/lib/jvm)
-  for variable in "${!JAVA_HOME_@}"; do homes+=("${!variable}"); done
+  local home homes=("${JAVA_HOME:-}" /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "$CACHE"/jdk-*/lib/jvm)
   home=$(readlink -f "$(find_java)")
   for home in "${home%/bin/*}" "${homes[@]}"; do
     [ -x "$home/bin/javac" ] && [ -f "$home/release" ] || continue
