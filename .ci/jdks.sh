@@ -6,7 +6,7 @@ all_jdks() {
   local home homes=("${JAVA_HOME:-}" /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "$CACHE"/jdk-*/lib/jvm)
   home=$(readlink -f "$(find_java)")
   for home in "${home%/bin/*}" "${homes[@]}"; do
-    [ -x "$home/bin/javac" ] && [ -f "$home/release" ] || continue
+    [[ -x $home/bin/javac && -f $home/release ]] || continue
     printf '%s %s\n' "$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$home/release")" "$home"
   done | sort -s -k 1,1nr
 }

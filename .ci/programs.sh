@@ -92,7 +92,7 @@ install_programs() { # PROGRAM...
   return "$status"
 }
 
-# Builds the jars of an earlier commit into $RELEASES/COMMIT, unless they are there.
+# Builds the jars of an earlier commit into $RELEASES/COMMIT, unless they are there. Only JDK 17 compiles them all.
 build_release() { # COMMIT
   local sources status=0
   [ ! -d "$RELEASES/$1" ] || return 0
@@ -100,10 +100,11 @@ build_release() { # COMMIT
     echo "This clone lacks commit $1. Run git fetch --unshallow." >&2
     return "$CANNOT_RUN"
   }
+  install_programs jdk-17 || return
   # Outside of this clone, whose commit would become the version of the jars.
   mkdir -p "$RELEASES" && sources=$(mktemp -d) || return
   git archive "$1" | tar -xf - -C "$sources" &&
-    mvn -q -B -f "$sources/pom.xml" -P '!error-prone' -DskipTests -DskipTestClasses=true -Dkittenfs.commit="$1" \
+    JAVA_HOME=$(home_of_jdk 17) mvn -q -B -f "$sources/pom.xml" -P '!error-prone' -DskipTests -DskipTestClasses=true -Dkittenfs.commit="$1" \
       -pl "worker,master$([ ! -d "$sources/app" ] || echo ,app)" -am package &&
     mkdir -p "$RELEASES/$1.part" &&
     find "$sources" \( -name kittenfs.jar -o -name kittenfs-worker.jar -o -name kittenfs-master.jar \) \
