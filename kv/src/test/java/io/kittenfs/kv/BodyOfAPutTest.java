@@ -194,9 +194,29 @@ class BodyOfAPutTest {
             + "--XX\r\nContent-Disposition: form-data; name=\""
             + name
             + "\"; filename=\"cat.jpg\"\r\nContent-Type: image/jpeg\r\n\r\nme\r\n--X\r\nstill me\r\n"
-            + "--XX\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\ntoo late\r\n--XX--\r\n";
+            + "--XX\r\nContent-Disposition: form-data; name=\"note\"\r\n\r\nnor me\r\n--XX--\r\n";
     assertThat(client.sendText("PUT", "/put/key", form, MULTIPART).status()).isEqualTo(201);
     assertStored("me\r\n--X\r\nstill me", "image/jpeg");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      name="file"; filename="a"  | name="file"; filename="b"
+      name="value"               | name="value"
+      name="value"               | name="file"; filename="b"
+      name="file"; filename="a"  | name="photo"; filename="b"
+      name="photo"; filename="a" | name="file"; filename="b"
+      """)
+  void aFormWithTwoFilesIsRefused(String first, String second) {
+    String part = "--XX\r\nContent-Disposition: form-data; %s\r\n\r\nmeow\r\n";
+    String form = part.formatted(first) + part.formatted(second) + "--XX--\r\n";
+    Reply reply = client.sendText("PUT", "/put/key", form, MULTIPART);
+    assertThat(reply.status()).isEqualTo(400);
+    assertThat(reply.detail()).contains("more than one file", "-T FILE");
+    assertNothingStored();
   }
 
   @Test

@@ -214,4 +214,13 @@ class S3FormsTest {
         OPEN.client().sendText("POST", "/health", form(Map.of("key", "k"), "") + END, TYPE);
     assertThat(reply.status()).isEqualTo(405);
   }
+
+  @Test
+  void aSecondFileIsRefusedAfterAFileOfAnySize() {
+    for (int size : new int[] {0, 4, 100_000}) {
+      String form =
+          form(allowing("two", ""), "x".repeat(size)) + "\r\n" + form(Map.of(), "purr") + END;
+      assertRefused(post(SERVER, "forms", form), 400, "more than one file", "forms/two");
+    }
+  }
 }

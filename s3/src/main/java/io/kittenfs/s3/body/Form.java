@@ -19,8 +19,8 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.BufferUtil;
 
 /**
- * An HTML form that uploads a file: its fields, which come first, and then the file as a stream.
- * What follows the file is ignored. Used by one thread.
+ * An HTML form that uploads a file: its fields, which come first, and then the file as a stream. A
+ * second file is refused, and other fields after the file are ignored. Used by one thread.
  */
 public final class Form {
   /** The field with the conditions that were signed. */
@@ -43,6 +43,7 @@ public final class Form {
   private ParsePosition position = ParsePosition.BEFORE_FILE;
   private String fileName = "";
   private boolean isMalformed;
+  private boolean hasSecondFile;
 
   private enum ParsePosition {
     BEFORE_FILE,
@@ -121,6 +122,7 @@ public final class Form {
   public int readFile(byte[] bytes, int offset, int maxBytes) throws IOException {
     while (unreadFileChunks.isEmpty()) {
       if (position == ParsePosition.AFTER_FILE) {
+        requireNoSecondFile();
         return -1;
       }
       parseMore();
@@ -134,9 +136,29 @@ public final class Form {
     return count;
   }
 
+  /** Reads the rest of the form, before the file is stored. */
+  private void requireNoSecondFile() throws IOException {
+    for (int bytes = 0, read = 0; read >= 0 && !hasSecondFile; bytes += read) {
+      if (bytes > MAX_HEAD_BYTES) {
+        throw S3Error.invalid(
+            "The fields after the file are longer than "
+                + MAX_HEAD_BYTES
+                + " bytes. Nothing was stored.");
+      }
+      read = parseMore();
+    }
+    if (hasSecondFile) {
+      throw new S3Error(
+          400,
+          "IncorrectNumberOfFilesInPostRequest",
+          "The form has more than one file. Post each in its own request. Nothing was stored.");
+    }
+  }
+
   private final class PartsListener extends MultiPart.AbstractPartsListener {
     @Override
     public void onPartHeaders() {
+      hasSecondFile |= position == ParsePosition.AFTER_FILE && "file".equalsIgnoreCase(getName());
       if (position == ParsePosition.BEFORE_FILE && "file".equalsIgnoreCase(getName())) {
         position = ParsePosition.IN_FILE;
         fileName = Optional.ofNullable(getFileName()).orElse("");

@@ -2,6 +2,7 @@ package io.kittenfs.http.request;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -20,8 +21,8 @@ import org.eclipse.jetty.http.MultiPart;
 import org.eclipse.jetty.io.Content;
 
 /**
- * The value in a multipart form: the first part named {@code file} or {@code value}. Other parts
- * are read and dropped. Streams with constant memory.
+ * The value in a multipart form: the part named {@code file} or {@code value}. A second value or
+ * file is refused, and other fields are read and dropped. Streams with constant memory.
  */
 public final class MultipartValue extends MultiPart.AbstractPartsListener {
 
@@ -33,6 +34,7 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
   private final OutputStream out;
   private boolean inValue;
   private boolean seenValue;
+  private int filesAndValues;
   private Exception failure;
   private Throwable parseFailure;
   private String partType;
@@ -49,7 +51,8 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
    * @param contentType of the request, with its boundary
    * @param out where the value's bytes go
    * @return the type of the value; empty for a file whose type is not named
-   * @throws KittenException INVALID_REQUEST when the form is malformed or has no such part
+   * @throws KittenException INVALID_REQUEST when the form is malformed, or has no such part or
+   *     several
    */
   public static Optional<String> read(InputStream body, String contentType, OutputStream out)
       throws IOException {
@@ -152,8 +155,13 @@ public final class MultipartValue extends MultiPart.AbstractPartsListener {
 
   @Override
   public void onPartHeaders() {
-    inValue = !seenValue && ("file".equals(getName()) || "value".equals(getName()));
-    if (inValue) {
+    boolean isNamedValue = "file".equals(getName()) || "value".equals(getName());
+    inValue = !seenValue && isNamedValue;
+    if ((isNamedValue || !Strings.isNullOrEmpty(getFileName())) && ++filesAndValues > 1) {
+      failure =
+          invalid(
+              "The form has more than one file or value, but a key has only one. Send each in its own request, with -T FILE. Nothing was stored.");
+    } else if (inValue) {
       seenValue = true;
       if (isPartTransferEncoded) {
         failure =
