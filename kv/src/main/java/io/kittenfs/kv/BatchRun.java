@@ -1,6 +1,7 @@
 package io.kittenfs.kv;
 
 import com.google.common.collect.Streams;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -75,12 +76,13 @@ final class BatchRun {
     this.control = control;
     this.maxSmallValueBytes = Math.min(MAX_SMALL_VALUE_BYTES, MEMORY_BUDGET_BYTES / lines.size());
     Optional<IdempotencyKey> once = WriteHeaders.idempotencyKey(exchange);
+    Optional<Credential> token = control.tokenOf(exchange);
     for (BatchLine line : lines) {
       ChangeOptions change =
           new ChangeOptions(
               new Precondition.None(),
               once.map(key -> key.forBatchLine(pending.size())),
-              !exchange.mayDestroy(),
+              token.filter(it -> it.grants().holdFormerValueOf(line.key().text())).isPresent(),
               WriteHeaders.author(exchange));
       pending.add(
           new PendingLine(

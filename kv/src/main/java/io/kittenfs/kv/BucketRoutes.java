@@ -211,12 +211,13 @@ record BucketRoutes(
               + name
               + " exists already. kittenfs bucket set changes it. Nothing was changed.");
     }
+    buckets.endEarlierBucket(name, control.history().hasLinksInto(name));
     // The settings are applied first, so that the bucket never exists without them.
     if (settings.needsBucket()) {
       buckets.changes().apply(settings);
     }
     try {
-      buckets.forRequest(exchange.requestId()).create(name);
+      buckets.forRequest(exchange.requestId()).mark(name);
     } catch (KittenException e) {
       throw settings.needsBucket()
           ? new KittenException(
@@ -354,7 +355,7 @@ record BucketRoutes(
   private void delete(Exchange exchange) {
     String name = bucketName(exchange);
     control.requireForKey(exchange, KeyActions.forAll(Action.DELETE_BUCKET), name + "/");
-    if (!buckets.exists(name) && !buckets.hasUndoDataWithoutBucketDeletion(name)) {
+    if (!buckets.canBeDeleted(name)) {
       throw noSuchBucketError(name);
     }
     Optional<Credential> token = control.tokenOf(exchange);

@@ -59,17 +59,17 @@ final class Handlers {
     hidden = new HiddenObjects(routes, admin);
     names = new ObjectNames(keys, settings);
     rules = new BucketRules(control, directory.changes(), settings.likeMinio());
-    buckets = new Buckets(directory, control, settings, routes.hostNames());
+    buckets = new Buckets(directory, control, settings, routes.hostNames(), scheduler);
     bucketList = new BucketList(directory);
-    listings = new Listings(keys, control);
-    versions = new VersionList(keys, control);
+    listings = new Listings(keys, buckets, control);
+    versions = new VersionList(keys, buckets, control);
     downloads = new Downloads(keys, buckets, settings, new Expirations(control));
     objects = new ObjectRoutes(keys, names, buckets, control, clock, scheduler);
     locks = new ObjectLocks(keys, control, settings, clock);
     encryption = new Encryption(keys);
-    deletions = new Deletions(keys, names, control, scheduler);
+    deletions = new Deletions(keys, names, buckets.implicit(), control, scheduler);
     descriptions = new Descriptions(keys, buckets, settings);
     uploads = new MultipartUploads(directory, objects, random, clock, scheduler, cleanup);
-    uploadList = new UploadList(keys);
+    uploadList = new UploadList(keys, buckets);
   }
 }

@@ -151,14 +151,14 @@ public final class S3Routes {
     } catch (S3Error | KittenException e) {
       return S3Error.ofS3OrKittenException(e).withBucketAndKeyOf(target).answerNow(exchange);
     }
-    if (!admitted.target().isObject()) {
+    if (!admitted.target().isObject()
+        || (isPut && handlers.buckets.implicit().needsMarker(target.bucket()))) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
-    Key key = admitted.target().key();
     try {
       CompletableFuture<Boolean> answer =
           isPut
-              ? handlers.objects.tryPut(request, key)
+              ? handlers.objects.tryPut(request, admitted.target())
               : handlers.downloads.tryGet(exchange, request, target);
       return answer.exceptionallyCompose(
           failure -> afterFailure(exchange, admitted.target(), failure));

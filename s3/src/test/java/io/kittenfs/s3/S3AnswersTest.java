@@ -73,9 +73,9 @@ class S3AnswersTest {
   }
 
   @Test
-  void aBucketThatNobodyCreatedCanBeUsedAtOnce() {
-    assertThat(SERVER.send("HEAD", "/at-once", "").status()).isEqualTo(200);
-    assertThat(SERVER.send("GET", "/at-once?list-type=2", "").status()).isEqualTo(200);
+  void anUploadCreatesItsBucket() {
+    assertThat(SERVER.send("HEAD", "/at-once", "").status()).isEqualTo(404);
+    assertRefused(SERVER.send("GET", "/at-once?list-type=2", ""), 404, "NoSuchBucket");
     assertThat(put("/at-once/cat").status()).isEqualTo(200);
     assertThat(SERVER.send("HEAD", "/at-once", "").status()).isEqualTo(200);
     assertRefused(SERVER.send("DELETE", "/at-once", ""), 409, "BucketNotEmpty");

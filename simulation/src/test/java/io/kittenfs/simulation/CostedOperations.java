@@ -110,6 +110,7 @@ final class CostedOperations {
   }
 
   private void addObjects() {
+    onObject("PUT_OBJECT, first in a bucket", "PUT", "", VALUE);
     onObject("PUT_OBJECT", "PUT", "", VALUE);
     onObject("GET_OBJECT", "GET", "", "");
     onObject("GET_OBJECT_ATTRIBUTES", "GET", "?attributes", "");

@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 /**
  * Finds, creates and deletes buckets, for all protocols. A bucket exists while it has objects or
  * settings, while a command-line flag names it, or while it has the key {@code .s3/buckets/NAME},
- * which marks it from its creation to its deletion. Safe for use by many threads.
+ * which marks it from its creation, or its first change through S3, to its deletion. Safe for use
+ * by many threads.
  *
  * @param flagged the buckets that the flags of this node name
  */
@@ -100,18 +101,25 @@ public record BucketDirectory(
   public boolean existsAsOrdinaryBucket(String name) {
     return flagged.contains(name)
         || !settings(name).equals(BucketSettings.NONE)
-        || keys.head(creationMarkerKey(name)).isPresent()
+        || isMarked(name)
         || !isEmpty(name);
   }
 
+  /** Whether a bucket has the marker with which it also exists while it is empty. */
+  public boolean isMarked(String name) {
+    return keys.head(creationMarkerKey(name)).isPresent();
+  }
+
   /**
-   * Whether deleted objects of this bucket are still kept for undo, and the bucket was never
-   * explicitly deleted. This can be true of a bucket that no longer exists: a bucket that was never
-   * explicitly created vanishes with its last object, and no deletion of the bucket is recorded.
+   * Whether there is anything for {@link #delete} to do. A bucket without a marker vanishes with
+   * its last object, but undo may still keep its objects, and no deletion is recorded for it.
    */
-  public boolean hasUndoDataWithoutBucketDeletion(String name) {
-    return !rules.get().deletions().containsKey(name)
-        && keys.hasAny(ListScope.of(name + "/").ofDeleted());
+  public boolean canBeDeleted(String name) {
+    return exists(name) || (!rules.get().deletions().containsKey(name) && hasHistory(name));
+  }
+
+  private boolean hasHistory(String name) {
+    return keys.hasAny(ListScope.of(name + "/").ofDeleted());
   }
 
   private static Key creationMarkerKey(String name) {
@@ -213,8 +221,23 @@ public record BucketDirectory(
     }
   }
 
+  /**
+   * Prepares the creation of a bucket that does not exist. An earlier bucket of this name may have
+   * vanished without a deletion, so its links and its history end now. Needs the master only if
+   * there are any.
+   *
+   * @param hasLinks whether any shared link leads into a bucket of this name
+   */
+  public void endEarlierBucket(String name, boolean hasLinks) {
+    boolean hasHistory = hasHistory(name);
+    if (hasHistory || hasLinks) {
+      changes.apply(
+          SettingsChange.of(name).endingBucket(SettingsChange.BucketEnd.VANISHED, hasHistory));
+    }
+  }
+
   /** Creates a bucket, or leaves it as it is. */
-  public void create(String name) {
+  public void mark(String name) {
     try {
       keys.put(
           creationMarkerKey(name),
@@ -226,7 +249,8 @@ public record BucketDirectory(
   }
 
   /**
-   * Deletes an empty bucket with its settings and unfinished uploads, or returns the obstacle.
+   * Deletes an empty bucket with its settings, links and unfinished uploads, or returns the
+   * obstacle.
    *
    * @param token the token of the client, which must allow writing to the whole bucket; empty if
    *     the client needs no token
@@ -260,19 +284,17 @@ public record BucketDirectory(
           ErrorCode.FORBIDDEN,
           "This bucket has settings, and removing them needs the admin right. Nothing was changed.");
     }
-    ListScope scope = ListScope.of(name + "/");
-    Iterator<Key> uploads = uploadsOf(scope);
+    Iterator<Key> uploads = uploadsOf(ListScope.of(name + "/"));
     if (holds && uploads.hasNext()) {
       return Optional.of(DeletionObstacle.HAS_UPLOADS);
     }
-    // The uploads and settings are removed first, so that a later bucket of this name never
+    // The uploads, settings and links are removed first, so that a later bucket of this name never
     // inherits them.
     abortUploads(uploads);
-    boolean leavesHistory = keys.hasAny(scope.ofDeleted());
-    if (hasSettings || leavesHistory) {
-      changes.apply(
-          SettingsChange.removing(name, settings).leavingHistory(leavesHistory).requestedBy(token));
-    }
+    changes.apply(
+        (hasSettings ? SettingsChange.removing(name, settings) : SettingsChange.of(name))
+            .endingBucket(SettingsChange.BucketEnd.DELETED, hasHistory(name))
+            .requestedBy(token));
     keys.delete(
         creationMarkerKey(name),
         new ChangeOptions(new Precondition.None(), Optional.empty(), holds),

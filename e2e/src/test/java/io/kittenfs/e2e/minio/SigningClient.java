@@ -8,6 +8,7 @@ import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import io.kittenfs.model.Digests;
 import io.kittenfs.text.PercentEncoding;
+import io.kittenfs.wire.WireJson;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -15,6 +16,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -40,6 +44,16 @@ record SigningClient(RawClient client, String accessKey, String secretKey, Insta
 
   SigningClient(RawClient client, String accessKey, String secretKey) {
     this(client, accessKey, secretKey, InstantSource.system());
+  }
+
+  /** Creates a token with these further fields of {@code POST /tokens}, and uses its keys. */
+  static SigningClient ofNewToken(RawClient master, Map<String, ?> rights) {
+    Map<String, Object> fields = new TreeMap<>(rights);
+    fields.put("name", "t" + UUID.randomUUID().toString().substring(0, 8));
+    Reply made = master.sendText("POST", "/tokens", WireJson.text(fields), SmallStore.SECRET);
+    assertThat(made.status()).as(made::text).isEqualTo(201);
+    return new SigningClient(
+        master, made.json().path("access_key").asText(), made.json().path("secret_key").asText());
   }
 
   /** With the keys as a user name and a password. */

@@ -21,20 +21,18 @@ import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.s3.protocol.Xml;
 import io.kittenfs.s3.protocol.XmlBody;
+import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Creates and deletes buckets. Safe for use by many threads. */
 public final class Buckets {
   private static final ImmutableBiMap<Versioning, String> VERSIONING_STATUS_NAMES =
       ImmutableBiMap.of(Versioning.ENABLED, "Enabled", Versioning.SUSPENDED, "Suspended");
-
-  /** Matches the User-Agent of programs that provision buckets. */
-  private static final Pattern PROVISIONER_USER_AGENT =
-      Pattern.compile("terraform-provider-aws/|Ansible/");
 
   private static final String OBJECT_LOCK_HEADER = "x-amz-bucket-object-lock-enabled";
 
@@ -42,9 +40,15 @@ public final class Buckets {
   private final AccessControl control;
   private final S3Settings settings;
   private final HostNames names;
+  private final ImplicitBuckets implicit;
 
   public Buckets(
-      BucketDirectory directory, AccessControl control, S3Settings settings, HostNames names) {
+      BucketDirectory directory,
+      AccessControl control,
+      S3Settings settings,
+      HostNames names,
+      Scheduler scheduler) {
+    this.implicit = new ImplicitBuckets(directory, scheduler);
     this.control = control;
     this.directory = directory;
     this.settings = settings;
@@ -71,6 +75,22 @@ public final class Buckets {
     }
   }
 
+  /**
+   * Refuses an empty list of a bucket that does not exist. A program that synchronizes would
+   * otherwise delete all its files.
+   */
+  public void requireExistsIfEmpty(S3Request request, Target bucket, Collection<?> listed) {
+    if (listed.isEmpty() && !mustExist(request) && !directory.exists(bucket.bucket())) {
+      throw S3Error.noSuchBucket(
+          ". Check its name, or create it with `kittenfs bucket create " + bucket.bucket() + "`.");
+    }
+  }
+
+  /** The buckets that uploads create. */
+  public ImplicitBuckets implicit() {
+    return implicit;
+  }
+
   private S3Error noSuchBucket(S3Request request) {
     return S3Error.noSuchBucket(
         mayNameBucketInHost(request)
@@ -87,15 +107,28 @@ public final class Buckets {
             .signer()
             .token()
             .filter(
-                token ->
-                    !token.isAllowedForAllKeys(Action.PUT_BUCKET_TAGGING, bucket.text())
-                        || !token.mayDestroy())
+                it ->
+                    !it.isAllowedForAllKeys(Action.PUT_BUCKET_TAGGING, bucket.text())
+                        || !it.mayDestroy())
             .isPresent()) {
       throw S3Error.denied("The tags of a bucket need the write right for all of it.");
     }
-    if (request.fields().header(OBJECT_LOCK_HEADER).filter("true"::equalsIgnoreCase).isPresent()
-        && !directory.settings(bucket.bucket()).lock().enabled()) {
-      request.signer().token().ifPresent(token -> control.requireAdmin(request, token));
+    boolean exists = directory.existsAsOrdinaryBucket(bucket.bucket());
+    Optional<Credential> token = request.signer().token();
+    boolean mayCreate = token.map(it -> mayCreate(request, it, bucket)).orElse(true);
+    if (!mayCreate && !(exists && mayConfirm(request, token.orElseThrow(), bucket))) {
+      throw S3Error.denied("Creating a bucket needs the write right for all of it.");
+    }
+    boolean addsLock =
+        request.fields().header(OBJECT_LOCK_HEADER).filter("true"::equalsIgnoreCase).isPresent()
+            && !directory.settings(bucket.bucket()).lock().enabled();
+    if (addsLock) {
+      token.ifPresent(it -> control.requireAdmin(request, it));
+    }
+    if (!exists) {
+      directory.endEarlierBucket(bucket.bucket(), control.history().hasLinksInto(bucket.bucket()));
+    }
+    if (addsLock) {
       // The lock is set first, so that the bucket never exists without it.
       directory.changes().apply(SettingsChange.of(bucket.bucket()).lock(LockRule.ON));
     }
@@ -110,16 +143,8 @@ public final class Buckets {
                   .set(Setting.TAGS, all)
                   .requestedBy(request.signer().token()));
     }
-    if (request.signer().token().map(token -> mayCreate(token, bucket)).orElse(true)) {
-      directory.forRequest(request.requestId()).create(bucket.bucket());
-    } else if (mustExist(request)
-        && !(request.signer().token().orElseThrow().mayUseAnyKeyUnder(bucket.text())
-            && !request.signer().token().orElseThrow().followsPolicies()
-            && directory.exists(bucket.bucket()))) {
-      // A token without the right to create the bucket is refused only if the bucket must exist.
-      // Otherwise the request succeeds without effect, because many programs try to create their
-      // bucket even with a token for only a part of it.
-      throw S3Error.denied("Creating a bucket needs the write right for all of it.");
+    if (mayCreate) {
+      directory.forRequest(request.requestId()).mark(bucket.bucket());
     }
     request.header("Location", "/" + bucket.bucket());
     request.status(200);
@@ -155,24 +180,31 @@ public final class Buckets {
     return root.child("Tags").map(tags -> Tags.ofBucket(tags).values()).orElseGet(TreeMap::new);
   }
 
-  /**
-   * Answers HeadBucket. Unless buckets must be created first, every bucket appears to exist.
-   * Provisioning programs get the true answer, because they ask in order to create a missing
-   * bucket.
-   */
+  /** Answers HeadBucket. Many programs ask in order to create a missing bucket. */
   public void head(S3Request request, Target bucket) {
-    if (request
-            .header("User-Agent")
-            .filter(agent -> PROVISIONER_USER_AGENT.matcher(agent).find())
-            .isPresent()
-        && !directory.exists(bucket.bucket())) {
-      throw noSuchBucket(request);
-    }
+    requireExistsIfEmpty(request, bucket, List.of());
     request.status(200);
   }
 
-  private static boolean mayCreate(Credential token, Target bucket) {
-    return token.isAllowedForAllKeys(Action.CREATE_BUCKET, bucket.text());
+  /**
+   * Whether a token may create a bucket. The right to upload into a part of it is enough where that
+   * upload would create the bucket too, unless a policy decides.
+   */
+  private boolean mayCreate(S3Request request, Credential token, Target bucket) {
+    return token.isAllowedForAllKeys(Action.CREATE_BUCKET, bucket.text())
+        || (!mustExist(request)
+            && !token.followsPolicies()
+            && token.grants().allowAny(Action.PUT_OBJECT::equals, bucket.text()));
+  }
+
+  /**
+   * Whether CreateBucket of an existing bucket succeeds for a token that may not create it. Many
+   * programs send that request before they use their bucket. Like MinIO, strict buckets refuse it
+   * if a policy lacks the action.
+   */
+  private boolean mayConfirm(S3Request request, Credential token, Target bucket) {
+    return token.mayUseAnyKeyUnder(bucket.text())
+        && !(mustExist(request) && token.followsPolicies());
   }
 
   /** Whether the bucket of a target keeps versions, or has done so. */
@@ -228,11 +260,11 @@ public final class Buckets {
     request.status(200);
   }
 
-  /**
-   * Deletes an empty bucket. A missing bucket is no error here, because a bucket that was never
-   * created vanishes with its last object.
-   */
+  /** Deletes an empty bucket. */
   public void delete(S3Request request, Target bucket) {
+    if (!directory.canBeDeleted(bucket.bucket())) {
+      throw noSuchBucket(request);
+    }
     request.notes().markAsAdministrative();
     Optional<BucketDirectory.DeletionObstacle> obstacle =
         directory.forRequest(request.requestId()).delete(bucket.bucket(), request.signer().token());

@@ -50,6 +50,7 @@ public final class Deletions {
 
   private final ClusterKeys keys;
   private final ObjectNames names;
+  private final ImplicitBuckets buckets;
   private final AccessControl control;
   private final Scheduler scheduler;
 
@@ -94,7 +95,12 @@ public final class Deletions {
   }
 
   public Deletions(
-      ClusterKeys keys, ObjectNames names, AccessControl control, Scheduler scheduler) {
+      ClusterKeys keys,
+      ObjectNames names,
+      ImplicitBuckets buckets,
+      AccessControl control,
+      Scheduler scheduler) {
+    this.buckets = buckets;
     this.keys = keys;
     this.names = names;
     this.control = control;
@@ -117,6 +123,7 @@ public final class Deletions {
             changeOptions(request, version, ObjectFields.conditions(request)),
             request.header("x-amz-if-match-size"),
             request.header("x-amz-if-match-last-modified-time"));
+    buckets.keepIfExists(target.bucket());
     Optional<VersionTag> removed =
         call(wanted, () -> wanted.read(cluster))
             .map(call -> KeyOutcome.attempt(() -> call.runOn(cluster)))
@@ -290,6 +297,7 @@ public final class Deletions {
     }
     List<ListedDeletion> deleted =
         objects.stream().filter(object -> object.call.isPresent()).toList();
+    deleted.stream().findAny().ifPresent(any -> buckets.keepIfExists(any.requestedTarget.bucket()));
     List<KeyOutcome> outcomes =
         cluster.runAll(deleted.stream().map(object -> object.call.orElseThrow()).toList());
     Streams.forEachPair(

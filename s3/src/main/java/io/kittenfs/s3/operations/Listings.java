@@ -41,9 +41,11 @@ public final class Listings {
   private static final Pattern WORD_START = Pattern.compile("(^|-)[a-z]");
 
   private final ClusterKeys keys;
+  private final Buckets buckets;
   private final AccessControl control;
 
-  public Listings(ClusterKeys keys, AccessControl control) {
+  public Listings(ClusterKeys keys, Buckets buckets, AccessControl control) {
+    this.buckets = buckets;
     this.control = control;
     this.keys = keys;
   }
@@ -82,6 +84,7 @@ public final class Listings {
     for (; following.isPresent() && page.size() < limit; following = listing.next()) {
       page.add(following.get());
     }
+    buckets.requireExistsIfEmpty(request, bucket, page);
     addEntries(
         answer,
         request,

@@ -29,6 +29,7 @@ import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Tags;
+import io.kittenfs.s3.protocol.Target;
 import io.kittenfs.wire.KvProtocol;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -181,16 +182,16 @@ public final class ObjectFields {
   }
 
   /** The condition and the idempotency key of a request that stores an object. */
-  public static ChangeOptions changeOptionsOfPut(S3Request request) {
+  public static ChangeOptions changeOptionsOfPut(S3Request request, Target target) {
     return new ChangeOptions(
         Conditions.ofPut(conditions(request)),
         idempotencyKey(request),
-        request.signer().mustHoldOldValues(),
+        request.signer().mustHoldOldValueOf(target),
         request.signer().author());
   }
 
   /** The condition and the idempotency key of a request that copies an object. */
-  static ChangeOptions changeOptionsOfCopy(S3Request request, CopySource source) {
+  static ChangeOptions changeOptionsOfCopy(S3Request request, CopySource source, Target target) {
     Map<String, String> stored = storedFields(request);
     // The fingerprint identifies a repeated request. It includes the MD5 marker and Kitten-Body
     // only so that nodes of all releases compute the same one.
@@ -200,7 +201,7 @@ public final class ObjectFields {
     return new ChangeOptions(
         Conditions.ofPut(conditions(request)),
         idempotencyKey(request).map(key -> key.forCopy(List.of(source.text(), fields))),
-        request.signer().mustHoldOldValues(),
+        request.signer().mustHoldOldValueOf(target),
         request.signer().author(),
         EventType.COPY);
   }

@@ -16,6 +16,7 @@ import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
+import io.kittenfs.model.BucketName;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -62,9 +63,9 @@ public final class ObjectRoutes {
     this.scheduler = scheduler;
   }
 
-  private static PutOptions options(S3Request request, EventType event) {
+  private static PutOptions options(S3Request request, Target target, EventType event) {
     return ObjectFields.putOptions(request)
-        .withChange(ObjectFields.changeOptionsOfPut(request).as(event));
+        .withChange(ObjectFields.changeOptionsOfPut(request, target).as(event));
   }
 
   private static PutOptions withChecksum(PutOptions options, CheckedBody body) {
@@ -75,13 +76,14 @@ public final class ObjectRoutes {
    * Answers PutObject without blocking the thread, if the body is small and has been received
    * completely; see {@link NonBlockingRoute}.
    */
-  public CompletableFuture<Boolean> tryPut(S3Request request, Key key) throws IOException {
+  public CompletableFuture<Boolean> tryPut(S3Request request, Target target) throws IOException {
+    Key key = target.key();
     CheckedBody body = CheckedBody.of(request);
     if (body.isOneShot()) {
       return NonBlockingRoute.NEEDS_THREAD;
     }
     return keys.forRequest(request.requestId())
-        .tryPut(key, withChecksum(options(request, EventType.PUT), body), body.bytes())
+        .tryPut(key, withChecksum(options(request, target, EventType.PUT), body), body.bytes())
         .thenApply(
             result -> {
               result.ifPresent(
@@ -107,12 +109,21 @@ public final class ObjectRoutes {
   /** Stores the body of a PUT, and reports it as the given type of event. */
   public void put(S3Request request, Target target, EventType event) throws IOException {
     Key key = target.key();
-    PutOptions options = options(request, event);
+    PutOptions options = options(request, target, event);
     CheckedBody body = CheckedBody.of(request);
-    answerStored(
-        request,
-        keys.forRequest(request.requestId()).put(key, withChecksum(options, body), body).tags());
+    ValueTags stored =
+        keys.forRequest(request.requestId()).put(key, withChecksum(options, body), body).tags();
+    keepBucketOf(target);
+    answerStored(request, stored);
     setExpirationHeader(request, key);
+  }
+
+  /** Makes a bucket that an upload has created stay until somebody deletes it. */
+  public void keepBucketOf(Target target) {
+    // The console also uploads keys that are in no bucket.
+    if (BucketName.isValid(target.bucket())) {
+      buckets.implicit().keep(target.bucket());
+    }
   }
 
   /** Sets {@code x-amz-expiration} for an object that is stored now. */
@@ -151,6 +162,7 @@ public final class ObjectRoutes {
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);
     try {
       WriteResult copy = copyOnce(request, source, target, answer);
+      keepBucketOf(target);
       String etag = ObjectFields.etag(copy);
       Versions.setVersionHeaders(request, copy.version());
       answer.end(Xml.of("CopyObjectResult").add("LastModified", clock.instant()).add("ETag", etag));
@@ -185,7 +197,7 @@ public final class ObjectRoutes {
       S3Request request, CopySource source, Target target, KeepAliveResponse answer)
       throws IOException {
     ClusterKeys cluster = keys.forRequest(request.requestId());
-    ChangeOptions change = ObjectFields.changeOptionsOfCopy(request, source);
+    ChangeOptions change = ObjectFields.changeOptionsOfCopy(request, source, target);
     try {
       ValueInfo value = source.describe(request, cluster);
       SelfCopies.checkCopy(request.fields(), source, target);

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Lists the versions and the delete markers of a bucket. Safe for use by many threads. */
-public record VersionList(ClusterKeys keys, AccessControl control) {
+public record VersionList(ClusterKeys keys, Buckets buckets, AccessControl control) {
   private static final String NULL_VERSION_ID = VersionId.NULL.text();
 
   public void list(S3Request request, Target bucket) throws IOException {
@@ -37,6 +37,7 @@ public record VersionList(ClusterKeys keys, AccessControl control) {
     UnaryOperator<String> encoding = isEncoded ? PercentEncoding::encodePath : text -> text;
     UnaryOperator<String> name = key -> encoding.apply(key.substring(bucket.text().length()));
     List<Item> items = limit == 0 ? List.of() : items(bucket, parameters, limit + 1);
+    buckets.requireExistsIfEmpty(request, bucket, items);
     List<Item> page = items.subList(0, Math.min(limit, items.size()));
 
     Xml answer = Xml.of("ListVersionsResult");

@@ -129,7 +129,12 @@ public record Signer(Optional<Credential> token, HashFunction key, String scope,
         .isPresent();
   }
 
-  /** Whether the values that this signer deletes or replaces must be held. */
+  /** Whether an upload of this signer must hold the object that it replaces. */
+  public boolean mustHoldOldValueOf(Target target) {
+    return token.filter(it -> it.grants().holdFormerValueOf(target.text())).isPresent();
+  }
+
+  /** Whether all values that this signer deletes or replaces must be held. */
   public boolean mustHoldOldValues() {
     return token.filter(it -> !it.mayDestroy()).isPresent();
   }

@@ -173,7 +173,7 @@ public final class MultipartUploads {
     BucketSettings bucket = buckets.settings(target.bucket());
     return bucket.quota().bytes() == null
             || bucket.versioning() == Versioning.ENABLED
-            || request.signer().mustHoldOldValues()
+            || request.signer().mustHoldOldValueOf(target)
         ? 0
         : keys.head(target.key())
             .filter(value -> value.version().filter(it -> !it.id().isNull()).isEmpty())
@@ -195,6 +195,7 @@ public final class MultipartUploads {
                     Duration.ofDays(
                         buckets.settings(target.bucket()).daysUntilUploadAbort(target.text())))),
         ReplayableBody.of(target.text().getBytes(StandardCharsets.UTF_8)));
+    objects.keepBucketOf(target);
     algorithm.ifPresent(name -> request.header(ALGORITHM, name));
     Xml.of("InitiateMultipartUploadResult")
         .add("Bucket", target.bucket())
@@ -340,7 +341,7 @@ public final class MultipartUploads {
     RepresentationFields fields =
         requireUpload(id, target).fields().without(RepresentationFields.MD5);
     ChangeOptions change =
-        ObjectFields.changeOptionsOfPut(request).as(EventType.COMPLETE_MULTIPART_UPLOAD);
+        ObjectFields.changeOptionsOfPut(request, target).as(EventType.COMPLETE_MULTIPART_UPLOAD);
     ClusterKeys cluster = keys.forRequest(request.requestId());
     List<ObjectChecksum> checksums = ObjectChecksum.of(request);
     KeepAliveResponse answer = new KeepAliveResponse(request, scheduler);

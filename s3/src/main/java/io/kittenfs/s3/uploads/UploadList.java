@@ -7,6 +7,7 @@ import io.kittenfs.keys.UploadDescription;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.UploadName;
+import io.kittenfs.s3.operations.Buckets;
 import io.kittenfs.s3.operations.UploadIds;
 import io.kittenfs.s3.protocol.Parameters;
 import io.kittenfs.s3.protocol.S3Request;
@@ -31,8 +32,10 @@ public final class UploadList {
   private static final String LAST_ID = "~";
 
   private final ClusterKeys keys;
+  private final Buckets buckets;
 
-  public UploadList(ClusterKeys keys) {
+  public UploadList(ClusterKeys keys, Buckets buckets) {
+    this.buckets = buckets;
     this.keys = keys;
   }
 
@@ -44,6 +47,7 @@ public final class UploadList {
     } catch (NoIndexException e) {
       found = new Search(bucket, parameters).withoutIndex();
     }
+    buckets.requireExistsIfEmpty(request, bucket, found);
     UploadPages.page(bucket, parameters, found).write(request, 200);
   }
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -338,7 +339,12 @@ public record ClusterSettings(
     Map<String, BucketDeletion> recent =
         new TreeMap<>(Maps.filterValues(deletions, it -> it.keptUntil().isAfter(now)));
     if (change.leavesHistory()) {
-      FormerOwners owners = FormerOwners.of(bucket, tokens.get());
+      FormerOwners owners =
+          change.bucketEnd().equals(Optional.of(SettingsChange.BucketEnd.VANISHED))
+              ? Optional.ofNullable(recent.get(bucket))
+                  .map(BucketDeletion::owners)
+                  .orElse(FormerOwners.NONE)
+              : FormerOwners.of(bucket, tokens.get());
       int others = recent.values().stream().mapToInt(it -> it.owners().digests().size()).sum();
       boolean hasRoom =
           recent.containsKey(bucket) || others + owners.digests().size() <= MAX_FORMER_OWNERS;
@@ -350,7 +356,9 @@ public record ClusterSettings(
               hasRoom ? owners : FormerOwners.NONE),
           BucketDeletion::and);
     }
-    return with(next, recent, now);
+    ClusterSettings after = with(next, recent, now);
+    // A new version makes all nodes forget that the bucket had a marker.
+    return change.bucketEnd().isPresent() ? after.withVersion(nextVersion(now)) : after;
   }
 
   /** The next version with these settings; this instance if they are unchanged. */
@@ -362,8 +370,7 @@ public record ClusterSettings(
       NavigableMap<String, BucketSettings> newBuckets,
       Map<String, BucketDeletion> newDeletions,
       Instant now) {
-    // Rises by at least two, because storeVersion may add one.
-    long next = Math.max(version + 2, now.toEpochMilli());
+    long next = nextVersion(now);
     ClusterSettings after =
         with().version(next).buckets(newBuckets).deletions(newDeletions).build();
     if (after.buckets.equals(buckets) && newDeletions.equals(deletions)) {
@@ -374,6 +381,11 @@ public record ClusterSettings(
         .writeVersion(after.writeRules().equals(writeRules()) ? writeVersion : next)
         .changes(changes.with(this, after, now))
         .build();
+  }
+
+  private long nextVersion(Instant now) {
+    // Rises by at least two, because writeRulesVersionForStores may add one.
+    return Math.max(version + 2, now.toEpochMilli());
   }
 
   /** The next version with these policies; this instance if they are unchanged. */

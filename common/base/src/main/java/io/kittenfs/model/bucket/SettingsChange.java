@@ -28,6 +28,14 @@ import java.util.function.UnaryOperator;
     fieldVisibility = JsonAutoDetect.Visibility.ANY,
     isGetterVisibility = JsonAutoDetect.Visibility.NONE)
 public final class SettingsChange {
+  /** How a bucket has ended. */
+  public enum BucketEnd {
+    /** The tokens that have rights in it now are its former owners. */
+    DELETED,
+    /** It ended some time ago, so its owners are unknown, and another takes its name now. */
+    VANISHED
+  }
+
   private final String scope;
 
   /** The new values. A quota changes limit by limit instead. */
@@ -39,6 +47,7 @@ public final class SettingsChange {
   private Integer versionDays;
   private Boolean byWriter;
   private Boolean leavesHistory;
+  private BucketEnd bucketEnd;
 
   /**
    * @param scope a bucket with a slash, or any prefix for a change of the public folders alone
@@ -155,9 +164,10 @@ public final class SettingsChange {
     return this;
   }
 
-  /** Notes that the bucket is deleted while undo keeps objects of it. */
+  /** Notes that the bucket ends, and with it the shared links into it. */
   @CanIgnoreReturnValue
-  public SettingsChange leavingHistory(boolean undoKeepsObjects) {
+  public SettingsChange endingBucket(BucketEnd end, boolean undoKeepsObjects) {
+    bucketEnd = end;
     leavesHistory = undoKeepsObjects;
     return this;
   }
@@ -165,6 +175,11 @@ public final class SettingsChange {
   /** The prefix to which this change applies. */
   public String scope() {
     return scope;
+  }
+
+  /** How the bucket ends with this change; empty if it stays. */
+  public Optional<BucketEnd> bucketEnd() {
+    return Optional.ofNullable(bucketEnd);
   }
 
   boolean leavesHistory() {

@@ -7,6 +7,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
+import io.kittenfs.master.registry.TokenRow;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.PublicPrefixes;
@@ -51,9 +52,21 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
                 time,
                 Objects.requireNonNullElse(keepDeleted, Duration.ZERO),
                 () -> validTokens(snapshot));
-    return snapshot
+    return withoutEndedLinks(snapshot)
         .with(requireValidSettings(snapshot.rules(), next, change.isByWriter()))
         .answer(null);
+  }
+
+  private RegistrySnapshot withoutEndedLinks(RegistrySnapshot snapshot) {
+    TokenRow row = snapshot.tokens();
+    for (Credential token : snapshot.tokens().tokens()) {
+      if (change.bucketEnd().isPresent()
+          && token.standsForLink()
+          && token.prefixes().get(0).startsWith(change.scope())) {
+        row = row.without(token.id(), time);
+      }
+    }
+    return row.equals(snapshot.tokens()) ? snapshot : snapshot.with(row);
   }
 
   private Stream<Credential> validTokens(RegistrySnapshot snapshot) {
