@@ -69,7 +69,7 @@ public final class Main implements Callable<Integer> {
       names = "--replicas",
       paramLabel = "N",
       description =
-          "Number of copies of each object in a new store, each on another disk: 1 or 3. By default 3 if --join names three or more machines, else 1. Ignored in an existing store. [KITTEN_REPLICAS]")
+          "Number of copies of each object in a new store, each on another disk: 1 or 3. By default 3 if --join names three or more machines, or if serve gets three or more directories; else 1. Ignored in an existing store. [KITTEN_REPLICAS]")
   private Integer replicas;
 
   @Option(

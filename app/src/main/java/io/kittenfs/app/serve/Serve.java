@@ -72,7 +72,7 @@ public final class Serve implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Directory for the data, created if missing; kittenfs-data by default. Name one for each"
-              + " disk, in any order.")
+              + " disk, in any order. With three or more, a new store keeps three copies.")
   private List<Path> directories = new ArrayList<>();
 
   @Option(
@@ -366,13 +366,6 @@ public final class Serve implements Callable<Integer> {
     if (replacesMinio) {
       replaceMinio(disks);
     }
-    if (!given.equals(typed)
-        && given.size() >= 3
-        && !disks.haveJoined()
-        && EnvironmentDefaults.read(environment, "KITTEN_REPLICAS").isEmpty()) {
-      // Under MinIO, such a store survives the loss of a disk, so keep three copies.
-      environment.put("KITTEN_REPLICAS", "3");
-    }
     disks.restoreProtection();
     if (consoleAddress != null) {
       warnings.add(
@@ -400,6 +393,13 @@ public final class Serve implements Callable<Integer> {
             port,
             join,
             replacesMinio ? MinioVariables.PORT : Placement.MASTER_PORT);
+    if (given.size() >= 3
+        && !disks.haveJoined()
+        && (join == null || placement.own().isPresent())
+        && EnvironmentDefaults.read(environment, REPLICAS_VARIABLE).isEmpty()) {
+      // With one copy, each further disk would raise the risk of a loss.
+      environment.put(REPLICAS_VARIABLE, "3");
+    }
     ServeProtection files =
         new ServeProtection(directory, environment, placement, isPlainHttp, warnings::add);
     Home home = files.home();

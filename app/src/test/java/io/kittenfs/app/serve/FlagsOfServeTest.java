@@ -1,5 +1,7 @@
 package io.kittenfs.app.serve;
 
+import java.util.stream.IntStream;
+import java.util.OptionalInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -55,6 +57,39 @@ class FlagsOfServeTest {
         .containsOnly("--data", "--data-pool", "--master", "--new-cluster");
     assertThat(serve.getUsageMessage())
         .containsSubsequence("--host", "Common settings", "--keep-deleted", "Further", "--engine");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, --port=0, ",
+    "2, --port=0, ",
+    "3, --port=0, 3",
+    "5, --port=0, 3",
+    "3, --replicas=1, 1",
+    "3, --join=127.0.0.52, "
+  })
+  void aNewStoreOnThreeDisksKeepsThreeCopies(int disks, String flag, Integer copies)
+      throws Exception {
+    assertThat(requestedCopies(disks, flag))
+        .isEqualTo(copies == null ? OptionalInt.empty() : OptionalInt.of(copies));
+  }
+
+  @Test
+  void furtherDisksDoNotChangeTheCopiesOfAStore() throws Exception {
+    KittenServer.start(ServerSettings.of(directory.resolve("0"))).close();
+
+    assertThat(requestedCopies(3, "--port=0")).isEmpty();
+  }
+
+  private OptionalInt requestedCopies(int disks, String flag) throws Exception {
+    CommandLine line = Serve.commandLine(Map.of());
+    line.parseArgs(
+        Stream.concat(
+                Stream.of(flag),
+                IntStream.range(0, disks).mapToObj(it -> directory.resolve("" + it).toString()))
+            .toArray(String[]::new));
+    NodeSettings nodes = line.<Serve>getCommand().plan().nodes();
+    return nodes.master(new Home.Node(directory, 0), "--new-cluster").replicas();
   }
 
   @Test
