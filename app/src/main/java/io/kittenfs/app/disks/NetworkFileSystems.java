@@ -1,7 +1,6 @@
 package io.kittenfs.app.disks;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.kittenfs.files.Mount;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,13 +15,8 @@ final class NetworkFileSystems {
 
   /** A warning if this absolute path, which may be missing, is on a network file system. */
   static Optional<String> warning(Path directory) {
-    try {
-      return warning(
-          directory, Files.getFileStore(FoundDisk.nearestExistingPath(directory)).type());
-    } catch (IOException e) {
-      // Some containers do not list their mounts.
-      return Optional.empty();
-    }
+    return Mount.of(FoundDisk.nearestExistingPath(directory))
+        .flatMap(mount -> warning(directory, mount.type()));
   }
 
   static Optional<String> warning(Path directory, String type) {

@@ -1,7 +1,6 @@
 package io.kittenfs.files;
 
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -56,13 +55,9 @@ public interface FileSystems {
    * no others.
    */
   default String fileSystemName(Path directory) {
-    try {
-      FileStore mount = Files.getFileStore(directory);
-      return sharedPoolName(mount.type(), mount.name()).orElseGet(() -> device(directory));
-    } catch (IOException e) {
-      // Some containers do not list their mounts.
-      return device(directory);
-    }
+    return Mount.of(directory)
+        .flatMap(mount -> sharedPoolName(mount.type(), mount.source()))
+        .orElseGet(() -> device(directory));
   }
 
   private static String device(Path directory) {

@@ -2,6 +2,7 @@ package io.kittenfs.leveldb;
 
 import com.google.common.collect.ImmutableSet;
 import io.kittenfs.files.BootId;
+import io.kittenfs.files.Mount;
 import io.kittenfs.files.RunningFile;
 import io.kittenfs.files.TrialWrite;
 import java.io.IOException;
@@ -49,12 +50,10 @@ public final class MappingRisks {
   }
 
   private static boolean hasChecksums(Path dataDirectory) {
-    try {
-      return CHECKSUMMING_FILE_SYSTEMS.contains(Files.getFileStore(dataDirectory).type());
-    } catch (IOException e) {
-      // Some containers do not list their mounts.
-      return false;
-    }
+    return Mount.of(dataDirectory)
+        .map(Mount::type)
+        .filter(CHECKSUMMING_FILE_SYSTEMS::contains)
+        .isPresent();
   }
 
   /** The tables of the databases whose process has crashed, or that are known to be damaged. */

@@ -1,6 +1,7 @@
 package io.kittenfs.store.blob;
 
 import com.google.common.collect.ImmutableSet;
+import io.kittenfs.files.Mount;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,12 +35,7 @@ final class DirectWrites implements Closeable {
 
   /** Whether the files in a directory should be written directly. */
   static boolean suit(Path directory) {
-    try {
-      return FILE_SYSTEMS.contains(Files.getFileStore(directory).type());
-    } catch (IOException | UnsupportedOperationException e) {
-      // Some containers do not list their mounts.
-      return false;
-    }
+    return Mount.of(directory).map(Mount::type).filter(FILE_SYSTEMS::contains).isPresent();
   }
 
   /**
