@@ -67,6 +67,11 @@ RUN command -v curl || ! command -v apt-get || \
     { apt-get update -qq && apt-get install -y -qq --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
 COPY docker/mc.sh /usr/bin/mc
 RUN ln -s /usr/bin/mc /usr/local/bin/mc
+# The container remembers its store, and refuses to start on an empty /data. This is a volume because compose passes
+# that on to the next container, and because the root may be read-only. The container may run as any user.
+RUN install -d -m 777 /var/lib/kittenfs-id
+VOLUME /var/lib/kittenfs-id
+ENV KITTEN_REMEMBER_STORE=/var/lib/kittenfs-id/store
 
 # KITTEN_MC_IMAGE names an image of MinIO whose mc goes into the target minio. That program is under the AGPL.
 FROM ${KITTEN_MC_IMAGE:-with-checks} AS mc

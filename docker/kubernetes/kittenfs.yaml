@@ -97,8 +97,11 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: store-id, mountPath: /var/lib/kittenfs-id}
             - {name: secret, mountPath: /secret, readOnly: true}
       volumes:
+        - name: store-id
+          emptyDir: {}
         - name: secret
           secret: {secretName: "kittenfs", defaultMode: 0440}
   volumeClaimTemplates:

@@ -29,6 +29,9 @@ serves_alone() {
   id=$(docker run --detach --publish 127.0.0.1::3000 --env KITTEN_INSECURE=true "$image")
   await "that it stores a value" put "http://$(address_of "$id" 3000)/kv/mood" happy
   has "http://$(address_of "$id" 3000)/kv/mood" happy || fail "the value is gone"
+  docker stop "$id" >/dev/null
+  docker run --rm --volumes-from "$id" --entrypoint find "$image" /data -mindepth 1 -delete
+  refuses "Mount its disk" timeout 120 docker start --attach "$id"
   docker rm -f -v "$id" >/dev/null
   id=$(docker run --detach --publish 127.0.0.1::3000 --env KITTEN_CLUSTER_SECRET=the-secret-of-one-test-container "$image")
   await "that it refuses a PUT without a token" needs_token "https://$(address_of "$id" 3000)/kv/mood"
@@ -36,7 +39,7 @@ serves_alone() {
   docker rm -f -v "$id" >/dev/null
   docker rmi "$image" >/dev/null
 }
-check "the image for a single container needs a password, a secret or KITTEN_INSECURE" serves_alone
+check "the image for a single container needs a password, a secret or KITTEN_INSECURE, and notices an empty volume" serves_alone
 
 archive_fits() { # ROLE
   contains "$(docker run --rm --env JDK_JAVA_OPTIONS=-Xlog:class+load "kittenfs-$1:$KITTEN_TAG" --version |

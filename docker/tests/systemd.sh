@@ -51,6 +51,15 @@ returns() {
 }
 check "the service returns after a kill and after a reboot" returns
 
+misses_its_disk() {
+  on_machine 'systemctl stop kittenfs && mv /var/lib/private/kittenfs /var/lib/away && systemctl start kittenfs'
+  await "the end of the service" has_property kittenfs ActiveState failed
+  has_logged kittenfs 'Mount its disk'
+  on_machine 'rmdir /var/lib/private/kittenfs && mv /var/lib/away /var/lib/private/kittenfs && systemctl start kittenfs'
+  await "the file" has_photo 'kittenfs cat kv:cat.jpg'
+}
+check "the service does not start without its store" misses_its_disk
+
 mirrors() {
   on_machine 'install -m 600 ~/.config/kittenfs/config /etc/default/kittenfs-mirror
     cp /usr/share/doc/kittenfs/kittenfs-mirror.service /etc/systemd/system'

@@ -36,6 +36,7 @@ control_service() { # ARGUMENT OF systemctl...
   mkdir -p /var/lib/private/kittenfs
   ln -sfn private/kittenfs /var/lib/kittenfs
   mapfile -t settings </etc/default/kittenfs
+  settings+=("$(sed -n 's/^Environment=KITTEN_/KITTEN_/p' "$ROOT/docs/systemd/kittenfs.service")")
   serve "${settings[*]@Q} kittenfs serve /var/lib/kittenfs $(sed -n 's/^SERVE_OPTIONS=//p' /etc/default/kittenfs)"
 }
 

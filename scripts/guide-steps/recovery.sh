@@ -36,7 +36,7 @@ before_recovery_the_server_is_gone() {
   anna_reads_the_recipe
   systemctl stop kittenfs
   block_in recovery ini | sed "s|YOUR_SECRET|$(cat /var/lib/kittenfs/cluster-secret)|" >>/etc/default/kittenfs
-  rm -r /var/lib/private/kittenfs
+  rm -r /var/lib/private/kittenfs /var/lib/kittenfs-id
 }
 
 before_recovery_i_lost_my_token() { anna_reads_the_recipe; }

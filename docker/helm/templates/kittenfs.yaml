@@ -110,8 +110,12 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: store-id, mountPath: /var/lib/kittenfs-id}
             - {name: secret, mountPath: /secret, readOnly: true}
       volumes:
+        # Lasts as long as the pod, which therefore refuses to start if its node reboots without the disk.
+        - name: store-id
+          emptyDir: {}
         - name: secret
           secret: {secretName: "{{ $name }}", defaultMode: 0440}
   volumeClaimTemplates:

@@ -9,8 +9,10 @@ import com.google.common.collect.ObjectArrays;
 import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.cluster.SlotCounts;
 import io.kittenfs.fixture.LeasedPorts;
+import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
+import io.kittenfs.tls.TlsFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -93,6 +95,61 @@ class ServeIT {
 
     serve(home, address);
     assertThat(client.send("GET", "/kv/mood").text()).isEqualTo("happy");
+  }
+
+  /** The file of the id is in a linked directory, as systemd provides it. */
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "the service runs only there")
+  void aServiceDoesNotMistakeAMissingDiskForANewStore() throws Exception {
+    Path home = directory.resolve("data");
+    Path state =
+        Files.createSymbolicLink(
+            directory.resolve("link"), Files.createDirectory(directory.resolve("state")));
+    String[] flags = {"--port=" + port, "--remember-store=" + state.resolve("store")};
+    assertThat(serve(home, flags)).contains("(new)");
+    assertThat(client.sendText("PUT", "/kv/mood", "happy").status()).isEqualTo(201);
+    stop();
+    Path unmounted = Files.move(home, directory.resolve("unmounted"));
+
+    assertThat(serve(home, flags)).isEmpty();
+    assertThat(running.get(0).waitFor()).isEqualTo(2);
+    assertThat(log(home.toString())).content().contains("Mount its disk");
+
+    Files.move(unmounted, home);
+    serve(home, flags);
+    assertThat(client.send("GET", "/kv/mood").text()).isEqualTo("happy");
+  }
+
+  /** The server has a certificate of the kind that a public authority issues, and no --tls-ca. */
+  @Test
+  void threeNewDisksSurviveTheLossOfOne() throws Exception {
+    TestAuthority authority = new TestAuthority();
+    TlsFiles.Identity own = authority.issue(directory.resolve("tls"), "localhost", "127.0.0.1");
+    Map<String, String> user =
+        Map.of(
+            "KITTEN_URL",
+            "https://localhost:" + port,
+            "KITTEN_TLS_CA",
+            authority.client(directory).authorities().orElseThrow().toString());
+    String[] rest = {
+      directory.resolve("two").toString(),
+      directory.resolve("three").toString(),
+      "--port=" + port,
+      "--tls-cert=" + own.certificate(),
+      "--tls-key=" + own.key()
+    };
+    Path files = Files.createDirectory(directory.resolve("files"));
+    for (int number = 0; number < 20; number++) {
+      Files.writeString(files.resolve("file" + number), "meow");
+    }
+    assertThat(serve(directory.resolve("one"), rest)).contains("It keeps 3 copies");
+    await().until(() -> run(user, "status"), status -> status.contains("All objects can be"));
+    run(user, "cp", files.toString(), "kv:box");
+    stop();
+    Files.move(directory.resolve("two"), directory.resolve("lost"));
+
+    serve(directory.resolve("one"), rest);
+    assertThat(run(user, "ls", "kv:box/")).hasLineCount(20);
   }
 
   @Test

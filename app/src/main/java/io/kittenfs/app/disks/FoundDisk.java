@@ -48,7 +48,7 @@ record FoundDisk(
         Files.exists(path.resolve("master")),
         !home.protectionFacts().isEmpty(),
         WorkerIdentity.wasRemoved(worker),
-        Files.exists(path.resolve(ReplaceDisk.MARKER)),
+        ReplaceDisk.hasMarked(path),
         Files.isWritable(nearestExistingPath(path)),
         FileSystems.OF_SYSTEM.fileSystemName(nearestExistingPath(path)));
   }

@@ -31,6 +31,11 @@ public final class ReplaceDisk implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
+  /** Whether this command has declared a directory new. */
+  static boolean hasMarked(Path directory) {
+    return Files.exists(directory.resolve(MARKER));
+  }
+
   @Override
   public Integer call() throws IOException {
     if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {

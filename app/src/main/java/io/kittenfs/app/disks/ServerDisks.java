@@ -6,6 +6,7 @@ import io.kittenfs.files.FileSystems;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.worker.disk.DiskHealth;
+import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +203,21 @@ public final class ServerDisks {
     return new Home(home).isNew()
         && found.stream().allMatch(FoundDisk::isEmpty)
         && choice.stream().allMatch(it -> it.missing().isEmpty());
+  }
+
+  /** The id of the store that the directories had at the start; empty if they had none. */
+  public Optional<UUID> storeId() throws IOException {
+    if (areSeveral()) {
+      return found.stream().flatMap(disk -> disk.cluster().stream()).findAny();
+    }
+    for (Home.Node worker : new Home(home).workers(0)) {
+      Optional<UUID> id =
+          WorkerIdentity.readSaved(worker.data()).map(saved -> saved.view().cluster());
+      if (id.isPresent()) {
+        return id;
+      }
+    }
+    return Optional.empty();
   }
 
   /** Whether a worker on one of several disks belongs to a cluster. */

@@ -31,6 +31,7 @@ public final class EmbeddedServer implements Supplier<URI>, Closeable {
           "--advertise",
           "--join",
           "--replicas",
+          "--remember-store",
           "--tls-cert",
           "--tls-key",
           "--cluster-secret-file",

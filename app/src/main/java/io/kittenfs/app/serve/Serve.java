@@ -1,6 +1,7 @@
 package io.kittenfs.app.serve;
 
 import io.kittenfs.access.ChosenKeys;
+import io.kittenfs.app.disks.RememberedStore;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.CertificateRenewal;
 import io.kittenfs.app.home.Home;
@@ -153,6 +154,13 @@ public final class Serve implements Callable<Integer> {
           "Require tokens, and create no certificates: for use behind a proxy. [KITTEN_PLAIN_HTTP]")
   private boolean isPlainHttp;
 
+  @Option(
+      names = "--remember-store",
+      paramLabel = "FILE",
+      description =
+          "Note the store's id in this file, and refuse to start if no DIR has that store, as when a disk is not mounted. The service and the images set it. [KITTEN_REMEMBER_STORE]")
+  private Path storeIdFile;
+
   @Spec private CommandSpec command;
 
   private final Map<String, String> environment;
@@ -180,7 +188,8 @@ public final class Serve implements Callable<Integer> {
       NodeProtection protection,
       NodeSettings nodes,
       StartReport.StateBeforeStart before,
-      Optional<ImportAtStart> importing) {}
+      Optional<ImportAtStart> importing,
+      Optional<RememberedStore> remembered) {}
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
@@ -234,6 +243,7 @@ public final class Serve implements Callable<Integer> {
           && !runImport(plan, server, settings.master().orElseThrow().http().s3())) {
         return CommandFailure.FAILED;
       }
+      remember(plan, server);
       report.printReady(server, placement, list, plan.before());
       plan.importing().ifPresent(it -> it.warnOfProblemsAfterImport(this::warn));
     }
@@ -319,9 +329,32 @@ public final class Serve implements Callable<Integer> {
     StartReport report = new StartReport(settings, plan.nodes(), command.commandLine());
     KittenServer server = start(plan, settings, report);
     if (server.awaitReady()) {
+      remember(plan, server);
       report.printJoined(server, master);
     }
     return report.awaitEnd();
+  }
+
+  private static void remember(StartPlan plan, KittenServer readyServer) {
+    plan.remembered().ifPresent(it -> it.save(readyServer.view().cluster()));
+  }
+
+  /**
+   * Applies {@code --remember-store}. An existing store is remembered at once, because it may never
+   * become ready. An unfinished import is not, because its store may have to be emptied.
+   */
+  private Optional<RememberedStore> requireRememberedStore(ServerDisks disks, boolean isImporting)
+      throws IOException {
+    if (storeIdFile == null) {
+      return Optional.empty();
+    }
+    RememberedStore remembered = new RememberedStore(storeIdFile, disks, this::warn);
+    remembered.requireOnDisks(
+        EnvironmentDefaults.read(environment, NodeProtection.IMAGE_VARIABLE).isPresent());
+    if (!isImporting) {
+      disks.storeId().ifPresent(remembered::save);
+    }
+    return Optional.of(remembered);
   }
 
   private static KittenServer start(StartPlan plan, ServerSettings settings, StartReport report)
@@ -363,29 +396,14 @@ public final class Serve implements Callable<Integer> {
     ServerDisks disks = new ServerDisks(given, UUID::randomUUID, scheduler, this::warn);
     Path directory = disks.home();
     Optional<ImportAtStart> importing = planImport(disks, volumes, given);
+    Optional<RememberedStore> remembered =
+        requireRememberedStore(disks, importing.filter(ImportAtStart::isRunning).isPresent());
     if (replacesMinio) {
       replaceMinio(disks);
     }
     disks.restoreProtection();
-    if (consoleAddress != null) {
-      warnings.add(
-          "Warning: --console-address has no effect. The console is at /ui on the same port.");
-    }
-    if (EnvironmentDefaults.read(environment, "KITTEN_DATA_POOL").isPresent()) {
-      warn("KITTEN_DATA_POOL is ignored. serve keeps its data in the directories that you name.");
-    }
     Optional<ChosenKeys> unused = S3Options.rootUserKeys(environment);
-    for (Path disk : disks.usedDirectoriesByNumber().values()) {
-      ForeignData.describeMinioData(disk)
-          .or(() -> ForeignData.describeSingleNodeData(disk))
-          .ifPresent(this::warn);
-    }
-    if (advertisedAddress != null
-        && advertisedAddress.contains("://")
-        && !command.commandLine().getParseResult().hasMatchedOption("--advertise")) {
-      warn("KITTEN_ADVERTISE is a URL, and is ignored. serve takes only a host.");
-      advertisedAddress = null;
-    }
+    warnOfWhatIsIgnored(disks);
     Placement placement =
         Placement.of(
             host,
@@ -422,7 +440,29 @@ public final class Serve implements Callable<Integer> {
         protection,
         NodeSettings.of(flags, disks, limits, protection, placement, environment, command),
         before,
-        importing);
+        importing,
+        remembered);
+  }
+
+  /** Warns of flags, variables and data that this start does not use. */
+  private void warnOfWhatIsIgnored(ServerDisks disks) throws IOException {
+    if (consoleAddress != null) {
+      warn("--console-address has no effect. The console is at /ui on the same port.");
+    }
+    if (EnvironmentDefaults.read(environment, "KITTEN_DATA_POOL").isPresent()) {
+      warn("KITTEN_DATA_POOL is ignored. serve keeps its data in the directories that you name.");
+    }
+    for (Path disk : disks.usedDirectoriesByNumber().values()) {
+      ForeignData.describeMinioData(disk)
+          .or(() -> ForeignData.describeSingleNodeData(disk))
+          .ifPresent(this::warn);
+    }
+    if (advertisedAddress != null
+        && advertisedAddress.contains("://")
+        && !command.commandLine().getParseResult().hasMatchedOption("--advertise")) {
+      warn("KITTEN_ADVERTISE is a URL, and is ignored. serve takes only a host.");
+      advertisedAddress = null;
+    }
   }
 
   /**

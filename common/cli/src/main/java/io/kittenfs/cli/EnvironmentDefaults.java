@@ -52,6 +52,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
           "KITTEN_PATIENCE",
           "KITTEN_PLAIN_HTTP",
           "KITTEN_RAFT_PORT",
+          "KITTEN_REMEMBER_STORE",
           "KITTEN_REPLACE_AFTER",
           "KITTEN_REPLICAS",
           "KITTEN_RESTORE",
