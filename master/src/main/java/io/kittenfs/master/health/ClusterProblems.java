@@ -350,8 +350,11 @@ public final class ClusterProblems {
                   worker.lastSeen() == null
                       ? ""
                       : " since " + truncateToSeconds(worker.lastSeen())),
-          "Start its server again. If that runs, check that it has this server's"
-              + " address. If the disk is lost, "
+          "Start its server again. "
+              + (facts.groupsWith(index).isEmpty()
+                  ? ""
+                  : "If its directory was put back from a snapshot or a backup, start the server on an empty directory instead. ")
+              + "If the server runs, check that it has this server's address. If the disk is lost, "
               + remedyOfLoss(index));
     } else {
       checkRunningWorker(worker, known);
