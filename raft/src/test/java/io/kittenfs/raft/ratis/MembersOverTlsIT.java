@@ -7,12 +7,17 @@ import static org.awaitility.Awaitility.await;
 import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.Optional;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -52,6 +57,32 @@ class MembersOverTlsIT {
     assertThatThrownBy(() -> firstByte(authority.trusting())).isInstanceOf(IOException.class);
     assertThatThrownBy(() -> firstByte(authority.memberOf(new TestAuthority())))
         .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void withoutAnAuthorityOnlyTheirOwnCertificateIsHeard() throws Exception {
+    stop();
+    // Java trusts this authority, as it trusts the public ones.
+    KeyStore trusted = KeyStore.getInstance("JKS");
+    trusted.load(null, null);
+    trusted.setCertificateEntry(
+        "public", authority.trusting().trustManager().getAcceptedIssuers()[0]);
+    Path trustStore = directory.resolve("cacerts");
+    try (OutputStream file = Files.newOutputStream(trustStore)) {
+      trusted.store(file, new char[0]);
+    }
+    System.setProperty("javax.net.ssl.trustStore", trustStore.toString());
+    try {
+      TlsFiles.Identity own = authority.issue(directory.resolve("own"), "localhost");
+      tls = new NodeTls(new TlsFiles(Optional.of(own), Optional.empty()));
+    } finally {
+      System.clearProperty("javax.net.ssl.trustStore");
+    }
+    members = new Members(directory.resolve("second"), tls);
+    members.create(GROUP);
+    members.commit(GROUP, "one");
+
+    assertThatThrownBy(() -> firstByte(authority.member())).isInstanceOf(IOException.class);
   }
 
   @Test
