@@ -7,9 +7,11 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.blob.StagedValues;
+import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.RemoveCommand;
 import io.kittenfs.store.maintenance.Reclaimer;
@@ -19,10 +21,14 @@ import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.wire.Releases;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Deletes keys, and removes entries of their histories. Thread-safe. */
 final class Removals {
+  /** The deletions in one such period share the record that they were not kept. */
+  private static final long ERASURE_STEP_MILLIS = 1_000;
+
   private final Commands commands;
   private final StoreView view;
   private final StagedValues values;
@@ -112,11 +118,26 @@ final class Removals {
     } else if (holdsOldValue) {
       requireRoomToHold(key, records);
     }
-    return holdsOldValue
-        ? Layer.HELD
-        : hasVersions || (commands.keepsValuesForUndo() && hasRoomToKeep(key, records))
-            ? Layer.KEPT
-            : Layer.VALUES;
+    if (holdsOldValue || hasVersions) {
+      return holdsOldValue ? Layer.HELD : Layer.KEPT;
+    }
+    if (!commands.keepsValuesForUndo()) {
+      return Layer.VALUES;
+    }
+    if (hasRoomToKeep(key, records)) {
+      return Layer.KEPT;
+    }
+    records.of(key.hash()).ifPresent(value -> recordErasure(key));
+    return Layer.VALUES;
+  }
+
+  /** Does not wait, because the deletion follows the record in the log. */
+  private void recordErasure(Key key) {
+    long now = commands.submitter().nowMillis();
+    long start = now - now % ERASURE_STEP_MILLIS;
+    Optional<CompletableFuture<Void>> unused =
+        GapsCommand.Merge.ofErasure(view, key, new Span(start, start + ERASURE_STEP_MILLIS))
+            .map(commands.submitter()::submitAsync);
   }
 
   /**

@@ -1,7 +1,9 @@
 package io.kittenfs.store.command;
 
+import io.kittenfs.model.Key;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.history.Erasures;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.GapState;
@@ -78,6 +80,18 @@ public final class GapsCommand {
    */
   public record Merge(long founded, long completeFrom, long undoFrom, byte[] gaps)
       implements StoreCommand<Void> {
+    /**
+     * The command that records one of the {@link Erasures}. Empty if the store has such a record,
+     * or records no gaps.
+     */
+    public static Optional<Merge> ofErasure(StoreView store, Key key, Span deleted) {
+      Gap gap = Erasures.of(key, deleted);
+      return store.hasFormat6()
+              && store.gaps(gap.prefix()).stream().noneMatch(own -> own.encloses(gap))
+          ? Optional.of(new Merge(Long.MAX_VALUE, 0, 0, GapRows.encode(List.of(gap))))
+          : Optional.empty();
+    }
+
     @Override
     public Void apply(StoreTransaction transaction) {
       GapState own = transaction.view().gapState().orElseThrow(Releases::notUpgraded);

@@ -4,14 +4,17 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.bucket.StoreGaps;
+import io.kittenfs.model.history.Erasures;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the {@link StoreGaps} of a store, which are the periods for which its history is
@@ -48,10 +51,14 @@ public record GapUpdates(
     StoreView view = view();
     // Read the gaps before the state, into which the oldest gaps may be merged meanwhile.
     List<Gap> gaps =
-        (GapRows.folderOf(prefix).isEmpty()
-                ? GapRows.all(database.residentRows()).flatMap(List::stream)
-                : view.gaps(prefix).stream())
-            .filter(gap -> gap.restrictedToPrefix(prefix).isPresent())
+        Stream.concat(
+                (GapRows.folderOf(prefix).isEmpty()
+                        ? GapRows.all(database.residentRows()).flatMap(List::stream)
+                        : view.gaps(prefix).stream())
+                    .filter(
+                        gap ->
+                            !Erasures.isErasure(gap) && gap.restrictedToPrefix(prefix).isPresent()),
+                recentErasures(view).filter(gap -> Erasures.below(prefix, gap).isPresent()))
             .toList();
     return view.gapState()
         .map(
@@ -63,6 +70,13 @@ public record GapUpdates(
                     gaps,
                     view.gapsOfRecoveries()))
         .orElse(StoreGaps.UNKNOWN);
+  }
+
+  /** The {@link Erasures} of values that undo would otherwise still keep. */
+  private Stream<Gap> recentErasures(StoreView view) {
+    long periodMillis = options.keepDeleted().get().map(Duration::toMillis).orElse(Long.MAX_VALUE);
+    return view.gaps(Erasures.PREFIX).stream()
+        .filter(gap -> clock.millisForDating() - gap.span().to() < periodMillis);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.kittenfs.model.bucket;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.Lists;
 import io.kittenfs.model.Span;
+import io.kittenfs.model.history.Erasures;
 import io.kittenfs.model.history.Gap;
 import java.util.List;
 import java.util.stream.Stream;
@@ -54,6 +55,11 @@ public record StoreGaps(
         Stream.concat(ofRecoveries.stream(), other.ofRecoveries.stream()).distinct().toList());
   }
 
+  /** The folders below a prefix in which undo has lost values, with their times of deletion. */
+  public List<Gap> erasuresUnder(String prefix) {
+    return gaps.stream().flatMap(gap -> Erasures.below(prefix, gap).stream()).distinct().toList();
+  }
+
   /**
    * All gaps in the history of the keys with a prefix. The time before the cluster was created
    * counts as a gap, except for the periods whose history was restored into the bucket from a
@@ -72,6 +78,7 @@ public record StoreGaps(
             ofRecoveries,
             gaps)
         .flatMap(List::stream)
+        .filter(gap -> !Erasures.isErasure(gap))
         .flatMap(gap -> gap.restrictedToPrefix(prefix).stream())
         .distinct()
         .toList();
