@@ -90,7 +90,7 @@ record VersionRoutes(
             at.map(time -> gaps.gapsAtTime(all.prefix(), time))
                 .orElseGet(
                     () ->
-                        exchange.query().flag(DETAILS_PARAMETER)
+                        exchange.query().flag(DETAILS_PARAMETER) && !all.partial()
                             ? gaps.gapsUnderPrefix(all.prefix())
                             : null));
   }

@@ -36,6 +36,7 @@ paths:
         - {name: prefix, in: query, description: only keys that begin so, schema: {type: string}}
         - {name: delimiter, in: query, description: sums up the keys below it in prefixes, schema: {type: string}, example: /}
         - {name: salvage, in: query, description: "entries beside a damaged record have only their key, and the list goes on", schema: {type: boolean}}
+        - {name: partial, in: query, description: "leave out the keys of disks that do not answer, instead of failing with 503", schema: {type: boolean}}
         - {name: deleted, in: query, description: "list deleted keys that can be brought back instead; with all, replaced values too", schema: {enum: [true, false, all]}}
         - {name: after, in: query, description: continue after this key, schema: {type: string}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}}
@@ -214,6 +215,7 @@ paths:
         - {name: delimiter, in: query, description: sums up the keys below it in prefixes, schema: {type: string}, example: /}
         - {$ref: "#/components/parameters/At"}
         - {name: details, in: query, description: "also what a backup needs: all gaps, and details of each entry", schema: {type: boolean}}
+        - {name: partial, in: query, description: "leave out the keys of disks that do not answer, instead of failing with 503", schema: {type: boolean}}
         - {name: former, in: query, description: only keys that have a former value, schema: {type: boolean}}
         - {name: after, in: query, description: the member next of the last page, schema: {type: string}}
         - {$ref: "#/components/parameters/AfterVersion"}

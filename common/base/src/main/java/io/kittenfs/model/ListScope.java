@@ -16,8 +16,11 @@ import java.util.Optional;
  * @param salvage whether keys beside a damaged record are listed by name alone; otherwise the list
  *     fails
  * @param before only entries of a history with a lower {@link Metadata#historyId}
+ * @param partial whether the keys of groups that do not answer are left out; otherwise the list
+ *     fails
  */
-public record ListScope(String prefix, String delimiter, Kind kind, boolean salvage, long before) {
+public record ListScope(
+    String prefix, String delimiter, Kind kind, boolean salvage, long before, boolean partial) {
   /** Which value of a key is listed. */
   public enum Kind {
     /** The present value. */
@@ -43,6 +46,11 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
     KEY_AT
   }
 
+  /** A scope whose list is complete, or fails. */
+  public ListScope(String prefix, String delimiter, Kind kind, boolean salvage, long before) {
+    this(prefix, delimiter, kind, salvage, before, false);
+  }
+
   /** A scope without an upper limit on the ids of entries. */
   public ListScope(String prefix, String delimiter, Kind kind, boolean salvage) {
     this(prefix, delimiter, kind, salvage, Long.MAX_VALUE);
@@ -65,13 +73,13 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
 
   /** A scope for the same keys that lists another kind of value. */
   public ListScope withKind(Kind other) {
-    return new ListScope(prefix, delimiter, other, salvage);
+    return new ListScope(prefix, delimiter, other, salvage, Long.MAX_VALUE, partial);
   }
 
   /** The same keys, as they were at a time. */
   public ListScope at(Instant time) {
     long end = LongMath.saturatedMultiply(time.toEpochMilli() + 1, Metadata.VERSIONS_PER_MILLI);
-    return new ListScope(prefix, delimiter, Kind.AT, false, end);
+    return new ListScope(prefix, delimiter, Kind.AT, false, end, partial);
   }
 
   /** One key, as it was at a time. */
@@ -81,7 +89,8 @@ public record ListScope(String prefix, String delimiter, Kind kind, boolean salv
 
   /** The entries of one key below an id. */
   public ListScope ofKeyBeforeId(Key key, long historyEntryId) {
-    return new ListScope(key.text(), "", kind, false, Math.min(historyEntryId, Long.MAX_VALUE - 1));
+    return new ListScope(
+        key.text(), "", kind, false, Math.min(historyEntryId, Long.MAX_VALUE - 1), partial);
   }
 
   /** Whether this scope lists values that are kept for undo. */

@@ -70,6 +70,9 @@ public final class KvProtocol {
   /** Parameter of a deletion that removes only held values. */
   public static final String HELD_PARAMETER = "held";
 
+  /** Makes a list leave out the keys of disks that do not answer, instead of failing. */
+  public static final String PARTIAL_PARAMETER = "partial";
+
   /** Parameter of a PATCH between nodes that replaces the tags with those in its header field. */
   public static final String TAGS_PARAMETER = "tags";
 

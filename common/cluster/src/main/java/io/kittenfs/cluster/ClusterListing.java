@@ -125,6 +125,7 @@ public final class ClusterListing implements KeyListing {
           .forEach(group -> asked.put(group, source.page(group, lastReturnedKey, pageSize())));
       Map<Integer, ListingPage> pages = new HashMap<>();
       KittenException missing = null;
+      boolean mayRecover = false;
       for (Map.Entry<Integer, CompletableFuture<ListingPage>> each : asked.entrySet()) {
         try {
           pages.put(each.getKey(), await(each.getValue()));
@@ -133,6 +134,7 @@ public final class ClusterListing implements KeyListing {
             throw e;
           }
           missing = moreSevereFailure(missing, listFailure(each.getKey(), e));
+          mayRecover |= !(e instanceof WorkerDownException);
         }
       }
       if (coverEachSlotOnce(pages) && merge(pages)) {
@@ -143,7 +145,11 @@ public final class ClusterListing implements KeyListing {
         merge(rounds.mergePages());
         return;
       }
-      if (missing instanceof WorkerDownException) {
+      if (source.isPartial() && !pages.isEmpty()) {
+        if (((missing != null && !mayRecover) || deadline.isOver()) && merge(pages)) {
+          return;
+        }
+      } else if (missing instanceof WorkerDownException) {
         throw missing;
       }
       if (deadline.isOver()) {

@@ -133,6 +133,11 @@ final class GroupPages implements PageSource {
   }
 
   @Override
+  public boolean isPartial() {
+    return scope.partial();
+  }
+
+  @Override
   public void refresh() {
     groupsToAsk.refresh();
   }

@@ -26,6 +26,11 @@ interface PageSource {
     return listed.slot();
   }
 
+  /** Whether the list may leave out groups that do not answer. */
+  default boolean isPartial() {
+    return false;
+  }
+
   /** Refreshes the map. Called when the pages do not cover every slot. */
   void refresh();
 }

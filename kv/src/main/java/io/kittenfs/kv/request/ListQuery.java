@@ -7,6 +7,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Query;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.wire.KvProtocol;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -57,7 +58,13 @@ public final class ListQuery {
 
   /** Which keys to list, and up to which delimiter. */
   public ListScope scope() {
-    return new ListScope(prefix, query.get("delimiter").orElse(""), kind(), query.flag("salvage"));
+    return new ListScope(
+        prefix,
+        query.get("delimiter").orElse(""),
+        kind(),
+        query.flag("salvage"),
+        Long.MAX_VALUE,
+        query.flag(KvProtocol.PARTIAL_PARAMETER));
   }
 
   private ListScope.Kind kind() {
