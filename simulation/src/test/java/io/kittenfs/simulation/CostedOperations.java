@@ -40,7 +40,6 @@ final class CostedOperations {
   private static final String VALUE = "purr";
   private static final int BATCH_LINES = 1_000;
   private static final String CRC32 = "u0PeXw==";
-  private static final String LONG_AGO = "2019-01-01T00:00:00Z";
 
   private final Scenario test;
   private final Path files;
@@ -499,13 +498,12 @@ final class CostedOperations {
         "due expiry-rules",
         folder -> {
           IntStream.range(0, elements)
-              .forEach(
-                  number ->
-                      kv("PUT", "/kv/" + folder + number + "?modified_at=" + LONG_AGO, VALUE));
+              .forEach(number -> kv("PUT", "/kv/" + folder + number, VALUE));
           String rule =
               """
               {"scope": "box/", "expiries": [
-                {"id": "a", "prefix": "%s", "days": 1, "enabled": true, "in_filter": true}]}"""
+                {"id": "a", "prefix": "%s", "days": 0, "enabled": false, "in_filter": true,
+                 "refinement": {"enabled": true, "date": "2019-01-01T00:00:00Z"}}]}"""
                   .formatted(folder);
           return () -> {
             test.client().post(master(), RemoteRules.PATH, rule);
