@@ -54,7 +54,7 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
     }
     return new Addresses(
         urls.stream().map(Addresses::baseUrl).toList(),
-        token.map(it -> bearerAuthorization(it, names)).or(() -> basicAuthorization(urls.get(0))));
+        token.map(it -> tokenAuthorization(it, names)).or(() -> basicAuthorization(urls.get(0))));
   }
 
   private static HttpUrl baseUrl(HttpUrl url) {
@@ -73,7 +73,15 @@ public record Addresses(List<HttpUrl> nodes, Optional<String> authorization) {
         : Optional.of(Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
   }
 
-  private static String bearerAuthorization(String token, SettingNames names) {
+  /** A user's name and password may have any letters, which only Basic authentication can carry. */
+  private static String tokenAuthorization(String token, SettingNames names) {
+    int colon = token.indexOf(':');
+    if (colon > 0
+        && token.chars().anyMatch(it -> it > '~')
+        && token.chars().noneMatch(Character::isISOControl)) {
+      return Credentials.basic(
+          token.substring(0, colon), token.substring(colon + 1), StandardCharsets.UTF_8);
+    }
     OptionalInt odd = token.codePoints().filter(it -> it < ' ' || it > '~').findFirst();
     if (odd.isPresent()) {
       throw new IllegalArgumentException(

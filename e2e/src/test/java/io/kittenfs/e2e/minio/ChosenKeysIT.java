@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.e2e.AppJar;
 import io.kittenfs.e2e.EndedProcess;
 import io.kittenfs.http.RawClient;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,7 +22,7 @@ class ChosenKeysIT {
   @TempDir private Path directory;
 
   @Test
-  void thoseOfATokenStayAndThoseOfTheRootUserFollowItsVariables() throws IOException {
+  void thoseOfATokenStayAndThoseOfTheRootUserFollowItsVariables() throws Exception {
     Path data = directory.resolve("data");
     try (ServerProcess server =
         ServerProcess.kittenfs(data, Map.of("MINIO_DEFAULT_BUCKETS", "box, two"))) {
@@ -66,6 +65,15 @@ class ChosenKeysIT {
       assertThat(root.s3("PUT", "/img/cat", "", "Host: box.unknown.test").text())
           .contains("--s3-domain");
       assertThat(root.s3("PUT", "/img/cat", "", "Host: minio:9000").status()).isEqualTo(200);
+      server.run(
+          directory,
+          "grep",
+          """
+          mkdir -p .config/kittenfs
+          printf 'KITTEN_URL=%s\\nKITTEN_TOKEN=%s:p\\303\\244ssw\\303\\266rd123\\n' $URL $AWS_ACCESS_KEY_ID >.config/kittenfs/config
+          unset KITTEN_URL KITTEN_TOKEN XDG_CONFIG_HOME
+          kittenfs ls kv:img/ | grep cat
+          """);
     }
   }
 
