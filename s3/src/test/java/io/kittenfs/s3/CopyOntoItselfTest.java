@@ -21,13 +21,26 @@ class CopyOntoItselfTest {
   private static final String TEXT = "abcdefghijkl";
   private static final String TYPE = "Content-Type: text/plain";
   private static final String COLOUR = "x-amz-meta-colour: grey";
+  private static final String LANGUAGE = "Content-Language: de";
+  private static final List<List<String>> HEADERS_OF_MOVES =
+      List.of(
+          List.of(),
+          List.of(TYPE),
+          List.of(TYPE, COLOUR, LANGUAGE),
+          List.of(TYPE, COLOUR, LANGUAGE, "Cache-Control: no-cache"));
+  private static final List<List<String>> CHANGED_HEADERS =
+      List.of(
+          List.of(TYPE, LANGUAGE),
+          List.of("Content-Type: text/csv", COLOUR, LANGUAGE),
+          List.of(TYPE, COLOUR, LANGUAGE, "Cache-Control: max-age=1"),
+          List.of(TYPE, COLOUR, LANGUAGE, "x-amz-tagging: new=yes"));
   private static final String SOURCE = "x-amz-copy-source: " + OBJECT;
 
   private record Range(int first, int end) {}
 
   @BeforeEach
   void store() {
-    assertThat(SERVER.send("PUT", OBJECT, TEXT, TYPE, COLOUR).status()).isEqualTo(200);
+    assertThat(SERVER.send("PUT", OBJECT, TEXT, TYPE, COLOUR, LANGUAGE).status()).isEqualTo(200);
   }
 
   @ParameterizedTest
@@ -36,6 +49,7 @@ class CopyOntoItselfTest {
     "%2Fdesk%2Fin%2F%61.txt, Accept: */*, 400",
     "desk/in/a.txt, x-amz-metadata-directive: COPY, 400",
     "desk/in/a.txt, x-amz-storage-class: STANDARD, 400",
+    "desk/in/a.txt, x-amz-storage-class: STANDARD_IA, 400",
     "desk/in/a.txt, x-amz-acl: private, 400",
     "desk/in/a.txt, x-amz-meta-ignored: without a directive, 400",
     "desk/in/a.txt, x-amz-metadata-directive: REPLACE, 200",
@@ -74,18 +88,13 @@ class CopyOntoItselfTest {
       case 2 -> ranges.subList(1, ranges.size()).clear();
       default -> {}
     }
+    boolean changesHeaders = choices.nextInt(3) == 0;
     List<String> headers =
-        choices.of(
-            List.of(),
-            List.of(TYPE),
-            List.of(TYPE, COLOUR),
-            List.of("Content-Type: text/csv", COLOUR),
-            List.of(TYPE, COLOUR, "x-amz-tagging: new=yes"));
+        (changesHeaders ? CHANGED_HEADERS : HEADERS_OF_MOVES).get(choices.nextInt(4));
     int uploaded = choices.nextInt(4) == 0 ? choices.nextInt(ranges.size()) : -1;
     StringBuilder text = new StringBuilder();
     ranges.forEach(range -> text.append(TEXT, range.first(), range.end()));
-    boolean changesNothing =
-        uploaded < 0 && TEXT.contentEquals(text) && List.of(TYPE, COLOUR).containsAll(headers);
+    boolean changesNothing = uploaded < 0 && TEXT.contentEquals(text) && !changesHeaders;
 
     Reply reply = copy(ranges, uploaded, headers);
 

@@ -66,8 +66,10 @@ class EverydayClientsIT {
       holds moved
       holds in
       is_gone copied/
-      move_onto_itself moved || true
-      holds moved
+      for folder in in moved; do
+        move_onto_itself $folder || true
+        holds $folder
+      done
       echo purr >>files/a.txt
       echo new >files/new
       rm files/sub/*

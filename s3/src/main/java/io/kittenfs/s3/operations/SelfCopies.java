@@ -1,15 +1,18 @@
 package io.kittenfs.s3.operations;
 
+import com.google.common.collect.ImmutableSet;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Target;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,14 @@ import java.util.Optional;
  * it and deleting the source, so after a move onto itself they would delete the only object.
  */
 public final class SelfCopies {
+  private static final ImmutableSet<String> TYPE_TAGS_AND_DIGESTS =
+      ImmutableSet.of(
+          RepresentationFields.CONTENT_TYPE,
+          RepresentationFields.TAGS,
+          RepresentationFields.MD5,
+          RepresentationFields.PARTS_MD5,
+          RepresentationFields.S3_CHECKSUM);
+
   private SelfCopies() {}
 
   /** Checks CopyObject. A copy that names a version is allowed, since that restores the version. */
@@ -35,8 +46,8 @@ public final class SelfCopies {
   private static boolean asksForAChange(RequestFields request) {
     return replaces(request, "metadata")
         || replaces(request, "tagging")
-        // s3cmd names the standard class in every copy.
-        || request.nonEmpty("x-amz-storage-class").filter(it -> !it.equals("STANDARD")).isPresent()
+        // The store records no class. This is the only one by which MinIO can change an object.
+        || request.header("x-amz-storage-class").equals(Optional.of("REDUCED_REDUNDANCY"))
         || request.nonEmpty(Encryption.HEADER).isPresent()
         || LockFields.of(request).addTo(RepresentationFields.NONE).totalBytes() > 0;
   }
@@ -61,7 +72,7 @@ public final class SelfCopies {
 
   /**
    * Checks the completion of an upload, because clients copy a large object in parts. Such a copy
-   * has no directive, so it counts as a change only if it names a header that the object lacks.
+   * has no directive, so only its headers show whether it changes anything.
    *
    * @param fields the headers of the upload
    */
@@ -69,19 +80,32 @@ public final class SelfCopies {
       ClusterKeys keys, List<ListingEntry> parts, RepresentationFields fields, Target target) {
     long size = parts.stream().mapToLong(ListingEntry::size).sum();
     if (keys.head(target.key())
-        .filter(present -> present.size() == size && hasAll(present, fields))
+        .filter(present -> present.size() == size && repeats(fields, present.fields()))
         .filter(present -> areCopiesOf(present, parts, keys))
         .isPresent()) {
       throw refusal();
     }
   }
 
-  private static boolean hasAll(ValueInfo present, RepresentationFields fields) {
-    RepresentationFields named =
-        fields.contentType().equals(Optional.of(MediaTypes.BYTES))
-            ? fields.without(RepresentationFields.CONTENT_TYPE)
-            : fields;
-    return present.fields().values().entrySet().containsAll(named.values().entrySet());
+  /**
+   * Whether an upload has the headers that a client sends in a move. Some clients repeat what HEAD
+   * has returned, others send at most the type, and tags often follow in a request of their own.
+   */
+  private static boolean repeats(RepresentationFields upload, RepresentationFields present) {
+    RepresentationFields others = withoutTypeAndTags(upload);
+    return (upload.contentType().equals(present.contentType())
+            || upload.contentType().equals(Optional.of(MediaTypes.BYTES)))
+        && (upload.tags().isEmpty() || upload.tags().equals(present.tags()))
+        && upload.equals(upload.withoutLock())
+        && (others.values().isEmpty() || others.equals(withoutTypeAndTags(present)));
+  }
+
+  /** The other headers that a client can set, without the default that HEAD adds. */
+  private static RepresentationFields withoutTypeAndTags(RepresentationFields fields) {
+    Map<String, String> others = new HashMap<>(fields.withoutLock().values());
+    others.keySet().removeAll(TYPE_TAGS_AND_DIGESTS);
+    others.remove(RepresentationFields.CACHE_CONTROL, ValueHeaders.DEFAULT_CACHE_CONTROL);
+    return new RepresentationFields(others);
   }
 
   private static boolean areCopiesOf(
@@ -103,6 +127,6 @@ public final class SelfCopies {
     return new S3Error(
         400,
         "InvalidRequest",
-        "This request copies an object onto itself, and changes nothing. Choose another target, or change the metadata.");
+        "This request copies an object onto itself, and changes nothing. Choose another target, or replace the metadata in a single CopyObject.");
   }
 }
