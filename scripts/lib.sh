@@ -263,12 +263,13 @@ fail_with_log() { # WHAT LOG
   exit 1
 }
 
-# Maven names the cause first, and ends with the same advice for every failure. Lines with "WARNING: " are Java's.
+# Maven names the cause first, and ends with the same advice for every failure. Java's warnings and Maven's list of
+# its jars may come before the cause.
 fail_with_maven_log() { # WHAT LOG
   {
     printf 'error: %s\n' "$1"
     printf 'The first lines of %s:\n' "$2"
-    sed '/^WARNING: /d' "$2" | sed -n '1,20s/^/  | /p'
+    sed -e '/^WARNING: /d' -e '/^constituent/d' "$2" | sed -n '1,20s/^/  | /p'
   } >&2
   exit 1
 }

@@ -158,6 +158,13 @@ needs_a_compiler() {
 }
 check "without a compiler or Maven, a build ends with an error that names it" needs_a_compiler
 
+names_the_cause() {
+  mkdir "$scratch/broken"
+  echo '<project>' >"$scratch/broken/pom.xml"
+  refuses "Non-readable POM" build_modules java "$scratch/broken/log" "$scratch/broken" app
+}
+check "a build that fails shows the cause" names_the_cause
+
 misses_its_master() {
   refuses "start-master.sh" env KITTEN_MASTER="$base" "$scripts/demo.sh" $((base + 1)) 0
 }
