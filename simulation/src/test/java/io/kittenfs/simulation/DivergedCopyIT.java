@@ -44,7 +44,11 @@ class DivergedCopyIT {
     int setBack = reusesTerm ? (leader + 1) % 3 : leader;
     int away = reusesTerm ? leader : (leader + 1) % 3;
     int complete = (leader + 2) % 3;
-    Runnable putBack = test.cluster().snapshot(setBack);
+    // The masters recognise a snapshot from before a progress mark. The next one is a minute away.
+    test.pause(Duration.ofMinutes(2));
+    test.put("marked", "x");
+ test.pause(Duration.ofSeconds(3));
+ Runnable putBack = test.cluster().snapshot(setBack);
     test.kill(away);
     test.awaitDown(away);
     test.awaitReady();

@@ -27,9 +27,9 @@
  *   <li><b>view:</b> workers, groups and slots, as a node last received them; the higher version is
  *       newer.
  *   <li><b>claim:</b> a leader's statement that its group owns a slot.
- *   <li><b>incarnation:</b> how often a worker's directory was started. The master refuses a
- *       directory that has not seen the last accepted start ({@code Starts}), and any second
- *       process while the first still answers.
+ *   <li><b>incarnation:</b> a number that rises with each start of a worker's directory, and once a
+ *       minute while its copies change. The master refuses a directory that has not seen the last
+ *       one ({@code StartHistory}), and any second process while the first still answers.
  *   <li><b>tombstone:</b> record of a removed worker or deleted token, so that late messages cannot
  *       bring it back.
  *   <li><b>bulkhead:</b> a limit on requests that wait for the same resource.

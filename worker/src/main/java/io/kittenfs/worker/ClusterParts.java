@@ -58,6 +58,7 @@ import io.kittenfs.worker.moves.MovePace;
 import io.kittenfs.worker.moves.MoveRoutes;
 import io.kittenfs.worker.moves.SlotMover;
 import io.kittenfs.worker.registration.MasterChoice;
+import io.kittenfs.worker.registration.ProgressMarks;
 import io.kittenfs.worker.registration.WorkerClock;
 import io.kittenfs.worker.registration.WorkerIdentity;
 import io.kittenfs.worker.registration.WorkerReport;
@@ -109,6 +110,7 @@ final class ClusterParts implements Closeable {
   private final SlotEvents events = new SlotEvents();
   private final WorkerDisk disk;
   private final FullGroups fullGroups;
+  private final ProgressMarks progress;
   private final StoredData storedData;
 
   private final RuleChanges rules;
@@ -160,6 +162,7 @@ final class ClusterParts implements Closeable {
 
     this.startsWithoutMaster = settings.startWithoutMaster();
     this.fullGroups = new FullGroups(scheduler::nanoTime);
+    this.progress = new ProgressMarks(identity, scheduler::nanoTime);
     this.maps = new MapCache(identity::view);
     this.replicas = new Replicas(identity, maps::group);
 
@@ -427,6 +430,10 @@ final class ClusterParts implements Closeable {
     mover.accept(reply.orders());
     manager.onHeartbeatReply(reply);
     handOvers.onHeartbeatReply(reply);
+    replicas.replicated().stream()
+        .flatMap(replica -> replica.applyIfOpen(Store::lastChange).stream())
+        .max(Instant::compareTo)
+        .ifPresent(progress::markIfDue);
   }
 
   /** Starts to move slots and to watch links; call once, after the worker listens. */

@@ -20,7 +20,7 @@ import java.util.UUID;
  *     would misread something. A format only adds fields, commands and kinds of files, so a start
  *     migrates by writing the number, before any store opens
  * @param uuid the worker's permanent id
- * @param incarnation how often the directory was started, this time included
+ * @param incarnation rises with each start, and with each of the {@link ProgressMarks}
  * @param index the worker's index; null while it has none
  * @param engine the implementation of LevelDB that wrote the databases last
  * @param createdAt when the directory was created

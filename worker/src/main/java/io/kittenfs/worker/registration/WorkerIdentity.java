@@ -134,9 +134,21 @@ public final class WorkerIdentity {
     return processId;
   }
 
-  /** How often the data directory was started, this time included. */
+  /** Rises with each start of the data directory, and with each of its {@link ProgressMarks}. */
   public long incarnation() {
     return identity.incarnation();
+  }
+
+  /** Raises the incarnation of the running worker; see {@link ProgressMarks}. */
+  synchronized void raiseIncarnation() {
+    Identity raised = identity.withIncarnation(identity.incarnation() + 1);
+    try {
+      file.save(raised);
+      identity = raised;
+    } catch (IOException e) {
+      // The stores report a full or failed disk.
+      LOGGER.debug("The incarnation could not be saved", e);
+    }
   }
 
   /** When the data directory was created. */
