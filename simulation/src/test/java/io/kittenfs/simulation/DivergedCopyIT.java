@@ -47,8 +47,8 @@ class DivergedCopyIT {
     // The masters recognise a snapshot from before a progress mark. The next one is a minute away.
     test.pause(Duration.ofMinutes(2));
     test.put("marked", "x");
- test.pause(Duration.ofSeconds(3));
- Runnable putBack = test.cluster().snapshot(setBack);
+    test.pause(Duration.ofSeconds(3));
+    Runnable putBack = test.cluster().snapshot(setBack);
     test.kill(away);
     test.awaitDown(away);
     test.awaitReady();

@@ -6,7 +6,9 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,8 +132,14 @@ class ExpiryRulesIT {
         });
   }
 
-  private static void setClocks(Scenario test, Duration ahead) {
+  /** Sets all clocks ahead, and confirms that time. */
+  private static void setClocks(Scenario test, Duration ahead) throws IOException {
     test.cluster().nodes().forEach(node -> node.setClockError(ahead));
+    for (Host worker : test.cluster().workers()) {
+      Files.writeString(
+          worker.disk().data().resolve(CautiousClock.CONFIRMED_TIME_FILE),
+          test.cluster().clock().instant().plus(ahead).toString());
+    }
     test.pause(Duration.ofMinutes(2));
   }
 
@@ -152,8 +160,7 @@ class ExpiryRulesIT {
           set(test, RULE);
           test.pause(Duration.ofSeconds(5));
           // The clocks began within a second of midnight.
-          test.cluster().nodes().forEach(node -> node.setClockError(Duration.ofHours(12)));
-          test.pause(Duration.ofMinutes(2));
+          setClocks(test, Duration.ofHours(12));
           CostMeter costs = test.cluster().simulator().costs();
           assertThat(
                   costs
@@ -162,7 +169,7 @@ class ExpiryRulesIT {
               .isZero();
           assertThat(keys(test)).hasSize(1);
 
-          test.cluster().nodes().forEach(node -> node.setClockError(Duration.ofHours(24)));
+          setClocks(test, Duration.ofHours(24));
           test.await("expiry", () -> keys(test).isEmpty());
         });
   }

@@ -2,6 +2,7 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.simulation.checks.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,6 +74,63 @@ class JumpAheadIT {
           restart(test, jump.plusHours(25));
           assertThat(history(test, "undo/")).isEmpty();
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 10", "1, 299", "3, 10"})
+  void rulesAndVersionsKeepTheirDays(int copies, int days) throws IOException {
+    Duration jump = Duration.ofDays(days);
+    play(
+        copies,
+        test -> {
+          setRule(test, "\"days\": 3, \"noncurrent_days\": 3, \"enabled\": true");
+          test.put("box/before", "old");
+          test.put("box/before", "new");
+          setClocks(test, jump);
+          test.put("box/after", "x");
+
+          restart(test, jump.plusDays(2));
+          assertThat(history(test, "box/"))
+              .containsExactly("box/after", "box/before", "box/before");
+          assertThat(present(test)).containsExactly("box/after", "box/before");
+
+          restart(test, jump.plusDays(4));
+          assertThat(present(test)).isEmpty();
+          // Each key has a delete marker above its last value.
+          assertThat(history(test, "box/")).hasSize(4);
+        });
+  }
+
+  @Test
+  void aRuleWithADateWaitsForItOrForTheOperator() throws IOException {
+    play(
+        1,
+        test -> {
+          Operator store = new Operator(test.cluster(), 0, Duration.ZERO);
+          setRule(
+              test,
+              "\"days\": 0, \"enabled\": false, \"refinement\": {\"enabled\": true, \"date\": \"2020-01-05T00:00:00Z\"}");
+          test.put("box/a", "x");
+          setClocks(test, Duration.ofDays(10));
+          assertThat(present(test)).containsExactly("box/a");
+
+          store.letPass(Duration.ofDays(10));
+          test.await("the deletion", () -> present(test).isEmpty());
+        });
+  }
+
+  private static void setRule(Scenario test, String members) {
+    assertThat(test.ask("POST", "/kv:buckets/box?versioning=enabled").status()).isEqualTo(201);
+    String rules =
+        """
+        {"scope": "box/", "expiries": [{"id": "a", "prefix": "box/", "in_filter": true, %s}]}"""
+            .formatted(members);
+    assertThat(test.client().post(test.cluster().master(), RemoteRules.PATH, rules).status())
+        .isEqualTo(204);
+  }
+
+  private static List<String> present(Scenario test) {
+    return test.ask("GET", "/kv?prefix=box/").json().get("keys").findValuesAsText("key");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.history.Removal;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.wire.DueTotals;
 import io.kittenfs.wire.ListedKey;
 import java.io.IOException;
@@ -32,10 +33,17 @@ import java.util.Optional;
  * Finds the objects, versions and delete markers that a lifecycle rule removes at a given time. A
  * removal may run long after the scan, so it has a condition with each fact that made it due.
  *
+ * @param skipped the times over which the clock has jumped, which do not count towards any age
  * @param keepDeleted how long a version is kept after a token with the right safe_write has deleted
  *     or replaced it
  */
-public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Duration keepDeleted) {
+public record DueRemovals(
+    ClusterKeys keys, LifecycleRule rule, Instant now, SkippedTime skipped, Duration keepDeleted) {
+  /** For a clock that has not jumped. If it has, this finds more than the rule removes for now. */
+  public DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Duration keepDeleted) {
+    this(keys, rule, now, SkippedTime.NONE, keepDeleted);
+  }
+
   /**
    * A removal that is due, with the value that it removes.
    *
@@ -89,8 +97,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       Optional<ListedKey> key = listing.next();
       if (key.isPresent()) {
         ListingEntry value = key.get().entry();
-        if (!now.isBefore(rule.expiryOfValue(value.modifiedAt()))
-            && rule.appliesToSize(value.size())) {
+        if (isOldEnough(value.modifiedAt()) && rule.appliesToSize(value.size())) {
           oldEnough.add(value);
         }
       }
@@ -102,6 +109,10 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       }
       return key.isPresent();
     };
+  }
+
+  private boolean isOldEnough(Instant since) {
+    return skipped.hasEnded(since, rule.expiryOfValue(since), now);
   }
 
   /**
@@ -237,7 +248,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       // A marker does not record when it was replaced.
       Instant ended = old.kind() == VersionEntry.Kind.MARKER ? successor.storedAt() : old.endedAt();
       return rule.noncurrentDays() > 0
-          && !now.isBefore(rule.expiryOfOldVersion(ended))
+          && skipped.hasEnded(ended, rule.expiryOfOldVersion(ended), now)
           // The owner of the key enforces object locks and holds, with a clock that errs towards
           // keeping a version. Checking them here only saves calls that the owner would refuse.
           && !ListedKey.lockOf(old).isHeld()
@@ -253,7 +264,7 @@ public record DueRemovals(ClusterKeys keys, LifecycleRule rule, Instant now, Dur
       return rule.expiredMarkers()
           || (rule.deletesKeys()
               && !rule.filtersByTagsOrSize()
-              && !now.isBefore(rule.expiryOfValue(loneDeleteMarker.storedAt())));
+              && isOldEnough(loneDeleteMarker.storedAt()));
     }
 
     private DueRemoval removal(VersionEntry entry, Precondition condition) {

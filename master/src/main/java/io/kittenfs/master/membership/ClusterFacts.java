@@ -7,6 +7,8 @@ import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.model.history.Housekeeping;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.MoveProgress;
@@ -41,6 +43,20 @@ public record ClusterFacts(
   /** Copies the map. */
   public ClusterFacts {
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+  }
+
+  /** The times that the clock of any worker has skipped. */
+  public SkippedTime skippedTime() {
+    return new SkippedTime(
+        members.values().stream()
+            .flatMap(
+                worker ->
+                    Optional.ofNullable(worker.disk())
+                        .map(DiskReport::housekeeping)
+                        .map(Housekeeping::skipped)
+                        .stream())
+            .flatMap(skipped -> skipped.spans().stream())
+            .toList());
   }
 
   /** Which group owns which slot. */

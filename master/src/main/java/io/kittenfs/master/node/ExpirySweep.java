@@ -8,6 +8,7 @@ import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.Versioning;
+import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
@@ -52,10 +53,13 @@ public final class ExpirySweep implements Closeable {
   private final Job job;
 
   /**
-   * The day (UTC) on which each rule was last applied to all its keys. Keys become due only at
-   * midnight, so once a day is enough. Only the job uses it.
+   * When each rule was last applied to all its keys. Once a day is enough, unless the operator
+   * confirms a jump of the clock. Only the job uses it.
    */
-  private final Map<LifecycleRule, LocalDate> lastSweepDays = new HashMap<>();
+  private final Map<LifecycleRule, SweepTime> lastSweeps = new HashMap<>();
+
+  /** A day in UTC, and the skipped time that was known on it. */
+  private record SweepTime(LocalDate day, SkippedTime skipped) {}
 
   /**
    * How many times in a row the sweep was postponed because the workers had not confirmed the
@@ -97,7 +101,7 @@ public final class ExpirySweep implements Closeable {
 
   private Duration run() throws IOException {
     List<LifecycleRule> rules = rules();
-    lastSweepDays.keySet().retainAll(rules);
+    lastSweeps.keySet().retainAll(rules);
     for (LifecycleRule rule : rules) {
       if (rule.isActive() && DueRemovals.removesAnything(rule)) {
         try {
@@ -107,9 +111,11 @@ public final class ExpirySweep implements Closeable {
           }
           consecutiveClockWaits = 0;
           Instant time = Instant.ofEpochMilli(now.getAsLong());
-          LocalDate today = LocalDate.ofInstant(time, ZoneOffset.UTC);
-          if (!today.equals(lastSweepDays.get(rule)) && sweep(rule, time)) {
-            lastSweepDays.put(rule, today);
+          // The heartbeats that have confirmed this time have also reported any jump to it.
+          SkippedTime skipped = node.withStore(MasterStore::facts).skippedTime();
+          SweepTime today = new SweepTime(LocalDate.ofInstant(time, ZoneOffset.UTC), skipped);
+          if (!today.equals(lastSweeps.get(rule)) && sweep(rule, time, skipped)) {
+            lastSweeps.put(rule, today);
           }
         } catch (KittenException e) {
           LOGGER.warn(
@@ -134,8 +140,8 @@ public final class ExpirySweep implements Closeable {
   }
 
   /** Returns false if it stopped early, because the rule is gone or this master does not act. */
-  private boolean sweep(LifecycleRule rule, Instant now) throws IOException {
-    DueRemovals due = new DueRemovals(keys, rule, now, keepDeleted);
+  private boolean sweep(LifecycleRule rule, Instant now, SkippedTime skipped) throws IOException {
+    DueRemovals due = new DueRemovals(keys, rule, now, skipped, keepDeleted);
     boolean hasVersions = node.view().settings().of(rule.prefix()).versioning() != Versioning.OFF;
     return (!rule.deletesKeys() || apply(rule, due.scanCurrentValues(), "key"))
         && (!hasVersions || apply(rule, due.scanOldVersions(), "old version"));
