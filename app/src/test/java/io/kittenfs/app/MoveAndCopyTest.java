@@ -85,7 +85,7 @@ class MoveAndCopyTest {
             "Content-Type: text/kitten");
     Reply before = machine.client().send("GET", "/kv/old");
     assertThat(machine.run("mv", "kv:old", "kv:trash/c")).isZero();
-    assertThat(machine.messages()).contains("2020-01-01", "lifecycle rule");
+
     Reply after = machine.client().send("GET", "/kv/trash/c");
     for (String field : List.of("Content-Type", "Expires", "Last-Modified", "Repr-Digest")) {
       assertThat(after.header(field)).isNotNull().isEqualTo(before.header(field));

@@ -6,16 +6,20 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.simulation.checks.S3Requests;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Rules of expiry cover existing keys, outlive their master, and stop acting when they are removed.
@@ -28,18 +32,6 @@ class ExpiryRulesIT {
         {"id": "b", "prefix": "box/", "days": 1, "enabled": false, "in_filter": true}]}""";
 
   @TempDir private Path directory;
-
-  /** The simulation begins on the first day of 2020. */
-  private static void put(Scenario test, String key, int daysAgo) {
-    assertThat(
-            test.client()
-                .put(
-                    Iterables.getLast(test.cluster().workers()),
-                    key + "?modified_at=2019-12-" + (32 - daysAgo) + "T00:00:00Z",
-                    "x")
-                .status())
-        .isEqualTo(201);
-  }
 
   private static List<String> keys(Scenario test) {
     return test.ask(test.cluster().workers().size() - 1, "GET", "/kv?prefix=box/&limit=1000")
@@ -55,6 +47,59 @@ class ExpiryRulesIT {
         .isEqualTo(204);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void anAgeCountsFromTheArrival(int copies) throws IOException {
+    Scenario.play(
+        directory,
+        copies,
+        3,
+        test -> {
+          Operator store = new Operator(test.cluster(), 0, Duration.ZERO);
+          S3Requests s3 =
+              new S3Requests(
+                  new SimulatedAccess(test.cluster()),
+                  store.token("reader", List.of("read"), List.of()),
+                  Duration.ofDays(100));
+          Stream.of("moved", "copied", "twice").forEach(name -> test.put("box/" + name, "x"));
+          store.letPass(Duration.ofDays(50));
+          store.commands().run("mv", "kv:box/twice", "kv:box/again");
+          store.letPass(Duration.ofDays(50));
+          store.commands().run("mv", "kv:box/moved", "kv:box/again", "kv:box/tmp/");
+          store.commands().run("cp", "kv:box/copied", "kv:box/tmp/");
+          String past = "2019-01-01T00:00:00Z";
+          test.client().put(test.cluster().master(), "box/tmp/dated?modified_at=" + past, "x");
+          test.client()
+              .put(test.cluster().master(), "box/tmp/forged", "x", "Kitten-Arrived-At: " + past);
+          test.client().put(test.cluster().master(), "box/tmp/undone?modified_at=" + past, "x");
+          store.send("DELETE", "/kv/box/tmp/undone");
+          store.send("POST", "/kv:undo/box/tmp/undone");
+          set(test, RULE);
+
+          List<String> all = keys(test);
+          assertThat(all).hasSize(7);
+          for (String key : all.subList(1, all.size())) {
+            assertThat(
+                    s3.send(
+                            test.cluster().master().url().toString(),
+                            "HEAD",
+                            "/" + key,
+                            "",
+                            Map.of())
+                        .reply()
+                        .header("x-amz-expiration"))
+                .as(key)
+                .contains("18 Apr 2020 00:00:00");
+          }
+          assertThat(store.send("HEAD", "/kv/box/tmp/moved").header("Last-Modified"))
+              .contains("01 Jan 2020");
+          setClocks(test, Duration.ofDays(107));
+          assertThat(keys(test)).isEqualTo(all);
+          setClocks(test, Duration.ofDays(108));
+          assertThat(keys(test)).containsExactly("box/copied");
+        });
+  }
+
   @Test
   void theNextMasterGoesOn() throws IOException {
     Scenario.playOnMachines(
@@ -62,9 +107,11 @@ class ExpiryRulesIT {
         3,
         test -> {
           List<String> staying = List.of("box/old", "box/tmp/young");
-          put(test, "box/old", 8);
-          put(test, "box/tmp/young", 6);
-          put(test, "box/tmp/old", 8);
+          test.put("box/old", "x");
+          test.put("box/tmp/old", "x");
+          setClocks(test, Duration.ofDays(2));
+          test.put("box/tmp/young", "x");
+          setClocks(test, Duration.ofDays(8));
           set(test, RULE);
           test.await("expiry", () -> keys(test).equals(staying));
           test.await(
@@ -156,11 +203,12 @@ class ExpiryRulesIT {
         1,
         1,
         test -> {
-          put(test, "box/tmp/tomorrow", 7);
+          test.put("box/tmp/tomorrow", "x");
+          setClocks(test, Duration.ofDays(7));
           set(test, RULE);
           test.pause(Duration.ofSeconds(5));
           // The clocks began within a second of midnight.
-          setClocks(test, Duration.ofHours(12));
+          setClocks(test, Duration.ofDays(7).plusHours(12));
           CostMeter costs = test.cluster().simulator().costs();
           assertThat(
                   costs
@@ -169,7 +217,7 @@ class ExpiryRulesIT {
               .isZero();
           assertThat(keys(test)).hasSize(1);
 
-          setClocks(test, Duration.ofHours(24));
+          setClocks(test, Duration.ofDays(8));
           test.await("expiry", () -> keys(test).isEmpty());
         });
   }
@@ -182,7 +230,8 @@ class ExpiryRulesIT {
         1,
         test -> {
           IntStream.range(0, ClusterKeys.KEYS_PER_BATCH + 100)
-              .forEach(key -> put(test, "box/tmp/" + key, 8));
+              .forEach(key -> test.put("box/tmp/" + key, "x"));
+          setClocks(test, Duration.ofDays(8));
           // The first step takes this long.
           test.worker(0).disk().delayWrites(Duration.ofSeconds(2));
           set(test, RULE);

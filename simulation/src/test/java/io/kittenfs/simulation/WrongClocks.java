@@ -58,7 +58,7 @@ final class WrongClocks {
     cluster.note("the clock of " + machine + " is corrected");
     machine.forEach(host -> host.setClockError(Duration.ZERO));
     cluster.awaitRest();
-    put("clocks/old?modified_at=2019-01-01T00:00:00Z");
+    put("clocks/old");
     applyRule("afterwards");
     repeat("the rule's deletion", () -> ask("GET", "/kv/clocks/old"), 404);
     deleted.forEach(key -> repeat("undo of " + key, () -> undo(key), 200));
@@ -111,8 +111,10 @@ final class WrongClocks {
     String rule =
         """
         {"scope": "clocks/", "expiries": [
-          {"id": "%s", "prefix": "clocks/", "days": 1, "enabled": true, "in_filter": true}]}"""
-            .formatted(id);
+          {"id": "%s", "prefix": "clocks/", "days": 1, "enabled": true, "in_filter": true},
+          {"id": "%s-past", "prefix": "clocks/old", "days": 0, "enabled": false, "in_filter": true,
+           "refinement": {"enabled": true, "date": "2019-01-01T00:00:00Z"}}]}"""
+            .formatted(id, id);
     repeat("a rule", () -> client.post(cluster.master(), RemoteRules.PATH, rule), 204);
   }
 

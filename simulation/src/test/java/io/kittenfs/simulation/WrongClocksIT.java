@@ -23,7 +23,7 @@ class WrongClocksIT {
           new WrongClocks(test.cluster()).play(Duration.ofDays(8), false);
 
           assertThat(test.ask("GET", "/events").text())
-              .contains("lifecycle-waits", "clocks/ deleted 1 key");
+              .contains("lifecycle-waits", "clocks/old deleted 1 key");
         });
   }
 

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.bucket.Versioning;
@@ -156,7 +157,7 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         .filter(
             present ->
                 present.digest().equals(then.digest())
-                    && present.fields().withoutLock().equals(then.fields().withoutLock())
+                    && fieldsOfCopy(present).equals(fieldsOfCopy(then))
                     && present.modified().equals(then.modified())
                     && present.expires().equals(then.expires()))
         .isPresent();
@@ -189,5 +190,9 @@ record HistoryDescription(KeyHistory history, ExpiryTime time, Supplier<Versioni
         Strings.emptyToNull(origin.endedBy()),
         entry.isMarker() ? null : ListedKey.entryOf(entry.recordForReaders().metadata()),
         ListedKey.lockOf(metadata));
+  }
+
+  private static RepresentationFields fieldsOfCopy(Metadata value) {
+    return value.fields().withoutLock().without(RepresentationFields.ARRIVED_AT);
   }
 }

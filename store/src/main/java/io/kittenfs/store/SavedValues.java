@@ -4,6 +4,7 @@ import com.google.common.math.LongMath;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.command.AddVersionCommand;
@@ -16,6 +17,7 @@ import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.wire.Releases;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -35,6 +37,23 @@ record SavedValues(Commands commands) {
 
   private boolean hasFormat7() {
     return commands.options().commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT;
+  }
+
+  /**
+   * The fields to store. A value that is moved, copied or restored keeps its time of modification,
+   * so its arrival is noted, from which lifecycle rules count. They count whole days, so a time of
+   * the same day needs no note.
+   */
+  RepresentationFields withArrival(RepresentationFields fields, GivenTimes times, long nowMillis) {
+    Instant now = Instant.ofEpochMilli(nowMillis).truncatedTo(ChronoUnit.SECONDS);
+    boolean isDatedEarlier =
+        times
+            .modified()
+            .map(now.truncatedTo(ChronoUnit.DAYS)::isAfter)
+            .orElse(times.version().isPresent() && !times.isObject());
+    return isDatedEarlier && commands.options().commonFormat().getAsInt() >= Releases.FORMAT
+        ? fields.with(RepresentationFields.ARRIVED_AT, now.toString())
+        : fields.without(RepresentationFields.ARRIVED_AT);
   }
 
   /** The command that stores a value with given times; the put itself if no times are given. */

@@ -171,7 +171,7 @@ final class StoreWriter {
                 key,
                 hash,
                 request.value(),
-                request.fields(),
+                saved.withArrival(request.fields(), request.times(), now),
                 request.condition(),
                 request.ttl(),
                 now));

@@ -1,6 +1,5 @@
 package io.kittenfs.commands.cp;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
@@ -12,8 +11,6 @@ import io.kittenfs.commands.selection.KeyLookup;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -23,9 +20,6 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Plans and runs a {@code cp} or {@code mv} within the cluster. */
 record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boolean isMove) {
-  /** The smallest age at which a lifecycle rule can delete an object. */
-  private static final Duration MIN_LIFECYCLE_AGE = Duration.ofDays(1);
-
   /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
   int run(List<String> sourcesAndTarget, RemoteKeys.Walker keyWalker, FailureLog failures)
       throws IOException {
@@ -60,12 +54,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
   }
 
   private int run(Sequence<RemoteCopy> copies, FailureLog failures) throws IOException {
-    int exitCode =
-        new Transfers(command.messages(), failures, isMove ? "moved" : "copied").run(copies);
-    if (isMove) {
-      warnOfLifecycleDeletion(copies);
-    }
-    return exitCode;
+    return new Transfers(command.messages(), failures, isMove ? "moved" : "copied").run(copies);
   }
 
   private record PlannedCopy(RemoteKeys.JsonEntry source, String target) {}
@@ -163,30 +152,5 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
                     .formatted(folder, copy.target())));
       }
     }
-  }
-
-  /**
-   * Warns that a lifecycle rule may delete old values at their new place. Only an admin can read
-   * the rules, so it warns wherever one might apply.
-   */
-  private void warnOfLifecycleDeletion(Sequence<RemoteCopy> moves) throws IOException {
-    Instant limit = command.context().clock().instant().minus(MIN_LIFECYCLE_AGE);
-    AtomicReference<Instant> oldest = new AtomicReference<>(limit);
-    moves
-        .filter(move -> !parent(move.source().key()).equals(parent(move.target())))
-        .map(move -> move.source().times().modified().orElse(limit))
-        .forEach(modified -> oldest.set(Comparators.min(oldest.get(), modified)));
-    if (oldest.get().isBefore(limit)) {
-      command
-          .messages()
-          .println(
-              "Moved objects keep their times, the oldest "
-                  + oldest.get()
-                  + ". A lifecycle rule of the target counts from then, and may delete them at once.");
-    }
-  }
-
-  private static String parent(String key) {
-    return key.substring(0, key.lastIndexOf('/') + 1);
   }
 }

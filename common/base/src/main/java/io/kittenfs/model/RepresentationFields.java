@@ -10,19 +10,20 @@ import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The header fields that a client sent with a value, and that every reader gets back: the
  * representation metadata of RFC 9110, section 8, as far as it is kept. Immutable.
  *
- * @param values the values by header field name, spelled and ordered as in {@link
- *     #STORED_FIELD_NAMES}
+ * @param values the values by header field name, spelled and ordered as in {@link #ALL_FIELD_NAMES}
  */
 public record RepresentationFields(Map<String, String> values) {
   /** The type of the value. Every stored value has one. */
@@ -61,13 +62,16 @@ public record RepresentationFields(Map<String, String> values) {
   /** The {@link ObjectLock} of a version. A copy of the value does not inherit it. */
   public static final String LOCK = "Kitten-Object-Lock";
 
+  /**
+   * When a value came to its key, if it was modified on an earlier day. The store sets this field.
+   * No client can send it, and neither copies nor backups have it. Needs format 8.
+   */
+  public static final String ARRIVED_AT = "Kitten-Arrived-At";
+
   /** The only field that may have bytes of UTF-8, each as one character. */
   public static final String DISPOSITION = "Content-Disposition";
 
-  /**
-   * All fields that are kept. Records on the disk refer to them by their position here, so add new
-   * ones at the end.
-   */
+  /** The fields that clients can store. */
   public static final List<String> STORED_FIELD_NAMES =
       List.of(
           CONTENT_TYPE,
@@ -82,6 +86,13 @@ public record RepresentationFields(Map<String, String> values) {
           S3_EXPIRES,
           S3_CHECKSUM,
           LOCK);
+
+  /**
+   * All fields that are kept. Records on the disk refer to them by their position here, so no
+   * position may change.
+   */
+  public static final List<String> ALL_FIELD_NAMES =
+      Stream.concat(STORED_FIELD_NAMES.stream(), Stream.of(ARRIVED_AT)).toList();
 
   /** The fields must fit into a record, and into the headers of a response to GET. */
   public static final int MAX_TOTAL_BYTES = 4096;
@@ -103,7 +114,7 @@ public record RepresentationFields(Map<String, String> values) {
 
   private static Map<String, String> ordered(Map<String, String> values) {
     Map<String, String> ordered = new LinkedHashMap<>();
-    for (String name : STORED_FIELD_NAMES) {
+    for (String name : ALL_FIELD_NAMES) {
       if (values.containsKey(name)) {
         ordered.put(name, values.get(name));
       }
@@ -120,9 +131,9 @@ public record RepresentationFields(Map<String, String> values) {
   public static RepresentationFields checked(Map<String, String> clientFields) {
     RepresentationFields fields = new RepresentationFields(clientFields);
     fields.values.forEach(RepresentationFields::check);
-    // The lock field does not count towards the limit, because the worker that owns the key may
-    // still add one.
-    if (fields.withoutLock().totalBytes() > MAX_TOTAL_BYTES) {
+    // The lock and the arrival do not count towards the limit, because the worker that owns the key
+    // may still add them.
+    if (fields.withoutLock().without(ARRIVED_AT).totalBytes() > MAX_TOTAL_BYTES) {
       throw invalid(
           String.join(", ", fields.values.keySet())
               + " together are longer than "
@@ -195,6 +206,15 @@ public record RepresentationFields(Map<String, String> values) {
   /** These fields without the object lock, which a copy of the value does not inherit. */
   public RepresentationFields withoutLock() {
     return without(LOCK);
+  }
+
+  /**
+   * The time from which lifecycle rules count the age of a value with these fields.
+   *
+   * @param modified when the value was modified
+   */
+  public Instant arrival(Instant modified) {
+    return Optional.ofNullable(values.get(ARRIVED_AT)).map(Instant::parse).orElse(modified);
   }
 
   /** These fields with other tags, or without any if the text is empty. */

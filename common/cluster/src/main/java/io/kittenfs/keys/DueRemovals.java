@@ -101,9 +101,7 @@ public record DueRemovals(
           oldEnough.add(value);
         }
       }
-      if (rule.tags().isEmpty()
-          || key.isEmpty()
-          || oldEnough.size() == ClusterKeys.KEYS_PER_BATCH) {
+      if (key.isEmpty() || oldEnough.size() == ClusterKeys.KEYS_PER_BATCH) {
         due.addAll(deletionsOf(oldEnough));
         oldEnough.clear();
       }
@@ -116,22 +114,22 @@ public record DueRemovals(
   }
 
   /**
-   * Returns the deletions of the candidates that have the tags of the rule. A listing does not
-   * include tags, so this reads them, for all candidates in one batch.
+   * Returns the deletions of the candidates that have the tags of the rule, and have arrived long
+   * enough ago. A listing shows neither, so this reads all candidates in one batch.
    */
   private List<DueRemoval> deletionsOf(List<ListingEntry> candidates) {
     Map<Key, KeyOutcome> values =
-        rule.tags().isEmpty() || candidates.isEmpty()
+        candidates.isEmpty()
             ? Map.of()
             : keys.headAll(Lists.transform(candidates, value -> Key.of(value.key())));
     List<DueRemoval> deletions = new ArrayList<>();
     for (ListingEntry value : candidates) {
       Key key = Key.of(value.key());
+      Optional<RepresentationFields> fields = values.get(key).foundInfo().map(ValueInfo::fields);
       Optional<String> tags =
-          Optional.ofNullable(values.get(key))
-              .flatMap(KeyOutcome::foundInfo)
-              .flatMap(found -> found.fields().tags());
-      if (hasTags(rule, tags)) {
+          fields.flatMap(RepresentationFields::tags).filter(any -> !rule.tags().isEmpty());
+      if (fields.filter(it -> isOldEnough(it.arrival(value.modifiedAt()))).isPresent()
+          && hasTags(rule, tags)) {
         ChangeOptions unchanged =
             ChangeOptions.BY_LIFECYCLE_RULE.when(
                 new Precondition.AsScanned(value.etag(), tags.orElse(null)));

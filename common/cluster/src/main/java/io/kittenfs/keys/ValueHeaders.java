@@ -135,7 +135,7 @@ public final class ValueHeaders {
   public static ValueInfo info(HttpFields response) {
 
     Map<String, String> fields = new HashMap<>();
-    for (String name : RepresentationFields.STORED_FIELD_NAMES) {
+    for (String name : RepresentationFields.ALL_FIELD_NAMES) {
       optional(response, name).ifPresent(text -> fields.put(name, text));
     }
     if (!response.contains(STORED_HEADER)) {

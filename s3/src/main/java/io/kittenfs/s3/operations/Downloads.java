@@ -169,7 +169,8 @@ public final class Downloads {
     boolean hasVersions = buckets.hasVersions(target);
     Versions.setVersionHeaders(request, value, hasVersions);
     if (!hasVersions || Versions.requestedVersion(request).isEmpty()) {
-      expirations.setHeader(request, target.key(), value.modified(), Optional.of(value));
+      expirations.setHeader(
+          request, target.key(), value.fields().arrival(value.modified()), Optional.of(value));
     }
   }
 }

@@ -16,9 +16,10 @@ public record Expirations(AccessControl control) {
   /**
    * Sets {@code x-amz-expiration} by the rule that comes first, if any applies.
    *
+   * @param arrival when the value came to its key
    * @param value empty if it is unknown, so that rules by tags or size are left out
    */
-  public void setHeader(Exchange exchange, Key key, Instant modified, Optional<ValueInfo> value) {
+  public void setHeader(Exchange exchange, Key key, Instant arrival, Optional<ValueInfo> value) {
     control.rules().of(key.text()).lifecycleRules().stream()
         .filter(
             rule -> rule.isActive() && rule.deletesKeys() && key.text().startsWith(rule.prefix()))
@@ -31,14 +32,14 @@ public record Expirations(AccessControl control) {
                                 rule.appliesToSize(it.size())
                                     && DueRemovals.hasTags(rule, it.fields().tags()))
                         .isPresent())
-        .min(Comparator.comparing(rule -> rule.expiryOfValue(modified)))
+        .min(Comparator.comparing(rule -> rule.expiryOfValue(arrival)))
         .ifPresent(
             rule ->
                 exchange.header(
                     "x-amz-expiration",
                     "expiry-date=\"%s\", rule-id=\"%s\""
                         .formatted(
-                            Conditions.httpDate(rule.expiryOfValue(modified)),
+                            Conditions.httpDate(rule.expiryOfValue(arrival)),
                             PercentEncoding.encode(rule.id()))));
   }
 }

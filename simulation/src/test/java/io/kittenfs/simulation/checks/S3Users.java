@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.simulation.checks.S3Requests.Response;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +19,9 @@ public final class S3Users {
       "\"rights\": [\"read\", \"write\"], \"prefixes\": [\"box/\"]";
   private static final String RULE =
       """
-      <LifecycleConfiguration><Rule><ID>week</ID><Status>Enabled</Status>
-      <Filter><Prefix>tmp/</Prefix></Filter><Expiration><Days>7</Days></Expiration>
+      <LifecycleConfiguration><Rule><ID>past</ID><Status>Enabled</Status>
+      <Filter><Prefix>tmp/old</Prefix></Filter>
+      <Expiration><Date>2019-01-01T00:00:00Z</Date></Expiration>
       </Rule></LifecycleConfiguration>""";
   private static final List<String> EXPIRING = List.of("box/tmp/old-1", "box/tmp/old-2");
 
@@ -49,9 +49,9 @@ public final class S3Users {
         Stream.of("/box/a/", "/box/b/")
             .map(folder -> new S3Writer(cluster, () -> writer, folder))
             .toList();
-    EXPIRING.forEach(key -> putOld(key, 8));
-    putOld("box/tmp/young", 6);
-    putOld("box/old", 8);
+    EXPIRING.forEach(this::putOld);
+    putOld("box/tmp/young");
+    putOld("box/old");
   }
 
   /** Whether a key is of their bucket, of that of {@link VersionUsers}, or of an upload. */
@@ -71,15 +71,8 @@ public final class S3Users {
     return new S3Requests(cluster, created.json());
   }
 
-  private void putOld(String key, int days) {
-    String modified =
-        cluster
-            .clock()
-            .instant()
-            .minus(Duration.ofDays(days))
-            .truncatedTo(ChronoUnit.SECONDS)
-            .toString();
-    Reply stored = cluster.send(master, "PUT", "/kv/" + key + "?modified_at=" + modified, "old");
+  private void putOld(String key) {
+    Reply stored = cluster.send(master, "PUT", "/kv/" + key, "old");
     assertThat(stored.status()).as("%s", stored).isEqualTo(201);
   }
 
@@ -153,7 +146,7 @@ public final class S3Users {
     awaitExpiry();
     for (String node : cluster.nodes()) {
       Response rule = owner.send(node, "GET", "/box?lifecycle=", "", Map.of());
-      assertThat(rule.element("Days")).isEqualTo("7");
+      assertThat(rule.element("Prefix")).isEqualTo("tmp/old");
       for (String path : List.of("/box/old", "/box/tmp/young")) {
         Response kept = writer.send(node, "GET", path, "", Map.of());
         assertThat(kept.reply().text()).as("%s", kept).isEqualTo("old");

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Encodes the fields other than the type, on the disk and between nodes: for each its position in
- * {@link RepresentationFields#STORED_FIELD_NAMES} (1), the length of its value (2) and the value.
+ * {@link RepresentationFields#ALL_FIELD_NAMES} (1), the length of its value (2) and the value.
  */
 final class FieldsFormat {
   private static final int OVERHEAD_BYTES = 1 + Short.BYTES;
@@ -21,7 +21,7 @@ final class FieldsFormat {
     if (fields.values().size() == 1) {
       return new byte[0];
     }
-    List<String> names = RepresentationFields.STORED_FIELD_NAMES;
+    List<String> names = RepresentationFields.ALL_FIELD_NAMES;
     ByteBuffer out = ByteBuffer.allocate(names.size() * OVERHEAD_BYTES + fields.totalBytes());
     for (int place = 1; place < names.size(); place++) {
       String value = fields.values().get(names.get(place));
@@ -48,7 +48,7 @@ final class FieldsFormat {
     values.put(RepresentationFields.CONTENT_TYPE, contentType);
     ByteBuffer in = ByteBuffer.wrap(encoded);
     while (in.hasRemaining()) {
-      String name = RepresentationFields.STORED_FIELD_NAMES.get(in.get());
+      String name = RepresentationFields.ALL_FIELD_NAMES.get(in.get());
       byte[] value = new byte[Short.toUnsignedInt(in.getShort())];
       in.get(value);
       values.put(name, new String(value, StandardCharsets.UTF_8));

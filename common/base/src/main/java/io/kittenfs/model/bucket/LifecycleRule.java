@@ -146,11 +146,11 @@ public record LifecycleRule(
   }
 
   /**
-   * When a value expires that was stored at this time: as in S3, at the first midnight (UTC) after
-   * the rule's days have passed.
+   * When a value expires that came to its key at this time: as in S3, at the first midnight (UTC)
+   * after the rule's days have passed.
    */
-  public Instant expiryOfValue(Instant modifiedAt) {
-    return date().orElseGet(() -> midnightAfter(modifiedAt, days));
+  public Instant expiryOfValue(Instant arrival) {
+    return date().orElseGet(() -> midnightAfter(arrival, days));
   }
 
   /**
