@@ -12,9 +12,11 @@ import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
+import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.ChangeMark;
@@ -182,7 +184,15 @@ final class SlotSweep {
       removeWrittenUpTo(
           Layer.KEPT,
           upToMillis,
-          key -> record(key).ifPresent(kept -> sizes.put(key, kept.metadata().size())));
+          key ->
+              record(key)
+                  .ifPresent(
+                      kept -> {
+                        Span deleted = new Span(RowKeys.timeMillisOf(key), upToMillis + 1);
+                        GapsCommand.Merge.ofErasure(view, kept.metadata().key(), deleted)
+                            .ifPresent(log::submitAndWait);
+                        sizes.put(key, kept.metadata().size());
+                      }));
     } finally {
       sizes.forEach(
           (key, size) -> {
