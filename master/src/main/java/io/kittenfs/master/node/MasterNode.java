@@ -141,6 +141,11 @@ public final class MasterNode implements Closeable {
     return Instant.ofEpochMilli(withStore(MasterStore::time).forDating());
   }
 
+  /** As {@link Election#hasLatestDecisions}. */
+  public boolean hasLatestDecisions() {
+    return lastElection.hasLatestDecisions();
+  }
+
   /** Whether this master is the acting master and its store is open. */
   public boolean isActing() {
     return store.isOpen() && lastElection.isActing();

@@ -118,6 +118,20 @@ public final class Election implements AutoCloseable {
     return role.kind() == Role.Kind.ACTING && group.mayAct(registry.snapshot());
   }
 
+  /**
+   * Whether this master acts, is the only one, or has had all decisions of the acting master in the
+   * last seconds.
+   */
+  public boolean hasLatestDecisions() {
+    RegistrySnapshot now = registry.snapshot();
+    return isActing()
+        || now.masters().filter(it -> it.urls().size() > 1).isEmpty()
+        || peers
+            .actingPeer()
+            .filter(peer -> peer.report().decided() <= now.lastDecisionVersion())
+            .isPresent();
+  }
+
   /** Whether a master will probably act in a moment, so that a request should wait for it. */
   public boolean expectsActingMasterSoon() {
     boolean isExpected =

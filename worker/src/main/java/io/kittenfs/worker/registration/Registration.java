@@ -57,6 +57,12 @@ public final class Registration implements Closeable {
 
   private volatile RegistrationStatus status = new RegistrationStatus(State.STARTING, null);
 
+  /**
+   * When the last heartbeat was sent that an acting master has answered with its view, by the
+   * steady clock; null before the first.
+   */
+  private volatile Long answeredByActingMillis;
+
   // Only the queue uses these fields.
   private final Map<NodeUrl, RepeatedFailure> failures = new HashMap<>();
   private UsageStats lastUsageStats = UsageStats.NONE;
@@ -123,6 +129,12 @@ public final class Registration implements Closeable {
     return status.state() == State.REGISTERED && !masters.isWithoutActingMaster();
   }
 
+  /** Whether an acting master has sent its view within the deadline of a heartbeat. */
+  public boolean followsActingMaster() {
+    Long sent = answeredByActingMillis;
+    return sent != null && clock.steadyMillis() - sent < pace.deadline().toMillis();
+  }
+
   /** The state of the registration. */
   public RegistrationStatus status() {
     return status;
@@ -173,6 +185,7 @@ public final class Registration implements Closeable {
 
   private RegistrationStatus attempt(NodeUrl master) {
     try {
+      long sent = clock.steadyMillis();
       Heartbeat heartbeat = heartbeat();
       HeartbeatReply reply = send(master, heartbeat);
       if (heartbeat.view() == null && identity.isFromNewSession(reply)) {
@@ -189,6 +202,10 @@ public final class Registration implements Closeable {
         masters.onRequestFailed(master);
         identity.forgetSession();
         return new RegistrationStatus(State.REFUSED, tooOld.get());
+      }
+      if (reply.index() != null && !reply.interim()) {
+        // The view counts even if it cannot be saved.
+        answeredByActingMillis = sent;
       }
       identity.applyReply(reply);
       masters.onReply(reply);

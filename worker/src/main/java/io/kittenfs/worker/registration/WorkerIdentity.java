@@ -246,6 +246,11 @@ public final class WorkerIdentity {
     return new IdentityFile(directory).load().map(Identity::uuid);
   }
 
+  /** The last view from a master, even if it could not be saved. */
+  public ClusterView lastReceivedView() {
+    return lastReceivedView;
+  }
+
   /** The tokens of the cluster, as last received. */
   public List<Credential> tokens() {
     return lastReceivedView.tokens();
