@@ -3,6 +3,7 @@ package io.kittenfs.commands;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.UserHome;
+import io.kittenfs.client.internal.Addresses;
 import io.kittenfs.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Variables that users keep in {@code ~/.config/kittenfs/config}, one per line, such as {@code
- * KITTEN_URL=https://storage-1:3000}. Environment variables take precedence.
+ * KITTEN_URL=https://storage-1:3000}. Environment variables take precedence. A token in the file
+ * goes only to the addresses in the file.
  */
 public final class UserConfig {
   private static final Pattern LINE =
@@ -47,6 +49,11 @@ public final class UserConfig {
     new EnvironmentDefaults(all, Map.of())
         .warnings(List.of("--tls-ca"))
         .forEach(warning -> warn.accept(file + ": " + warning));
+    for (String store : List.of("KITTEN_", "KITTEN_TO_")) {
+      if (!mayUseSavedToken(store, all, environment)) {
+        all.remove(store + "TOKEN");
+      }
+    }
     environment
         .keySet()
         .forEach(
@@ -60,6 +67,39 @@ public final class UserConfig {
               HOME_PREFIX.matcher(path).replaceFirst(Matcher.quoteReplacement(home.toString())));
     }
     return all;
+  }
+
+  /**
+   * Whether the environment names only addresses that the file names, and has no credentials in
+   * them.
+   *
+   * @param store the beginning of the variables of one store
+   */
+  private static boolean mayUseSavedToken(
+      String store, Map<String, String> saved, Map<String, String> environment) {
+    if (EnvironmentDefaults.read(environment, store + "URL").isEmpty()) {
+      return true;
+    }
+    try {
+      Addresses wanted = addresses(store, environment, saved);
+      return wanted.authorization().isEmpty()
+          && addresses(store, saved, environment).nodes().containsAll(wanted.nodes());
+    } catch (CommandFailure e) {
+      // A command that needs the malformed address reports it.
+      return false;
+    }
+  }
+
+  /** The addresses in some variables. An authority in either set turns a bare host into HTTPS. */
+  private static Addresses addresses(
+      String store, Map<String, String> variables, Map<String, String> others)
+      throws CommandFailure {
+    Map<String, String> own = new HashMap<>();
+    EnvironmentDefaults.read(variables, store + "URL").ifPresent(url -> own.put("KITTEN_URL", url));
+    EnvironmentDefaults.read(variables, store + "TLS_CA")
+        .or(() -> EnvironmentDefaults.read(others, store + "TLS_CA"))
+        .ifPresent(file -> own.put("KITTEN_TLS_CA", file));
+    return ClusterVariables.read(own).addresses();
   }
 
   private static Map<String, String> read(Path file) throws IOException {

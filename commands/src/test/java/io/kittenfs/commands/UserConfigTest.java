@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands find the cluster and the token in the configuration file of the user. */
@@ -49,6 +50,37 @@ class UserConfigTest {
   void theEnvironmentWins() throws IOException {
     assertThat(read("KITTEN_URL=https://a:1", Map.of("KITTEN_URL", "http://b:2")))
         .containsEntry("KITTEN_URL", "http://b:2");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          http://localhost:3000   | http://127.0.0.2:31010        | false
+          http://localhost:3000   | http://localhost:3001         | false
+          http://localhost:3000   | http://me:own@localhost:3000  | false
+          https://a:1             | http://a:1                    | false
+          https://a/mine          | https://a/yours               | false
+          https://a:1,https://b:1 | https://a:1,https://c:1       | false
+          https://a:1             | https://a:1@c                 | false
+          not a URL/              | https://a:1                   | false
+          ''                      | http://a:3000                 | false
+          ''                      | localhost                     | true
+          https://a:1,https://b:1 | https://B:1/ui/               | true
+          https://a               | https://a:443/                | true
+          https://a:1             | ''                            | true
+          """)
+  void aSavedTokenGoesOnlyToSavedAddresses(String saved, String wanted, boolean isSent)
+      throws IOException {
+    for (String store : List.of("KITTEN_", "KITTEN_TO_")) {
+      String file = "%1$sURL=%2$s\n%1$sTOKEN=admin:password".formatted(store, saved);
+
+      assertThat(read(file, Map.of(store + "URL", wanted)).containsKey(store + "TOKEN"))
+          .isEqualTo(isSent);
+      assertThat(read(file, Map.of(store + "URL", wanted, store + "TOKEN", "own")))
+          .containsEntry(store + "TOKEN", "own");
+    }
   }
 
   @ParameterizedTest
