@@ -5,6 +5,7 @@ import static io.kittenfs.e2e.minio.SmallProvider.signOn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ObjectArrays;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -99,6 +100,56 @@ class ProviderTokensIT {
         .isEqualTo(201);
     assertThat(store.master().sendText("PUT", "/kv/home/ann/a", "meow", tom).status())
         .isEqualTo(403);
+  }
+
+  private void addPolicyForAddresses() {
+    String policy =
+        "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:GetObject\", \"Resource\": \"arn:aws:s3:::mail/${jwt:email}/*\"}]}";
+    assertThat(store.admin().send("PUT", "add-canned-policy?name=mail", policy).status())
+        .isEqualTo(200);
+  }
+
+  private String signOnForMail(String subject, Object... claims) throws JOSEException {
+    Object[] all = ObjectArrays.concat(claims, new Object[] {POLICY, "mail"}, Object.class);
+    return session(signOn(store.worker(), provider.token(subject, all)));
+  }
+
+  private boolean readsMailOf(String address, String credentials) {
+    return store.master().send("GET", "/kv/mail/" + address + "/none", credentials).status() == 404;
+  }
+
+  @Test
+  void anAbsentClaimKeepsItsStoredValue() throws JOSEException {
+    addPolicyForAddresses();
+    String key = store.key(signOnForMail("1", "preferred_username", "ann", "email", "ann@a"));
+
+    String program = signOnForMail("1");
+    assertThat(List.of(key, program)).allMatch(it -> readsMailOf("ann@a", it));
+
+    signOnForMail("1", "email", "new@a");
+    assertThat(List.of("ann@a", "new@a"))
+        .map(it -> readsMailOf(it, key))
+        .containsExactly(false, true);
+    assertThat(store.master().send("GET", "/whoami", program).json().path("name").asText())
+        .isEqualTo("sso:ann");
+
+    signOnForMail("1", "email", "");
+    assertThat(readsMailOf("new@a", key)).isFalse();
+  }
+
+  @Test
+  void anUnverifiedAddressHasNoValueUntilItIsVerified() throws JOSEException {
+    addPolicyForAddresses();
+
+    assertThat(
+            List.of(
+                readsMailOf("bea@a", signOnForMail("2", "email", "bea@a", "email_verified", false)),
+                readsMailOf("bea@a", signOnForMail("2", "email", "bea@a")),
+                readsMailOf("bea@a", signOnForMail("2", "email", "bea@a", "email_verified", true)),
+                readsMailOf("bea@a", signOnForMail("2", "email_verified", "false")),
+                readsMailOf(
+                    "bea@a", signOnForMail("2", "email", "bea@a", "email_verified", "true"))))
+        .containsExactly(false, false, true, false, true);
   }
 
   @Test

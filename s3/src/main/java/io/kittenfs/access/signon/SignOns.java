@@ -1,6 +1,5 @@
 package io.kittenfs.access.signon;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
@@ -20,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -47,7 +47,7 @@ record SignOns(
    * rights of earlier logins.
    */
   Session.Owner signOn(Claims claims, OpenIdSettings settings) {
-    String name = Person.tokenName(claims.name());
+    String name = nameOf(claims, claims.appliedTo(Map.of()));
     List<String> values = claims.groupClaimValues(settings);
     Set<String> known = UserPolicy.documentsByName(control.rules()).keySet();
     List<String> groups =
@@ -75,7 +75,7 @@ record SignOns(
       throw refused(refusal.get());
     }
     if (stored.orElseThrow().account().is(Account.Flag.DISABLED)) {
-      throw refused("An admin has disabled " + name + ".");
+      throw refused("An admin has disabled " + stored.get().name() + ".");
     }
     return Session.Owner.of(stored.get());
   }
@@ -131,7 +131,6 @@ record SignOns(
    * without a policy, who is not stored.
    */
   private Optional<Credential> store(Person person, Claims claims, Set<String> policies) {
-    String name = Person.tokenName(claims.name());
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Optional<Credential> stored =
           control.storedTokens().stream()
@@ -140,6 +139,14 @@ record SignOns(
       if (stored.isEmpty() && policies.isEmpty()) {
         return stored;
       }
+      Map<String, String> notes =
+          claims.appliedTo(stored.map(it -> it.account().notes()).orElse(Map.of()));
+      // A person keeps their name, so that an admin who knows it still finds them.
+      String name =
+          stored
+              .filter(any -> Claims.nameIn(notes).isEmpty())
+              .map(Credential::name)
+              .orElseGet(() -> nameOf(claims, notes));
       Credential before =
           stored.orElseGet(() -> Credential.withoutRights(name, clock.instant(), random));
       Optional<Person> earlier = before.account().person();
@@ -148,9 +155,7 @@ record SignOns(
       if (hasSameRights
           && (isOutdated
               || (before.name().equals(name)
-                  && Maps.filterKeys(
-                          before.account().notes(), PolicyVariables.OPENID_CLAIM_NAMES::contains)
-                      .equals(claims.policyVariables())
+                  && before.account().notes().equals(notes)
                   && earlier.orElseThrow().groups().equals(person.groups())))) {
         return stored;
       }
@@ -165,15 +170,14 @@ record SignOns(
       sendToMaster(
           (hasSameRights ? before : before.withNewTokenText(random))
               .named(name)
-              .with(
-                  before
-                      .account()
-                      .withNotes(claims.policyVariables())
-                      .withPerson(person)
-                      .withPolicies(policies)));
+              .with(before.account().withNotes(notes).withPerson(person).withPolicies(policies)));
     }
     throw new KittenException(
         ErrorCode.UNAVAILABLE, "This machine has not learned of the login yet. Try again.");
+  }
+
+  private static String nameOf(Claims claims, Map<String, String> notes) {
+    return Person.tokenName(Claims.nameIn(notes).orElseGet(claims::subject));
   }
 
   private void sendToMaster(Credential token) {
