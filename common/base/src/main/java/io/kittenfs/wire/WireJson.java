@@ -111,8 +111,18 @@ public final class WireJson {
       return "This is not UTF-8. Save it as UTF-8. " + formatDescription;
     }
     return failure instanceof JsonParseException wrong
-        ? "This is not valid JSON: " + wrong.getOriginalMessage() + ". " + formatDescription
+        ? "This is not valid JSON" + describe(wrong) + ". " + formatDescription
         : formatDescription;
+  }
+
+  /** Where a document is wrong, and why. */
+  private static String describe(JsonParseException failure) {
+    String cause = failure.getOriginalMessage();
+    return (failure.getLocation() == null ? "" : " in line " + failure.getLocation().getLineNr())
+        + ": "
+        + (cause.matches("(?s)Unexpected character \\('[/#]'.*")
+            ? "JSON has no comments, so remove them"
+            : cause);
   }
 
   /**

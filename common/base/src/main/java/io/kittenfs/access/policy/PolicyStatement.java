@@ -82,7 +82,8 @@ public record PolicyStatement(String name, JsonNode json) {
   public boolean allows() {
     String effect = json.path("Effect").asText();
     if (!effect.equals("Allow") && !effect.equals("Deny")) {
-      throw unsupported("an Effect other than Allow and Deny");
+      throw malformed(
+          "The Effect must be \"Allow\" or \"Deny\", with only the first letter as a capital");
     }
     return effect.equals("Allow");
   }
