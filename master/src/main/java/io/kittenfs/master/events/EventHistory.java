@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.google.common.base.Ascii;
 import com.google.common.collect.EvictingQueue;
+import io.kittenfs.text.DiskDirectory;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -54,7 +55,12 @@ public final class EventHistory {
       String type,
       Level level,
       String text,
-      @JsonIgnore Optional<String> prefix) {}
+      @JsonIgnore Optional<String> prefix) {
+    /** This event for a reader of only a part of the store. */
+    public Event withoutPaths() {
+      return new Event(id, time, type, level, DiskDirectory.hiddenIn(text), prefix);
+    }
+  }
 
   Instant now() {
     return clock.instant();

@@ -7,6 +7,7 @@ import com.google.common.collect.Multiset;
 import io.kittenfs.api.ClusterProblem;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.text.DiskDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,11 +81,21 @@ public record ProblemList(
         || unknown.containsEntry(earlier.type(), earlier.subject());
   }
 
-  /** This list without the problems about prefixes that a reader may not read. */
+  /**
+   * This list without the problems about prefixes that a reader may not read. Paths stay only for a
+   * reader of the whole store.
+   */
   public ProblemList visibleTo(Predicate<String> mayRead) {
+    boolean showsPaths = mayRead.test("");
     return new ProblemList(
         found.stream()
             .filter(it -> it.prefix().map(mayRead::test).orElse(true))
+            .map(
+                it ->
+                    showsPaths
+                        ? it
+                        : it.withText(DiskDirectory.hiddenIn(it.text()))
+                            .withRemedy(DiskDirectory.hiddenIn(it.remedy())))
             .collect(ImmutableList.toImmutableList()),
         unknown);
   }

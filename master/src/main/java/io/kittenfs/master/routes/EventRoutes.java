@@ -29,9 +29,11 @@ public final class EventRoutes {
 
   private List<EventHistory.Event> visibleEventsAfter(
       long id, Exchange exchange, AccessControl control) {
+    boolean showsPaths = control.mayRead(exchange, "");
     return history.after(id).stream()
         .filter(
             event -> event.prefix().map(prefix -> control.mayRead(exchange, prefix)).orElse(true))
+        .map(event -> showsPaths ? event : event.withoutPaths())
         .toList();
   }
 

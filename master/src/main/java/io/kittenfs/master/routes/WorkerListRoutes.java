@@ -3,6 +3,7 @@ package io.kittenfs.master.routes;
 import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.access.http.Access;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -73,14 +74,29 @@ public final class WorkerListRoutes {
     routes.mutatingGetAndPostWithBody("/add_worker", this::addWorker, "url");
     routes
         .openTo(Access.READERS)
-        .get("/workers", exchange -> node.answer(exchange, store -> store.facts().statuses()))
+        .get(
+            "/workers",
+            exchange ->
+                node.answer(
+                    exchange,
+                    store ->
+                        store.facts().statuses().stream()
+                            .map(it -> visibleTo(exchange, routes.control(), it))
+                            .toList()))
         .get(
             "/workers/{index}",
             exchange -> {
               int index = NamedIds.workerInPath(exchange);
-              node.answer(exchange, store -> store.facts().status(index));
+              node.answer(
+                  exchange,
+                  store -> visibleTo(exchange, routes.control(), store.facts().status(index)));
             })
         .get("/workers/{index}/stats", this::stats);
+  }
+
+  private static WorkerStatus visibleTo(
+      Exchange exchange, AccessControl control, WorkerStatus worker) {
+    return control.mayRead(exchange, "") ? worker : worker.withDirectory(null);
   }
 
   private void stats(Exchange exchange) throws IOException {

@@ -6,6 +6,7 @@ import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.model.cluster.SpaceUse;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.UUID;
 
@@ -37,10 +38,12 @@ import java.util.UUID;
  *     unknown
  * @param diskTotal the size of its disk in bytes; null while it is unknown
  * @param space what takes the space there, as of the last heartbeat; null while it is unknown
- * @param directory its data directory; null while it is unknown
+ * @param directory its data directory; null while it is unknown, and for a token that may not read
+ *     the whole store
  * @param verifiedAt when it last finished the check of all its data; null if it has not, or while
  *     that is unknown
  */
+@RecordBuilder
 public record WorkerStatus(
     int index,
     UUID uuid,
@@ -62,7 +65,8 @@ public record WorkerStatus(
     Long diskTotal,
     SpaceUse space,
     String directory,
-    Instant verifiedAt) {
+    Instant verifiedAt)
+    implements WorkerStatusBuilder.With {
 
   /** Its URL and identity. */
   public NodeAddress address() {
