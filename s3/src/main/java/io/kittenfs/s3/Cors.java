@@ -35,6 +35,9 @@ record Cors(AccessControl control, HostNames names) {
       CrossOrigin.allowCrossOriginReads(exchange, rules);
       return;
     }
+    if (control.allowsAllRequests()) {
+      CrossOrigin.allowEmbeddingByRules(exchange, rules);
+    }
     boolean isAllowed = !rules.isEmpty() && applyMatchingRule(exchange, rules);
     // A cluster without a secret accepts any signature, so only this check stops a page of another
     // site from reaching other buckets or the settings.

@@ -58,6 +58,9 @@ final class Permissions {
         && (!Listings.wantsMetadata(parameters) || publicPrefixesOf(target).mayReadAll(start))) {
       CrossOrigin.allowCrossOriginReads(
           request, control.rules().ofBucket(target.bucket()).get(Setting.CORS));
+      if (control.allowsAllRequests()) {
+        CrossOrigin.allowEmbedding(request);
+      }
       if (operation.isDownload() && request.signer().equals(Signer.NOBODY)) {
         refuseResponseOverrides(parameters);
       }

@@ -7,13 +7,50 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.model.bucket.CorsRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Tells browsers which pages of other sites may read a response (CORS). */
+/** Tells browsers which pages of other sites may read a response (CORS), or embed it. */
 public final class CrossOrigin {
   private static final String VARY =
       "Origin, Access-Control-Request-Headers, Access-Control-Request-Method";
 
+  private static final Pattern ORIGIN_OF_URL = Pattern.compile("^https?://[^/]+");
+
   private CrossOrigin() {}
+
+  /**
+   * Keeps pages of other sites from loading a response as a script, a style or a picture. CORS does
+   * not cover that, and the visitor's browser sends such a request from inside its network, and
+   * with any password that it remembers.
+   */
+  public static void refuseEmbedding(Exchange exchange) {
+    exchange.header(HttpHeaders.CROSS_ORIGIN_RESOURCE_POLICY, "same-origin");
+  }
+
+  /** Lets any page embed a response. For a public object, and for a URL that is its own proof. */
+  public static void allowEmbedding(Exchange exchange) {
+    // A long request is checked again while its response is being sent.
+    if (!exchange.committed()) {
+      exchange.header(HttpHeaders.CROSS_ORIGIN_RESOURCE_POLICY, "cross-origin");
+    }
+  }
+
+  /**
+   * Lets a page embed a response if a rule allows its site to read. Only for a store without a
+   * secret: in any other, a rule does not hand the visitor's password to the site.
+   */
+  public static void allowEmbeddingByRules(Exchange exchange, List<CorsRule> rules) {
+    if (rules.isEmpty()) {
+      return;
+    }
+    // Such a request has no Origin. A page can omit the Referer, but cannot forge it.
+    Matcher referer = ORIGIN_OF_URL.matcher(exchange.header(HttpHeaders.REFERER).orElse(""));
+    if (CorsRule.find(rules, referer.find() ? referer.group() : "null", "GET", List.of())
+        .isPresent()) {
+      allowEmbedding(exchange);
+    }
+  }
 
   /**
    * Lets the pages that the bucket's rules allow read a response; without rules, the pages of any

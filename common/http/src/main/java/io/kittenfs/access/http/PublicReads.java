@@ -38,6 +38,7 @@ final class PublicReads {
       return Optional.empty();
     }
     CrossOrigin.allowCrossOriginReads(exchange, bucket.get(Setting.CORS));
+    CrossOrigin.allowEmbedding(exchange);
     if (!keyOrPrefix.endsWith("/") || open.mayList(keyOrPrefix)) {
       return Optional.of(exchange);
     }

@@ -61,6 +61,7 @@ public final class FieldsKeptOnReset {
             HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN,
             HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS,
             HttpHeaders.ACCESS_CONTROL_ALLOW_CREDENTIALS,
+            HttpHeaders.CROSS_ORIGIN_RESOURCE_POLICY,
             HttpHeaders.VARY)
         .map(fields::getField)
         .filter(Objects::nonNull)

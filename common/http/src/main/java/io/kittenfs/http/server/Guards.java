@@ -3,6 +3,7 @@ package io.kittenfs.http.server;
 import static io.kittenfs.error.KittenException.invalid;
 
 import io.kittenfs.access.http.BrowserGuard;
+import io.kittenfs.access.http.CrossOrigin;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -49,6 +50,10 @@ final class Guards {
    *     not pass
    */
   void check(Exchange exchange, String route) {
+    // With a secret, S3 answers only signed and public requests, which any page may embed.
+    if (!hasSecret || !route.equals(Routes.S3_PATH_PREFIX)) {
+      CrossOrigin.refuseEmbedding(exchange);
+    }
     if (exchange.header("X-HTTP-Method-Override").isPresent()) {
       throw invalid("X-HTTP-Method-Override is not supported. Send the method itself.");
     }
