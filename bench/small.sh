@@ -32,7 +32,7 @@ fill() { # PORT THOUSANDS
 rest() {
   local name
   local -A before
-  for name in other this; do start $name 1 && start $name 12 "$scratch/$name"-{2..12}; done
+  for name in other this; do start $name 1 && start $name 12 "$scratch/$name"-{2..12} --replicas 1; done
   sleep 100
   for name in {other,this}-{1,12}; do before[$name]=$(used "${processes[$name]}"); done
   sleep 30
@@ -142,8 +142,8 @@ tokens() {
   token_in() { sed 's/.*"token": *"\([^"]*\)".*/\1/'; }
   sent[plain]=$(ask "$kittenfs/tokens" -d '{"name": "plain", "rights": ["read"]}' | token_in)
   sent[grants]=$(ask "$kittenfs/tokens" -d "{\"name\": \"grants\", \"grants\": [$(
-    seq -s , -f '{"prefix": "many/%g-", "actions": ["get"]}' 100 -1 1
-  )]}" | token_in)
+    seq -s , -f '{"prefix": "many/%g/", "actions": ["get"]}' 100 -1 2
+  ), {\"prefix\": \"many/\", \"actions\": [\"get\"]}]}" | token_in)
   curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 -u "$access_key:$secret" -H "x-amz-content-sha256: UNSIGNED-PAYLOAD" -X PUT \
     "https://127.0.0.1:$kittenfs/minio/admin/v3/add-canned-policy?name=long" -d "{\"Statement\": [$(
       statements Deny 'many/%g-secret/*' 20

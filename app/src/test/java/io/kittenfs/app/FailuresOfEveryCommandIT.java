@@ -103,7 +103,7 @@ class FailuresOfEveryCommandIT {
             "rm kv:gone",
             "bucket create old",
             "token create old",
-            "user add ann")) {
+            "user add ann --all-buckets")) {
       assertThat(shell.run(line, "a-long-password")).as(shell.messages()).isZero();
     }
   }

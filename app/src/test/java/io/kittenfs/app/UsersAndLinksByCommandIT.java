@@ -8,10 +8,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,10 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UsersAndLinksByCommandIT {
   private static final Map<String, String> ANNA = Map.of("KITTEN_TOKEN", "anna:a-password");
 
+  @TempDir private Path directory;
   @AutoClose private OneMachine store;
+  private byte[] input = "a-password\n".getBytes(StandardCharsets.UTF_8);
 
   @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
+  void start() throws IOException {
     store = new OneMachine(directory, Optional.of(GuardedRoutes.SECRET));
     store.put("photos/cat", "meow");
     store.put("family/plan", "purr");
@@ -46,9 +51,7 @@ class UsersAndLinksByCommandIT {
                 "KITTEN_TOKEN",
                 GuardedRoutes.SECRET));
     assertThat(
-            Main.commandLine(
-                    context.withIn(
-                        new ByteArrayInputStream("a-password\n".getBytes(StandardCharsets.UTF_8))))
+            Main.commandLine(context.withIn(new ByteArrayInputStream(input)))
                 .setOut(new PrintWriter(printed, true))
                 .setErr(new PrintWriter(printed, true))
                 .execute(line.split(" ", -1)))
@@ -79,9 +82,51 @@ class UsersAndLinksByCommandIT {
   }
 
   @Test
-  void aUserWithoutABucketHasAllUntilTheyAreTaken() {
-    assertThat(run(0, "user add dora"))
-        .contains("read and write all buckets", "user take dora --all-buckets");
+  void aNewUserHasNoRightsThatNobodyNamed() {
+    assertThat(run(2, "user add anna --rights read")).contains("--bucket NAME, or --all-buckets");
+    assertThat(run(2, "user add anna --all-buckets --bucket photos")).contains("either");
+    assertThat(run(0, "user add anna")).contains("no rights yet", "user give anna --bucket");
+
+    assertThat(store.run(ANNA, "stat", "kv:photos/cat")).isOne();
+    assertThat(store.run(ANNA, "rm", "kv:photos/cat")).isOne();
+    run(0, "user give anna --bucket photos");
+    assertThat(store.run(ANNA, "stat", "kv:photos/cat")).isZero();
+    assertThat(run(0, "user add job --all-buckets --rights read,safe_write"))
+        .contains("read and write all buckets without destroying anything");
+  }
+
+  @Test
+  void aPasswordIsOnDiskOnlyAsAKeyForS3() throws IOException {
+    assertThat(run(0, "user add anna --bucket photos")).contains("token create NAME --parent anna");
+    run(0, "user passwd anna");
+    assertThat(isPasswordOnDisk()).isFalse();
+
+    run(0, "user passwd anna --s3-key");
+    assertThat(isPasswordOnDisk()).isTrue();
+  }
+
+  private boolean isPasswordOnDisk() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(it -> it.endsWith("identity.json")).toList()) {
+        if (Files.readString(file).contains("a-password")) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
+  void aPasswordInAnotherEncodingIsRefused(String encoding) {
+    input = "zwölf-Katzen\n".getBytes(Charset.forName(encoding));
+
+    assertThat(run(2, "user add anna --bucket photos")).contains("UTF-8");
+  }
+
+  @Test
+  void aUserHasAllBucketsUntilTheyAreTaken() {
+    assertThat(run(0, "user add dora --all-buckets")).contains("read and write all buckets");
     assertThat(run(1, "user take dora --bucket photos"))
         .contains("through the right to all buckets");
     assertThat(run(0, "user take dora --all-buckets")).contains("may now do nothing.");
@@ -135,7 +180,7 @@ class UsersAndLinksByCommandIT {
 
   @Test
   void aServerWithoutLinksStillSigns() {
-    run(0, "user add anna");
+    run(0, "user add anna --bucket photos");
     StringWriter printed = new StringWriter();
 
     assertThat(

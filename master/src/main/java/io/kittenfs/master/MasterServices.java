@@ -144,7 +144,13 @@ final class MasterServices {
     HttpSettings http = settings.http();
     AccessControl control =
         new AccessControl(
-            http.secret(), http.s3().root(), tokens, node::rules, tokenUses::add, parts.clock);
+            http.secret(),
+            http.s3().root(),
+            tokens,
+            node::rules,
+            tokenUses::add,
+            parts.clock,
+            parts.scheduler);
     Port.Service service =
         openResources.register(parts.port.serve(parts.tls, node::self, control, this::addTo));
     if (!settings.newCluster()) {

@@ -31,7 +31,6 @@ class RoutesOfAMasterAreGuardedTest {
     "GET /ui",
     "GET /ui/",
     "GET /ui/login/provider",
-    "POST /ui/login/password",
     "GET /ui/manual",
     "GET /ui/{file}",
     "HEAD /ca.pem",
@@ -106,7 +105,14 @@ class RoutesOfAMasterAreGuardedTest {
         .containsExactlyInAnyOrder(
             ObjectArrays.concat(
                 FOR_EVERYBODY,
-                new String[] {BATCH, SIGN, "GET /whoami", "POST /ui/login/session", "HEAD /whoami"},
+                new String[] {
+                  BATCH,
+                  SIGN,
+                  "GET /whoami",
+                  "POST /ui/login/session",
+                  "DELETE /ui/login/session",
+                  "HEAD /whoami"
+                },
                 String.class));
 
     assertThat(state()).isEqualTo(before);
@@ -144,11 +150,11 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /ui",
             "GET /ui/",
             "GET /ui/login/provider",
-            "POST /ui/login/password",
             "GET /ui/manual",
             "GET /ui/{file}",
             "GET /whoami",
             "POST /ui/login/session",
+            "DELETE /ui/login/session",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
@@ -202,11 +208,11 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /ui",
             "GET /ui/",
             "GET /ui/login/provider",
-            "POST /ui/login/password",
             "GET /ui/manual",
             "GET /ui/{file}",
             "GET /whoami",
             "POST /ui/login/session",
+            "DELETE /ui/login/session",
             "GET /workers",
             "GET /workers/{index}",
             "GET /workers/{index}/stats",
@@ -241,7 +247,6 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /ui",
             "GET /ui/",
             "GET /ui/login/provider",
-            "POST /ui/login/password",
             "GET /ui/manual",
             "GET /ui/{file}",
             "HEAD /ca.pem",
@@ -260,6 +265,7 @@ class RoutesOfAMasterAreGuardedTest {
             "HEAD /ui/{file}",
             "GET /whoami",
             "POST /ui/login/session",
+            "DELETE /ui/login/session",
             "HEAD /whoami",
             "LOCK /kv/{key}",
             "PATCH /kv/{key}",

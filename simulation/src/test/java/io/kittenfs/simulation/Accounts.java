@@ -107,7 +107,7 @@ final class Accounts {
   /** Makes a random change, if there is something to change. */
   void change(Host through) {
     master = through;
-    switch (random.nextInt(14)) {
+    switch (random.nextInt(15)) {
       case 0 -> addToken();
       case 1 -> addUser();
       case 2 -> addPublicFolder();
@@ -119,6 +119,7 @@ final class Accounts {
       case 10 -> withAny(Kind.USER, this::disable);
       case 11 -> withAny(Kind.USER, this::takePolicyAway);
       case 12 -> withAny(Kind.POLICY, this::narrow);
+      case 13 -> logOut();
       default -> withAny(Kind.PUBLIC_FOLDER, this::close);
     }
   }
@@ -203,6 +204,17 @@ final class Accounts {
         send("POST", "/ui/login/session", "", bearer(parent.secret)).json().path("token").asText();
   }
 
+  private void logOut() {
+    rights.stream()
+        .filter(it -> it.kind == Kind.SESSION && it.holds())
+        .findFirst()
+        .ifPresent(
+            session -> {
+              send("DELETE", "/ui/login/session", "", bearer(session.secret));
+              session.hasEnded = true;
+            });
+  }
+
   private void addPublicFolder() {
     Right folder = add(Kind.PUBLIC_FOLDER, null);
     folder.secret = stranger;
@@ -239,7 +251,11 @@ final class Accounts {
 
   private void changePassword(Right old) {
     Right next = add(Kind.PASSWORD, old.source);
-    send("PUT", "/tokens/" + old.id + "/password", WireJson.text(Map.of("password", textOf(next))));
+    // A slow hash on each node, after each start, would take most of the time of a run.
+    send(
+        "PUT",
+        "/tokens/" + old.id + "/password",
+        WireJson.text(new TreeMap<>(Map.of("password", textOf(next), "login_only", false))));
     setKeys(next);
     old.hasEnded = true;
   }

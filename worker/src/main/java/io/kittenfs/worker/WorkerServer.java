@@ -140,7 +140,8 @@ public final class WorkerServer implements Closeable {
             new AdmittedTokens(access::tokens, settings.http().s3().openId()),
             access::rules,
             uses::add,
-            parts.clock);
+            parts.clock,
+            parts.scheduler);
     return parts.port.serve(
         parts.tls,
         parts.identity::self,

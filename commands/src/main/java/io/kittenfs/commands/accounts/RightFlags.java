@@ -104,11 +104,12 @@ final class RightFlags {
     return grants(command);
   }
 
-  /** Creates the token, with these further fields of {@code POST /tokens}. */
-  <T> T create(
-      ClientCommand command, RemoteKeys keys, Map<String, Object> extraFields, Class<T> answerType)
-      throws IOException {
-    Map<String, Object> fields = new TreeMap<>(extraFields);
+  /**
+   * The fields of {@code POST /tokens} that give these rights; for all keys if no flag names a
+   * folder.
+   */
+  Map<String, Object> fields(ClientCommand command) {
+    Map<String, Object> fields = new TreeMap<>();
     List<String> prefixes = prefixes(command);
     if (rights != null || grants.isEmpty()) {
       fields.put("rights", rights(command));
@@ -118,6 +119,18 @@ final class RightFlags {
     } else if (!prefixes.isEmpty()) {
       fields.put("prefixes", prefixes);
     }
+    return fields;
+  }
+
+  /** The grant that gives these rights in all buckets. */
+  PrefixAndVerbs grantForAllBuckets(ClientCommand command) {
+    return new PrefixAndVerbs("", OwnRights.verbsOf(rights(command)));
+  }
+
+  /** Creates a token with these fields of {@code POST /tokens}. */
+  <T> T create(
+      ClientCommand command, RemoteKeys keys, Map<String, Object> fields, Class<T> answerType)
+      throws IOException {
     warnOfMissingBuckets(command, keys);
     return keys.ask(
         Call.of("POST", "/tokens").withBody(Body.of(WireJson.write(fields))), answerType);

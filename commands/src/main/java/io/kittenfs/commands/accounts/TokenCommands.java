@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -218,7 +217,8 @@ public final class TokenCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       checkProgram(rights.prefixes(this));
-      Map<String, Object> fields = new TreeMap<>(Map.of("name", name));
+      Map<String, Object> fields = rights.fields(this);
+      fields.put("name", name);
       if (ttl != null) {
         fields.put("ttl", TimeSpan.text(ttl));
       }

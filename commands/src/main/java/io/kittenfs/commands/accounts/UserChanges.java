@@ -3,7 +3,6 @@ package io.kittenfs.commands.accounts;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Grant;
-import io.kittenfs.access.OwnRights;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
@@ -48,7 +47,7 @@ final class UserChanges {
           .println(
               isDisabled
                   ? printable(name)
-                      + " is disabled. Until kittenfs user enable, no login, key or link of this user works."
+                      + " is disabled. Until kittenfs user enable, no password, key or link of this user works."
                   : printable(name) + " may now " + UserCommands.sentenceOf(user.may()) + ".");
       if (isDisabled || !user.token().rights().contains("admin")) {
         UserCommands.warnOfTokensIfAdmin(this, before);
@@ -99,7 +98,7 @@ final class UserChanges {
       }
       List<Grant.PrefixAndVerbs> grants = new ArrayList<>(flags.asGrants(this));
       if (allBuckets) {
-        grants.add(new Grant.PrefixAndVerbs("", OwnRights.verbsOf(rights)));
+        grants.add(flags.grantForAllBuckets(this));
       }
       flags.warnOfMissingBuckets(this, keys);
       return new UserChange(grants, null, groups, null, null, null);
@@ -152,7 +151,8 @@ final class UserChanges {
 
   @Command(
       name = "disable",
-      description = "Suspends a user's logins, keys and links. Nothing is deleted.")
+      description =
+          "Ends a user's logins, and suspends the password, keys and links. Nothing is deleted.")
   static final class Disable extends ChangeCommand {
     Disable(CommandContext context) {
       super(context);

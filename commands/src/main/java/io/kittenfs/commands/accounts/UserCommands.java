@@ -2,6 +2,7 @@ package io.kittenfs.commands.accounts;
 
 import com.google.common.base.CharMatcher;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.TokenName;
 import io.kittenfs.api.Token;
 import io.kittenfs.client.Body;
@@ -22,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -58,7 +61,26 @@ public final class UserCommands {
   record WhoAmIResponse(String id, String name, String user) {}
 
   /** A part of the answer to {@code POST /tokens}. */
-  record NewUser(List<String> rights, List<String> may) {}
+  record NewUser(List<String> may) {}
+
+  /** The flag that says how a password is stored. */
+  private static final class PasswordFlag {
+    @Option(
+        names = "--s3-key",
+        description =
+            "Let the password also be a secret key for S3, with the user's name as the access key. The store must then keep it readable on its disks, instead of as a hash.")
+    private boolean isS3Key;
+
+    void printHint(ClientCommand command, String user) {
+      if (!isS3Key) {
+        command
+            .messages()
+            .printf(
+                "S3 programs need a key: kittenfs token create NAME --parent %s --for rclone%n",
+                ClientCommand.printable(user));
+      }
+    }
+  }
 
   private static boolean isUser(TokenInfo info, String name) {
     return info.belongsToPerson()
@@ -113,27 +135,57 @@ public final class UserCommands {
     if (line == null) {
       throw command.usageError("Type the password at a terminal, or give it on standard input.");
     }
+    if (line.indexOf(0xfffd) >= 0 || line.indexOf(0) >= 0) {
+      throw command.usageError(
+          "The password on standard input is not UTF-8. Send it as UTF-8, or type it at a terminal.");
+    }
     return CharMatcher.is((char) 0xfeff).trimLeadingFrom(line);
   }
 
   @Command(
       name = "add",
       description =
-          "Adds a user. The user can access all buckets, unless you name buckets with --bucket or --grant. Asks for the password, or reads it from standard input.")
+          "Adds a user, who gets only the rights that you name. Asks for the password, or reads it from standard input.")
   private static final class Add extends ClientCommand {
-    @Parameters(
-        paramLabel = "NAME",
-        description = "The user's name, which is also their access key for S3.")
+    @Parameters(paramLabel = "NAME", description = "The user's name.")
     private String name;
 
     @Mixin private RightFlags rights;
+
+    @Option(
+        names = "--all-buckets",
+        description = "Give the rights for all buckets, also for future ones.")
+    private boolean allBuckets;
+
+    @Mixin private PasswordFlag password;
 
     Add(CommandContext context) {
       super(context);
     }
 
+    /** The fields of {@code POST /tokens} for the rights that the flags name, and no others. */
+    private Map<String, Object> namedRights() {
+      List<Right> named = rights.rights(this);
+      if (allBuckets && rights.nameFolders()) {
+        throw usageError("Give either --all-buckets, or some buckets with --bucket or --grant.");
+      }
+      if (rights.nameFolders() || named.contains(Right.ADMIN)) {
+        return rights.fields(this);
+      }
+      if (!allBuckets && rights.areGiven()) {
+        throw usageError("Say where these rights apply: add --bucket NAME, or --all-buckets.");
+      }
+      Map<String, Object> fields = new TreeMap<>();
+      fields.put("grants", allBuckets ? List.of(rights.grantForAllBuckets(this)) : List.of());
+      if (named.contains(Right.SAFE_WRITE)) {
+        fields.put("rights", List.of(Right.SAFE_WRITE));
+      }
+      return fields;
+    }
+
     @Override
     protected int run(RemoteKeys keys) throws IOException {
+      Map<String, Object> fields = namedRights();
       Optional<String> whyInvalid = TokenName.whyInvalid(name);
       if (whyInvalid.isPresent()) {
         throw new CommandFailure(whyInvalid.get());
@@ -144,19 +196,19 @@ public final class UserCommands {
             "The user %1$s exists. To give another bucket, run kittenfs user give %1$s --bucket NAME."
                 .formatted(name));
       }
-      NewUser made =
-          rights.create(
-              this,
-              keys,
-              Map.of("name", name, "access_key", name, "secret_key", readPassword(this)),
-              NewUser.class);
-      messages().printf("Added the user %s, who may %s.%n", name, sentenceOf(made.may()));
-      if (!rights.nameFolders() && !made.rights().contains("admin")) {
+      fields.put("name", name);
+      fields.put("access_key", name);
+      fields.put(password.isS3Key ? "secret_key" : "password", readPassword(this));
+      NewUser made = rights.create(this, keys, fields, NewUser.class);
+      if (rights.areGiven() || allBuckets) {
+        messages().printf("Added the user %s, who may %s.%n", name, sentenceOf(made.may()));
+      } else {
         messages()
             .printf(
-                "Without --bucket, a user gets all buckets. To change that, run kittenfs user take %1$s --all-buckets, and then kittenfs user give %1$s --bucket NAME.%n",
+                "Added the user %1$s, who has no rights yet. Give some with kittenfs user give %1$s --bucket NAME, or with --all-buckets.%n",
                 name);
       }
+      password.printHint(this, name);
       return ExitCode.OK;
     }
   }
@@ -237,6 +289,8 @@ public final class UserCommands {
         description = "The user. Only an admin can set another user's password.")
     private String name;
 
+    @Mixin private PasswordFlag password;
+
     Passwd(CommandContext context) {
       super(context);
     }
@@ -252,11 +306,16 @@ public final class UserCommands {
       String id = name.equals(self.user()) ? self.id() : find(keys, name).token().id();
       keys.ask(
           Call.of("PUT", "/tokens/" + id + "/password")
-              .withBody(Body.of(WireJson.write(Map.of("password", readPassword(this))))));
+              .withBody(
+                  Body.of(
+                      WireJson.write(
+                          Map.of(
+                              "password", readPassword(this), "login_only", !password.isS3Key)))));
       messages()
           .printf(
               "Set the password of %1$s. Shared links have ended; keys keep working (kittenfs user info %1$s).%n",
               name);
+      password.printHint(this, name);
       return ExitCode.OK;
     }
   }

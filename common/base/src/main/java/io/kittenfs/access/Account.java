@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
+import com.google.common.primitives.Ints;
 import io.kittenfs.text.WireName;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +46,9 @@ public record Account(
    * owner may enable such a key again.
    */
   private static final String DISABLED_BY_OWNER_NOTE = "disabledByOwner";
+
+  /** The name of the note that counts how often a token has been disabled. */
+  private static final String SUSPENSIONS_NOTE = "suspensions";
 
   /** The name of the note that makes a token a shared link. Its value is the signed method. */
   static final String LINK_NOTE = "link";
@@ -96,11 +101,23 @@ public record Account(
     return with().policy(document).build().with(Flag.INHERITS, document == null);
   }
 
-  /** Disables or enables the token, and records whether an admin has disabled it. */
+  /**
+   * Disables or enables the token, and records whether an admin has disabled it. Disabling ends the
+   * sessions for good.
+   */
   public Account withStatus(boolean isDisabled, boolean byAdmin) {
     Map<String, String> all = new TreeMap<>(notes);
     all.compute(DISABLED_BY_OWNER_NOTE, (name, old) -> isDisabled && !byAdmin ? "true" : null);
+    // A token that an earlier release has disabled has no count yet.
+    if (is(Flag.DISABLED) ? suspensions() == 0 : isDisabled) {
+      all.put(SUSPENSIONS_NOTE, Integer.toString(suspensions() + 1));
+    }
     return with(Flag.DISABLED, isDisabled).withNotes(all);
+  }
+
+  /** How often the token has been disabled. */
+  public int suspensions() {
+    return Objects.requireNonNullElse(Ints.tryParse(notes.getOrDefault(SUSPENSIONS_NOTE, "")), 0);
   }
 
   /** Whether only an admin may enable, change or delete the token. */

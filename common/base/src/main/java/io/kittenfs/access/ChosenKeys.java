@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 /**
  * An access key and a secret key that an operator has chosen.
  *
- * @param login a password that only logs in to the console, since format 7; nobody then knows the
- *     secret key. Null, and not written, if the secret key is the password
+ * @param login the hash of a password, since format 7. S3 cannot check a signature with it, so the
+ *     secret key is then random. Null, and not written, if the secret key is the password
  */
 public record ChosenKeys(
     String accessKey,
@@ -30,8 +30,8 @@ public record ChosenKeys(
   }
 
   /**
-   * Creates keys with a random secret key, and a password that is valid only for logging in to the
-   * console. Slow, because it computes a {@link PasswordHash}.
+   * Creates keys with a random secret key, and a password that is no key for S3. Slow, because it
+   * computes a {@link PasswordHash}.
    */
   public static ChosenKeys forLogin(String name, String password, RandomGenerator random) {
     requireAccessKey(name);

@@ -197,6 +197,20 @@ public record Credential(
         .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
   }
 
+  /**
+   * The tombstone that ends this session. It has the session's access key as its id, and expires
+   * with the session.
+   */
+  public Credential tombstoneOfSession(Instant now) {
+    return new Credential(
+        session.accessKey(), name, null, List.of(), List.of(), now, expiresAt, null);
+  }
+
+  /** Whether this is a {@link #tombstoneOfSession}. */
+  public boolean endsSession() {
+    return id.startsWith(Session.ACCESS_KEY_PREFIX);
+  }
+
   public boolean wasDeleted() {
     return sha256 == null;
   }
@@ -396,6 +410,11 @@ public record Credential(
   /** Whether the secret key is a chosen password. Always false in a session. */
   public boolean hasPassword() {
     return keys != null && session == null;
+  }
+
+  /** Whether this is a user whose password is stored as a hash, and so is no key for S3. */
+  public boolean hasHashedPassword() {
+    return keys != null && keys.login() != null;
   }
 
   /** Whether its owner may do something with all keys that have a prefix. */

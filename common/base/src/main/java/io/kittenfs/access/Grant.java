@@ -2,6 +2,7 @@ package io.kittenfs.access;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import io.kittenfs.error.KittenException;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +41,19 @@ public record Grant(
     }
     Grant plain = new Grant(pattern.literalPrefix(), pattern.isExact(), actions);
     return pattern.isExact() || pattern.isPrefix() ? plain : plain.withPatterns(List.of(pattern));
+  }
+
+  /**
+   * Refuses the prefix of a new token or grant if it ends within a name: {@code pub} would also
+   * open {@code pub-private/}. Stored prefixes are not checked.
+   */
+  public static void requireFolder(String prefix) {
+    if (!prefix.isEmpty() && !prefix.endsWith("/")) {
+      throw KittenException.invalid(
+          ("The prefix \"%1$s\" would also match \"%1$s-private/\". For a bucket or folder, write \"%1$s/\"."
+                  + " For one object, or for all names that begin alike, use a policy.")
+              .formatted(prefix));
+    }
   }
 
   /** A grant as people write it: a prefix and some verbs. */

@@ -20,7 +20,7 @@ public record PasswordHash(int rounds, String salt, String hash) {
 
   /** Hashes a new password, with a salt from an unpredictable source. */
   static PasswordHash of(String password, RandomGenerator random) {
-    if (!ChosenKeys.canBeSecretKey(password)) {
+    if (!canBePassword(password)) {
       throw KittenException.invalid("A password has 8 to 256 characters, in one line.");
     }
     byte[] bytes = new byte[16];
@@ -29,10 +29,15 @@ public record PasswordHash(int rounds, String salt, String hash) {
     return new PasswordHash(ROUNDS, salt, derive(password, ROUNDS, salt).toString());
   }
 
+  /** Whether a text has the length and the characters of a password. */
+  public static boolean canBePassword(String text) {
+    return ChosenKeys.canBeSecretKey(text);
+  }
+
   /** Whether it is the hash of this password. */
   public boolean matches(String password) {
     // A constant-time comparison, so that the timing reveals nothing.
-    return ChosenKeys.canBeSecretKey(password)
+    return canBePassword(password)
         && derive(password, rounds, salt).equals(HashCode.fromString(hash));
   }
 

@@ -10,9 +10,14 @@ import java.time.Duration;
  *
  * @param policy a policy document that narrows the session's rights; null for none
  * @param start in seconds since 1970, as is its end
+ * @param suspensions how often the owner and its parents had been disabled at the start; null for
+ *     never. The session ends when that number changes
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Session(Owner owner, String policy, long start, long end) {
+public record Session(Owner owner, String policy, long start, long end, Integer suspensions) {
+  /** The beginning of each session's access key, as at AWS. No id of a token begins like that. */
+  public static final String ACCESS_KEY_PREFIX = "ASIA";
+
   /** The maximum length of a token's session. */
   public static final Duration MAX_DURATION = Duration.ofHours(12);
 
@@ -26,12 +31,7 @@ public record Session(Owner owner, String policy, long start, long end) {
     /**
      * Only 1.2.0 created sessions of this kind. They are refused, because no admin could end them.
      */
-    PERSON,
-    /**
-     * Proves that the holder has just typed the password of a token. Such a session counts as the
-     * token itself.
-     */
-    PASSWORD
+    PERSON
   }
 
   /** Whose rights a session has. */

@@ -5,7 +5,8 @@
  * <p>There is one kind of account, the {@link io.kittenfs.access.Credential}. A user is a token
  * with a name and a password. A service account is a token with a parent, and a person from a
  * provider is a token that each login updates. A session is not stored: it is signed, and names its
- * token. Rights, policies and parents all become one set of {@link io.kittenfs.access.Grants}.
+ * token. A logout leaves a tombstone, as a deleted token does. Rights, policies and parents all
+ * become one set of {@link io.kittenfs.access.Grants}.
  *
  * <table>
  *   <caption>The packages, each in the lowest module that has what it needs</caption>

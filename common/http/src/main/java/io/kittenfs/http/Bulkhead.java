@@ -108,7 +108,7 @@ public final class Bulkhead {
   public static Bulkhead forLogins(Scheduler scheduler) {
     return new Bulkhead(
         1,
-        ThreadBudget.THREADS_FOR_UNKNOWN_SENDERS / 2,
+        ThreadBudget.THREADS_FOR_PASSWORDS - 1,
         turn -> {
           boolean unused = scheduler.awaitUninterruptibly(turn, MAX_WAIT);
         },

@@ -3,6 +3,8 @@ package io.kittenfs.browser;
 import static io.kittenfs.browser.WithAndWithoutSecret.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kittenfs.access.Credential.Right;
+import io.kittenfs.access.http.GuardedRoutes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +24,9 @@ class BucketsOfATokenIT {
           .isEqualTo(201);
     }
     cluster.put("parted/mine/a", "meow", ADMIN);
-    page.logIn(cluster.token(List.of("read", "write"), List.of("own-", "parted/mine/")));
+    page.logIn(
+        GuardedRoutes.storeEarlierToken(
+            cluster.master(), List.of(Right.READ, Right.WRITE), List.of("own-", "parted/mine/")));
     page.open("buckets");
     page.awaitNames("own-limited", "own-plain", "parted");
     page.awaitBucket("parted", "–", "–", "–");

@@ -76,9 +76,16 @@ class LoginIT {
     page.type(Keys.ARROW_DOWN);
     page.press("Save");
     await().until(() -> cluster.master().send("GET", "/kv/press/logo").status() == 200);
+    String login =
+        "Authorization: "
+            + page.browser()
+                .executeScript(
+                    "return Object.values(sessionStorage).find(it => it.startsWith('Bearer'))");
+    assertThat(cluster.master().send("GET", "/whoami", login).status()).isEqualTo(200);
     page.press("Log out");
     page.find(".login");
     assertThat(page.browser().executeScript("return sessionStorage.length")).isEqualTo(0L);
+    await().until(() -> cluster.master().send("GET", "/whoami", login).status() == 401);
   }
 
   private JsonNode token(String name, String rest) {
@@ -159,7 +166,7 @@ class LoginIT {
     assertThat(
             Stream.of(key, GuardedRoutes.bearer("relative:second-password"))
                 .map(it -> SETUP.cluster().master().send("GET", "/whoami", it).status()))
-        .containsExactly(200, 401);
+        .containsExactly(200, 200);
     page.open("my-keys");
     page.checkAccessible("table", 1200);
     page.press("Delete relative/phone");

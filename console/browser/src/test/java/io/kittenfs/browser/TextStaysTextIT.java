@@ -51,7 +51,7 @@ class TextStaysTextIT {
                 .sendText(
                     "POST",
                     "/tokens",
-                    "{\"name\":\"x\",\"rights\":[\"read\"],\"prefixes\":[\"<b>prefix</b>\"]}",
+                    "{\"name\":\"x\",\"rights\":[\"read\"],\"prefixes\":[\"<b>prefix</b>/\"]}",
                     bearer(token))
                 .status())
         .isEqualTo(201);

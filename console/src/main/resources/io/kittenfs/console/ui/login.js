@@ -2,7 +2,7 @@
 
 import {h, show} from './dom.js';
 import {button, field, form} from './controls.js';
-import {ask, hasStatus} from './api.js';
+import {ask, credentials, hasStatus} from './api.js';
 import {reason} from './format.js';
 import {finishLogin, isOffered, leaveForProvider} from './provider.js';
 import {ROOT, session} from './root.js';
@@ -40,8 +40,10 @@ export const prefixesWithin = (caller, prefix) => (covers(caller, prefix) ? [pre
 /** Open tabs pass their login to a new one, so that nothing is kept once all are closed. Stored pages run no script that could listen. */
 const tabs = new BroadcastChannel(`${ROOT}login`);
 
-function forget() {
+/** @param {string} [warning] for the login page */
+function forget(warning) {
   session.clear();
+  if (warning) session.set('warning', warning);
   location.replace(`${ROOT}/ui`);
 }
 
@@ -51,13 +53,17 @@ tabs.addEventListener('message', ({data}) => {
   if (authorization && data === 'ended') forget();
 });
 
-export function logOut() {
+/** Ends the login at the store. The tabs forget it also if that fails, because the user may be leaving a shared computer. */
+export async function logOut() {
+  const headers = credentials();
   tabs.postMessage('ended');
-  forget();
+  session.clear();
+  forget(await ask('DELETE', '/ui/login/session', undefined, {headers, signal: AbortSignal.timeout(10_000)}).then(() => undefined, failure => (hasStatus(failure, 401) ? undefined
+    : `This browser has forgotten your login, but the store may accept a copy of it for up to twelve hours. ${reason(failure)}`)));
 }
 
 /** @type {(user: string, password: string) => string} */
-const basic = (user, password) => `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.trim()}:${password.trim()}`)))}`;
+const basic = (user, password) => `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.trim()}:${password}`)))}`;
 
 /** @type {(authorization: string) => typeof ask} */
 const askWith = authorization => (method, path, document) => ask(method, path, document, {headers: {Authorization: authorization}}).catch(failure => {
@@ -65,12 +71,12 @@ const askWith = authorization => (method, path, document) => ask(method, path, d
 });
 
 /**
- * What stands for a name and a password in the next requests. For a password that only logs in, the store gives a proof that lasts a minute.
+ * Spaces around a password are usually pasted by mistake, but they may be part of it.
  * @type {(name: string, password: string) => Promise<typeof ask>}
  */
 const askAs = async (name, password) => {
-  const proof = name ? await ask('POST', '/ui/login/password', {name: name.trim(), password}) : null;
-  return askWith(proof ? `Bearer ${proof.token}` : basic(name, password));
+  const exactly = askWith(basic(name, password));
+  return password === password.trim() ? exactly : exactly('GET', '/whoami').then(() => exactly, () => askWith(basic(name, password.trim())));
 };
 
 /** @param {Caller} caller */
@@ -127,9 +133,12 @@ export function login(then) {
     ways.querySelector('input')?.focus();
   };
   offer(false);
+  const warning = session.get('warning');
+  session.clear('warning');
   return h('div.login.stack', {},
     h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56}),
     h('h1', {}, 'Log in to KittenFS'),
+    warning && h('p.bad', {role: 'alert'}, warning),
     provider,
     ways);
 }

@@ -39,7 +39,7 @@ export const addUser = (tokens, caller, draw) => {
   };
   confirm({
     title: 'Add a user',
-    content: [field('Name', name), field('Password', password, 'It only logs in here. For programs, the user makes keys under My keys.'), field('Bucket', bucket, `A new one keeps old versions for ${VERSION_DAYS} days.`), quota.field, field('Rights', rights), own.field],
+    content: [field('Name', name), field('Password', password, 'For S3 programs, the user makes keys under My keys.'), field('Bucket', bucket, `A new one keeps old versions for ${VERSION_DAYS} days.`), quota.field, field('Rights', rights), own.field],
     label: 'Add',
     action,
   });

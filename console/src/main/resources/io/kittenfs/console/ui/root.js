@@ -3,13 +3,14 @@
 /** That path, without a final slash; usually empty. */
 export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 
-/** @typedef {'authorization'} Credential */
+/** @typedef {'authorization' | 'warning'} Item */
 
-/** The credentials of this tab for this store. */
+/** What this tab keeps for this store: its credentials, and a warning for the login page. */
 export const session = {
-  /** @param {Credential} name */
+  /** @param {Item} name */
   get: name => sessionStorage.getItem(ROOT + name),
-  /** @type {(name: Credential, text: string) => void} */
+  /** @type {(name: Item, text: string) => void} */
   set: (name, text) => sessionStorage.setItem(ROOT + name, text),
-  clear: () => sessionStorage.removeItem(`${ROOT}authorization`),
+  /** @param {Item} name */
+  clear: (name = 'authorization') => sessionStorage.removeItem(ROOT + name),
 };

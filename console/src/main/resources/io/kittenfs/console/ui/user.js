@@ -23,10 +23,10 @@ export const changePassword = (id, caller, draw) => {
   const own = ownPassword(caller);
   confirm({
     title: 'Change password',
-    content: [field('New password', password, 'At least 8 characters. It only logs in here, so programs that use the old one need a key from My keys. All shared links of the user end, and the user logs in again. Keys keep working.'), own.field],
+    content: [field('New password', password, 'At least 8 characters. It is no key for S3, so S3 programs that use the old one need a key from My keys. All shared links of the user end, and the user logs in again. Keys keep working.'), own.field],
     label: 'Change',
     action: async () => {
-      await own.ask('PUT', `/tokens/${id}/password`, {password: password.value, login_only: true});
+      await own.ask('PUT', `/tokens/${id}/password`, {password: password.value});
       if (id === caller.id) return logOut();
       notice('Changed the password.');
       await draw?.();
@@ -112,7 +112,7 @@ const statusButton = managed => {
   return button(label, () => askToChange(managed, {
     title: `${label} ${user.name}`,
     content: isDisabled(user) ? 'The user can log in again, and their keys and shared links work again.'
-      : `The user can no longer log in, and their keys and shared links stop working until you enable the user again. Nothing is deleted.${ofAdmins(user)}`,
+      : `The user is logged out and can no longer log in. Their keys and shared links stop working until you enable the user again. Nothing is deleted.${ofAdmins(user)}`,
     label,
     addsRights: isDisabled(user),
   }, () => ({disabled: !isDisabled(user)})));

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.access.Credential.Right;
+import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.e2e.dev.DevCluster;
 import io.kittenfs.e2e.dev.DevNode;
 import io.kittenfs.e2e.dev.SharedCluster;
@@ -14,6 +16,7 @@ import io.kittenfs.http.Reply;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,10 +75,8 @@ class GuardedClusterTest {
     String hash = Key.of("private").hash().toString();
     String path = "/delete/" + hash;
     String some =
-        token(
-            cluster,
-            "{\"name\":\"some\",\"rights\":[\"write\"],\"prefixes\":[\"%s\"]}"
-                .formatted(hash.substring(0, 2)));
+        GuardedRoutes.storeEarlierToken(
+            cluster.master().client(), List.of(Right.WRITE), List.of(hash.substring(0, 2)));
     String all = token(cluster, "{\"name\":\"all\",\"rights\":[\"write\"]}");
     assertThat(cluster.worker(0).send("PUT", "/put/private", "cat").status()).isEqualTo(201);
 

@@ -9,6 +9,7 @@ import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,7 +81,8 @@ class ChangedUsersIT {
                   "user" + choices.nextLong(),
                   Map.of("rights", List.of("read", "write"), "prefixes", List.of("box/")));
           String id = store.id(user);
-          List<String> credentials = List.of(user, store.key(user), store.session(user));
+          List<String> credentials = Arrays.asList(user, store.key(user), store.session(user));
+          boolean hasLogin = true;
           String link = store.share(user, "box/shared", "1d").json().path("url").asText();
           Model model = new Model();
           model.grants.put("box/", VERBS);
@@ -89,6 +91,14 @@ class ChangedUsersIT {
             RawClient node = choices.of(store.master(), store.worker());
             // The password of a disabled user counts as wrong, and one client may send only 100.
             String client = "X-Forwarded-For: 192.0.2." + step;
+            if (model.isDisabled) {
+              assertThat(store.rights(credentials.get(2))).isEqualTo("401");
+              hasLogin = false;
+            } else if (!hasLogin) {
+              assertThat(store.rights(credentials.get(2))).isEqualTo("401");
+              credentials.set(2, store.session(user));
+              hasLogin = true;
+            }
             check(node, model, credentials.get(choices.nextInt(3)), client);
             assertThat(node.send("GET", link).status())
                 .isEqualTo(model.allows("get", "box/") ? 200 : 403);

@@ -19,7 +19,7 @@ class NewCommandsAtOldStoreIT {
           "grep",
           """
           kittenfs bucket create box
-          echo a-long-password | kittenfs user add ann --bucket box
+          echo a-long-password | kittenfs user add ann --bucket box --s3-key
           for command in 'disable ann' 'enable ann' 'give ann --bucket box' 'take ann --bucket box'; do
             status=0
             kittenfs user $command 2>said || status=$?

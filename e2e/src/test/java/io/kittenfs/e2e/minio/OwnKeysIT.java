@@ -3,21 +3,16 @@ package io.kittenfs.e2e.minio;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.access.http.GuardedRoutes;
-import io.kittenfs.http.Reply;
-import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A user manages their own password and keys, as far as an admin lets them. */
+/** A user manages their own keys, as far as an admin lets them. */
 class OwnKeysIT {
   @TempDir private Path directory;
   @AutoClose private SmallStore store;
@@ -25,37 +20,6 @@ class OwnKeysIT {
   @BeforeEach
   void start() throws IOException {
     store = new SmallStore(directory, Map.of());
-  }
-
-  private String addUser(String name, String field, String password) {
-    Reply made =
-        store
-            .master()
-            .sendText(
-                "POST",
-                "/tokens",
-                WireJson.text(
-                    Map.of(
-                        "name",
-                        name,
-                        "access_key",
-                        name,
-                        field,
-                        password,
-                        "rights",
-                        List.of("read"))),
-                SmallStore.SECRET);
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    return made.json().path("id").asText();
-  }
-
-  private Reply prove(String name, String password) {
-    return store
-        .master()
-        .sendText(
-            "POST",
-            "/ui/login/password",
-            WireJson.text(Map.of("name", name, "password", password)));
   }
 
   private static int setStatus(AdminClient sender, String status) {
@@ -67,7 +31,7 @@ class OwnKeysIT {
 
   @Test
   void aKeyThatAnAdminDisabledStaysSo() {
-    addUser("ann", "secret_key", "a-password");
+    store.addUser("ann", Map.of("rights", List.of("read")));
     AdminClient ann = new AdminClient(new SigningClient(store.master(), "ann", "a-password"));
     ann.sendEncrypted(
         "PUT", "add-service-account", "{\"accessKey\": \"key\", \"secretKey\": \"its-secret\"}");
@@ -96,10 +60,8 @@ class OwnKeysIT {
 
   @Test
   void aUserSeesAndDeletesOnlyTheirOwnKeys() {
-    addUser("ann", "secret_key", "a-password");
-    addUser("bob", "secret_key", "b-password");
-    String ann = GuardedRoutes.bearer("ann:a-password");
-    String bob = GuardedRoutes.bearer("bob:b-password");
+    String ann = store.addUser("ann", Map.of("rights", List.of("read")));
+    String bob = store.addUser("bob", Map.of("rights", List.of("read")));
     String key = store.key(ann);
     String path = "/ui/own/keys/" + store.id(key);
     String session =
@@ -116,55 +78,5 @@ class OwnKeysIT {
     assertThat(store.master().send("DELETE", path, bob).status()).isEqualTo(404);
     assertThat(store.master().send("DELETE", path, ann).status()).isEqualTo(204);
     assertThat(store.rights(key)).isEqualTo("401");
-  }
-
-  @Test
-  void aPasswordOfTheConsoleOnlyLogsInAndIsNotStored() throws IOException {
-    String id = addUser("ann", "password", "first-password");
-    String proof =
-        GuardedRoutes.bearer(prove("ann", "first-password").json().path("token").asText());
-    String key = store.key(proof);
-
-    assertThat(store.rights(GuardedRoutes.bearer("ann:first-password"))).isEqualTo("401");
-    assertThat(
-            new SigningClient(store.master(), "ann", "first-password").s3("GET", "/", "").status())
-        .isEqualTo(403);
-    assertThat(
-            store
-                .master()
-                .sendText(
-                    "PUT",
-                    "/tokens/" + id + "/password",
-                    "{\"password\": \"second-password\", \"login_only\": true}",
-                    proof)
-                .status())
-        .isEqualTo(204);
-    assertThat(store.master().send("GET", "/tokens", SmallStore.SECRET).text())
-        .doesNotContain("salt");
-    store.restart(Map.of());
-
-    assertThat(Stream.of(proof, key).map(store::rights)).containsExactly("401", "read");
-    assertThat(prove("ann", "first-password").status()).isEqualTo(204);
-    assertThat(prove("ann", "second-password").status()).isEqualTo(201);
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
-            .doesNotContain("first-password", "second-password");
-      }
-    }
-
-    store
-        .admin()
-        .sendEncrypted("PUT", "add-user?accessKey=ann", "{\"secretKey\": \"third-password\"}");
-    assertThat(prove("ann", "second-password").status()).isEqualTo(204);
-    assertThat(store.rights(GuardedRoutes.bearer("ann:third-password"))).isEqualTo("read");
-  }
-
-  @Test
-  void guessesAtTheLoginAreLimited() {
-    addUser("ann", "password", "a-password");
-
-    // Passwords that are too short count without being hashed.
-    assertThat(Stream.generate(() -> prove("ann", "short").status()).limit(300)).contains(204, 503);
   }
 }

@@ -194,7 +194,7 @@ class SetupScriptsIT {
     uploads open
     (kittenfs status || true) | grep -i 'anybody.*open\\|open.*anybody'
     echo first-password | kittenfs user add ann --grant list,put:shop
-    echo a-long-password | KITTEN_TOKEN=ann:first-password kittenfs user passwd ann
+    echo a-long-password | KITTEN_TOKEN=ann:first-password kittenfs user passwd ann --s3-key
     kittenfs backup saved
     """);
     }

@@ -133,7 +133,7 @@ public final class NewTokens {
     }
     if (wanted.secretKey() != null || wanted.parent() != null) {
       throw invalid(
-          "A password is for a user who logs in to the console. Omit secret_key and parent.");
+          "A password is for a user, and is stored as a hash. Omit secret_key and parent.");
     }
     return hashLoginPassword(wanted.accessKey(), wanted.password());
   }
@@ -181,7 +181,10 @@ public final class NewTokens {
             .with(old.account()));
   }
 
-  /** A copy of the user with the new password from the body of the request. */
+  /**
+   * A copy of the user with the new password from the body of the request. It is stored as a hash,
+   * unless the request asks for a password that is also a key for S3.
+   */
   Credential withPassword(Credential user, Exchange exchange) throws IOException {
     record Body(String password, Boolean loginOnly) {}
     String usage = "Send {\"password\": \"…\"}.";
@@ -191,7 +194,7 @@ public final class NewTokens {
             Body.class,
             Set.of("password", "login_only"),
             usage);
-    return Objects.requireNonNullElse(body.loginOnly(), false)
+    return Objects.requireNonNullElse(body.loginOnly(), true)
         ? user.withNewTokenText(random).with(hashLoginPassword(user.accessKey(), body.password()))
         : user.withPassword(body.password(), random);
   }
@@ -217,6 +220,10 @@ public final class NewTokens {
           "With write or admin, a token can destroy. Give safe_write alone, or with read.");
     }
     if (wanted.prefixes() == null) {
+      if (wanted.password() != null && !wanted.rights().contains(Right.ADMIN)) {
+        throw invalid(
+            "A user gets only the buckets that you name in prefixes. For all buckets, send grants such as [{\"prefix\": \"\", \"actions\": [\"list\", \"get\"]}] in place of rights.");
+      }
       return;
     }
     if (wanted.rights().contains(Right.ADMIN)) {
@@ -228,6 +235,7 @@ public final class NewTokens {
     if (wanted.prefixes().contains("")) {
       throw invalid("The empty prefix matches all keys. For a token for all keys, omit prefixes.");
     }
+    wanted.prefixes().forEach(Grant::requireFolder);
   }
 
   private static void checkGrants(Wanted wanted) {
@@ -242,6 +250,7 @@ public final class NewTokens {
       throw invalid(
           "A grant needs some of the actions list, get, put and delete, and a policy its name.");
     }
+    wanted.account().grants().forEach(grant -> Grant.requireFolder(grant.prefix()));
   }
 
   private static Duration parseTtl(String ttl) {

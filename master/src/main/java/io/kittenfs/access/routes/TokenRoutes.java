@@ -21,6 +21,7 @@ import io.kittenfs.master.node.ViewPropagation;
 import io.kittenfs.master.registry.settings.ChangeAccounts;
 import io.kittenfs.master.registry.settings.CreateToken;
 import io.kittenfs.master.registry.settings.DeleteToken;
+import io.kittenfs.master.registry.settings.EndSession;
 import io.kittenfs.text.DurationText;
 import io.kittenfs.wire.Releases;
 import java.io.IOException;
@@ -33,7 +34,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The routes with which admins manage all access tokens, and people their own password and keys.
+ * The routes with which admins manage all access tokens, and people their own password, keys and
+ * login.
  */
 public final class TokenRoutes {
   private static final String OWN_KEYS_PATH = "/ui/own/keys";
@@ -72,7 +74,8 @@ public final class TokenRoutes {
         .put("/tokens/{id}/password", exchange -> setPassword(exchange, control))
         .get(OWN_KEYS_PATH, exchange -> list(exchange, isChildOf(owner(exchange, control))))
         .post(OWN_KEYS_PATH, exchange -> createOwnKey(exchange, control), "endpoint", "ca_file")
-        .delete(OWN_KEYS_PATH + "/{id}", exchange -> deleteOwnKey(exchange, control));
+        .delete(OWN_KEYS_PATH + "/{id}", exchange -> deleteOwnKey(exchange, control))
+        .delete("/ui/login/session", exchange -> logOut(exchange, control));
     new UserRoutes(current, control, this::applyAccountChange).addTo(routes);
     new LinkRoutes(current, control, newTokens, this::applyAccountChange, node::now).addTo(routes);
   }
@@ -112,11 +115,11 @@ public final class TokenRoutes {
   }
 
   /**
-   * If the token has a login password, requires that the cluster uses data format 7, because a node
-   * of version 1.2.0 would drop the password's hash.
+   * If the token has a hashed password, requires that the cluster uses data format 7, because a
+   * node of version 1.2.0 would drop the password's hash.
    */
   private void requireFormatFor(Credential token) {
-    if (token.keys() != null && token.keys().login() != null) {
+    if (token.hasHashedPassword()) {
       node.requireFormat(Releases.PREVIOUS_FORMAT);
     }
   }
@@ -153,6 +156,22 @@ public final class TokenRoutes {
     owner.requireMayChange(key);
     exchange.notes().markAsAdministrative();
     applyAccountChange(AccountChange.deleting(key));
+    exchange.status(204);
+  }
+
+  /** Ends the session that sends this request, on all nodes. */
+  private void logOut(Exchange exchange, AccessControl control) {
+    Credential session =
+        control
+            .tokenOf(exchange)
+            .filter(it -> it.session() != null)
+            .orElseThrow(
+                () ->
+                    KittenException.invalid(
+                        "Only a session can log out. To end a token, delete it."));
+    // A node of 1.3.0 would go on accepting the session.
+    node.requireFormat(8);
+    propagation.change(node, new EndSession(session.tombstoneOfSession(node.now())));
     exchange.status(204);
   }
 

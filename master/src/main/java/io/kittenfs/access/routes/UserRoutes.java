@@ -70,6 +70,7 @@ record UserRoutes(
         || change.give().stream().anyMatch(grant -> grant.actions().isEmpty())) {
       throw KittenException.invalid(REQUEST_HELP);
     }
+    change.give().forEach(grant -> Grant.requireFolder(grant.prefix()));
     Optional<Credential> sender = control.tokenOf(exchange);
     sender.filter(any -> change.mayAddRights()).ifPresent(Credential::requireNoSession);
     CurrentTokens tokens = current.get();

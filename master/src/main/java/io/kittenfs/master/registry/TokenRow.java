@@ -47,6 +47,12 @@ public record TokenRow(
    */
   private static final Duration EXPIRED_TOKEN_RETENTION = Duration.ofDays(30);
 
+  /** The largest number of sessions that are remembered as logged out. */
+  static final int MAX_ENDED_SESSIONS = 2_000;
+
+  /** How long a logout is remembered after its session has expired, for clocks that lag behind. */
+  private static final Duration ENDED_SESSION_RETENTION = Duration.ofDays(1);
+
   /** How long a tombstone is kept, at least. Restoring a backup needs it. */
   public static final Duration TOMBSTONE_RETENTION = Duration.ofDays(60);
 
@@ -83,9 +89,7 @@ public record TokenRow(
    * @throws Refusal CONFLICT when there are too many
    */
   public TokenRow with(Credential token) {
-    Map<String, Credential> all = byId();
-    Instant horizon = purgeCutoffFor(token);
-    all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
+    Map<String, Credential> all = byIdPurgedFor(token);
     if (token.standsForLink()) {
       requireRoomForLink(all.values(), token.createdAt());
     } else {
@@ -102,6 +106,31 @@ public record TokenRow(
     }
     all.put(token.id(), token);
     return of(all);
+  }
+
+  /**
+   * Returns the row with the tombstone of a session, and without those that are no longer needed.
+   *
+   * @throws Refusal CONFLICT when there are too many
+   */
+  public TokenRow withEndedSession(Credential tombstone) {
+    Map<String, Credential> all = byIdPurgedFor(tombstone);
+    Instant horizon = tombstone.createdAt().minus(ENDED_SESSION_RETENTION);
+    all.values().removeIf(old -> old.endsSession() && old.isExpired(horizon));
+    if (all.values().stream().filter(Credential::endsSession).count() >= MAX_ENDED_SESSIONS) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "There were too many logouts lately, so this login goes on until it expires. A new password ends it at once.");
+    }
+    all.put(tombstone.id(), tombstone);
+    return of(all);
+  }
+
+  private Map<String, Credential> byIdPurgedFor(Credential addedToken) {
+    Map<String, Credential> all = byId();
+    Instant horizon = purgeCutoffFor(addedToken);
+    all.values().removeIf(old -> old.isExpired(horizon) && !old.createdAt().isAfter(horizon));
+    return all;
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.hash.Hashing;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Credential.Right;
+import io.kittenfs.access.Session;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.master.registry.settings.CreateToken;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -45,6 +47,31 @@ class TokensOfARegistryTest {
         .filter(token -> !token.wasDeleted())
         .map(Credential::name)
         .toList();
+  }
+
+  private static Credential logout(int number, Instant time) {
+    Session.Keys keys =
+        new Session.Keys(
+            Session.Kind.TOKEN, Session.ACCESS_KEY_PREFIX + number, "secret", "token", false);
+    return token(1, time, Optional.of(Session.MAX_DURATION))
+        .forSession(keys)
+        .tombstoneOfSession(time);
+  }
+
+  @Test
+  void logoutsAreLimitedAndForgottenSoonAfterTheirSessions() {
+    TokenRow row =
+        new TokenRow(
+                IntStream.range(0, TokenRow.MAX_ENDED_SESSIONS)
+                    .mapToObj(i -> logout(i, NOW))
+                    .toList(),
+                Map.of())
+            .with(token(1));
+    Credential soon = logout(-1, NOW.plus(Duration.ofDays(1)));
+    Credential later = logout(-2, NOW.plus(Duration.ofDays(2)));
+
+    assertThatThrownBy(() -> row.withEndedSession(soon)).hasMessageContaining("too many logouts");
+    assertThat(row.withEndedSession(later).tokens()).containsExactly(token(1), later);
   }
 
   @Test

@@ -56,7 +56,6 @@ public final class SecurityTokenService {
   private final Signatures signatures;
   private final Optional<IdentityProvider> provider;
   private final SignOns signOns;
-  private final Scheduler scheduler;
   private final RandomGenerator random;
   private final Bulkhead unauthenticatedRequestLimit = Bulkhead.forUnknownSenders();
 
@@ -70,7 +69,6 @@ public final class SecurityTokenService {
       Scheduler scheduler,
       RandomGenerator random) {
     this.signOns = new SignOns(control, changes, clock, scheduler, random);
-    this.scheduler = scheduler;
     this.control = control;
     this.signatures = signatures;
     this.random = random;
@@ -82,13 +80,7 @@ public final class SecurityTokenService {
    * service.
    */
   public void addLoginsTo(Routes routes) {
-    new ConsoleLogins(
-            control,
-            provider,
-            signOns,
-            unauthenticatedRequestLimit,
-            Bulkhead.forLogins(scheduler),
-            random)
+    new ConsoleLogins(control, provider, signOns, unauthenticatedRequestLimit, random)
         .addTo(routes);
     provider
         .map(IdentityProvider::settings)

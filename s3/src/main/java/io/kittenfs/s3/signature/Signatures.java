@@ -140,7 +140,7 @@ public final class Signatures {
                     countedFailure(
                         request,
                         "SignatureDoesNotMatch",
-                        "The request was changed, or signed with another secret key. A password that was set in the console is not a secret key; make a key under My keys."));
+                        "The request was changed, or signed with another secret key. A user's password is a secret key only if it was set with --s3-key or mc admin; make a key under My keys in the console."));
     control.noteUse(request, token);
     return signer;
   }

@@ -8,8 +8,11 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.ClusterSettings;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -25,6 +28,7 @@ public final class TokenResolver {
   public static final int MAX_PARENTS = 4;
 
   private final Map<String, Credential> byId = new HashMap<>();
+  private final Set<String> endedSessions = new HashSet<>();
   private final ClusterSettings settings;
   private final Map<String, Optional<Credential>> resolvedById = new ConcurrentHashMap<>();
 
@@ -32,9 +36,14 @@ public final class TokenResolver {
    * @param tokens the stored tokens, and the token of the root user
    */
   public TokenResolver(Stream<Credential> tokens, ClusterSettings settings) {
-    tokens
-        .filter(token -> !token.wasDeleted())
-        .forEach(token -> byId.putIfAbsent(token.id(), token));
+    tokens.forEach(
+        token -> {
+          if (token.endsSession()) {
+            endedSessions.add(token.id());
+          } else if (!token.wasDeleted()) {
+            byId.putIfAbsent(token.id(), token);
+          }
+        });
     this.settings = settings;
   }
 
@@ -65,6 +74,19 @@ public final class TokenResolver {
                         token.expiresAt(),
                         parent.expiresAt(),
                         Comparator.nullsLast(Comparator.naturalOrder()))));
+  }
+
+  /** Whether the holder of the session with this access key has logged out. */
+  public boolean wasLoggedOut(String accessKey) {
+    return endedSessions.contains(accessKey);
+  }
+
+  /** How often the token with this id and its parents have been disabled, taken together. */
+  public int suspensionsOf(String id) {
+    return Stream.iterate(byId.get(id), Objects::nonNull, it -> byId.get(it.account().parent()))
+        .limit(MAX_PARENTS + 2)
+        .mapToInt(it -> it.account().suspensions())
+        .sum();
   }
 
   /** The variables in the policies of a token are those of its topmost parent. */

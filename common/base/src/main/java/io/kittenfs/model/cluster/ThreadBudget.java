@@ -10,7 +10,7 @@ public final class ThreadBudget {
    * All request threads of a node. Each may hold a body's buffers; together they stay far below the
    * smallest heap, 128 MB.
    */
-  public static final int ALL_REQUEST_THREADS = 608;
+  public static final int ALL_REQUEST_THREADS = 672;
 
   /** Threads that receive large bodies from clients, which may be slow. */
   public static final int THREADS_FOR_CLIENT_BODIES = 64;
@@ -20,6 +20,9 @@ public final class ThreadBudget {
    * signature has not arrived yet, so that its sender is still unauthenticated.
    */
   public static final int THREADS_FOR_UNKNOWN_SENDERS = 16;
+
+  /** Threads that wait until a password has been compared with its slow hash. */
+  public static final int THREADS_FOR_PASSWORDS = 64;
 
   /** Threads that receive large bodies forwarded by other nodes. */
   public static final int THREADS_FOR_NODE_BODIES = 64;

@@ -21,6 +21,7 @@ class ThreadBudgetTest {
                 + ThreadBudget.THREADS_FOR_QUOTA_CHECKS
                 + ThreadBudget.THREADS_FOR_REPLICATION
                 + ThreadBudget.THREADS_FOR_MISSING_FILES
+                + ThreadBudget.THREADS_FOR_PASSWORDS
                 + LEFT)
         .isLessThanOrEqualTo(ThreadBudget.ALL_REQUEST_THREADS);
   }
@@ -33,6 +34,7 @@ class ThreadBudgetTest {
                 + ThreadBudget.THREADS_FOR_LISTS
                 + ThreadBudget.THREADS_WAITING_TO_LIST
                 + ThreadBudget.THREADS_FOR_FEEDS
+                + ThreadBudget.THREADS_FOR_PASSWORDS
                 + LEFT)
         .isLessThanOrEqualTo(ThreadBudget.ALL_REQUEST_THREADS);
   }

@@ -11,12 +11,16 @@ import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.Session;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Quota;
+import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.history.PastBucket;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.SystemScheduler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -59,7 +63,7 @@ public final class AccessControl {
       Supplier<List<Credential>> tokens,
       Supplier<ClusterSettings> rules,
       InstantSource clock) {
-    this(secret, root, tokens, rules, token -> {}, clock);
+    this(secret, root, tokens, rules, token -> {}, clock, new SystemScheduler());
   }
 
   /**
@@ -73,13 +77,18 @@ public final class AccessControl {
       Supplier<List<Credential>> tokens,
       Supplier<ClusterSettings> rules,
       Consumer<Credential> tokenUseListener,
-      InstantSource clock) {
+      InstantSource clock,
+      Scheduler scheduler) {
+    HashedPasswords passwords = new HashedPasswords(Bulkhead.forLogins(scheduler));
     this.rules = rules;
     this.tokenUseListener = tokenUseListener;
     this.clock = clock;
     this.callers =
         secret
-            .map(known -> new Callers(known, root.map(Credential::ofRoot), tokens, rules, clock))
+            .map(
+                known ->
+                    new Callers(
+                        known, root.map(Credential::ofRoot), tokens, rules, passwords, clock))
             .orElse(null);
     this.signedUrls = callers == null ? null : new SignedUrls(callers, clock);
     this.history = new HistoryAccess(rules, tokens, clock);
@@ -93,13 +102,13 @@ public final class AccessControl {
 
   /**
    * Checks that a request may use a route. Returns the exchange that the route must use, which may
-   * restrict the sender.
+   * restrict the sender. Does not block.
    *
    * @param access who may use the route
    * @param keyOrPrefix the key that the request names, or the prefix of all keys that it asks for;
    *     empty for all keys, and for a route without keys
    * @throws KittenException UNAUTHENTICATED without valid credentials, FORBIDDEN when these do not
-   *     allow the request
+   *     allow the request, UNAVAILABLE for a password that needs {@link #checkPasswordAndRequire}
    */
   @CanIgnoreReturnValue
   public Exchange require(Exchange exchange, Access access, String keyOrPrefix) {
@@ -110,6 +119,21 @@ public final class AccessControl {
     return admitted;
   }
 
+  /**
+   * Does what {@link #require(Exchange, Access, String)} does, but first computes the slow hash of
+   * a password that this node has not checked yet. May block.
+   */
+  @CanIgnoreReturnValue
+  public Exchange checkPasswordAndRequire(Exchange exchange, Access access, String keyOrPrefix) {
+    while (true) {
+      try {
+        return require(exchange, access, keyOrPrefix);
+      } catch (HashedPasswords.UncheckedPasswordException e) {
+        e.checkPassword();
+      }
+    }
+  }
+
   private Exchange admit(Exchange exchange, Access access, String keyOrPrefix) {
     Optional<Exchange> ofAnybody =
         (access == Access.PER_KEY_OR_SIGNED
@@ -118,7 +142,13 @@ public final class AccessControl {
                 && READING_METHODS.contains(exchange.method())
             ? PublicReads.admit(exchange, rules().of(keyOrPrefix), access, keyOrPrefix)
             : Optional.empty();
-    if (callers == null || access == Access.EVERYBODY) {
+    if (access == Access.EVERYBODY) {
+      return exchange;
+    }
+    if (callers == null) {
+      if (access == Access.PER_KEY_OR_SIGNED) {
+        CrossOrigin.allowEmbeddingByRules(exchange, rules().of(keyOrPrefix).get(Setting.CORS));
+      }
       return exchange;
     }
     if ((access == Access.PER_KEY_OR_SIGNED || access == Access.PER_FOLDER)
@@ -494,6 +524,7 @@ public final class AccessControl {
     }
     require(signer, actions, key);
     SignedRequests.requireAsSigned(exchange);
+    CrossOrigin.allowEmbedding(exchange);
     return signer;
   }
 

@@ -3,7 +3,6 @@ package io.kittenfs.access.http;
 import com.google.common.hash.HashCode;
 import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.access.Credential;
-import io.kittenfs.access.Session;
 import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -31,6 +30,7 @@ final class Callers {
   private final Optional<Credential> root;
   private final Supplier<ClusterSettings> rules;
   private final PasswordGuesses guesses;
+  private final HashedPasswords hashedPasswords;
   private volatile TokenIndex tokenIndex;
 
   /**
@@ -41,7 +41,9 @@ final class Callers {
       Optional<Credential> root,
       Supplier<List<Credential>> tokens,
       Supplier<ClusterSettings> rules,
+      HashedPasswords hashedPasswords,
       InstantSource clock) {
+    this.hashedPasswords = hashedPasswords;
     this.rules = rules;
     this.guesses = new PasswordGuesses(clock);
     this.secret = secret;
@@ -96,6 +98,7 @@ final class Callers {
    * Identifies the sender of a request.
    *
    * @throws KittenException UNAUTHENTICATED when it has no credentials, or invalid ones
+   * @throws HashedPasswords.UncheckedPasswordException when its password is new to this node
    */
   Caller of(Exchange exchange) {
     List<String> credentials = exchange.headers("Authorization");
@@ -114,11 +117,7 @@ final class Callers {
       Optional<Credential> session =
           password.startsWith(Sessions.PREFIX) ? ofSession(password) : Optional.empty();
       if (session.isPresent()) {
-        Credential held = requireUnexpired(session.get());
-        return Caller.of(
-            held.session().kind() == Session.Kind.PASSWORD
-                ? tokenOf(held.id()).orElseThrow(Callers::unknownTokenError)
-                : held);
+        return Caller.of(requireUnexpired(session.get()));
       }
       HashCode sha256 = Credential.hashOf(password);
       if (secret.hasHash(sha256)) {
@@ -132,12 +131,23 @@ final class Callers {
       Credential user =
           now.byAccessKey().get(password.substring(0, Math.max(0, password.indexOf(':'))));
       Optional<Credential> token =
-          user == null ? lookup.get() : guesses.check(exchange, user, lookup);
+          user == null
+              ? lookup.get()
+              : guesses.check(
+                  exchange, user, () -> lookup.get().or(() -> withHashedPassword(user, password)));
       if (token.isPresent()) {
         return Caller.of(requireUnexpired(token.get()));
       }
     }
     throw unknownTokenError();
+  }
+
+  /** The user, if the text after the first colon is the password whose hash is stored. */
+  private Optional<Credential> withHashedPassword(Credential user, String nameAndPassword) {
+    String password = nameAndPassword.substring(nameAndPassword.indexOf(':') + 1);
+    return tokenOf(user.id())
+        .filter(
+            it -> it.hasHashedPassword() && hashedPasswords.matches(it.keys().login(), password));
   }
 
   /**
@@ -234,7 +244,7 @@ final class Callers {
 
   private static KittenException unknownTokenError() {
     return unauthenticated(
-        "Unknown token: it was deleted or disabled, belongs to another store, or the password is wrong. A password that was set in the console opens only that; programs need a key from My keys.");
+        "Unknown token: it was deleted or disabled, belongs to another store, or the password is wrong.");
   }
 
   private static KittenException unauthenticated(String detail) {

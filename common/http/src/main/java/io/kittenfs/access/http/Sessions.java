@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -44,14 +45,15 @@ final class Sessions {
   Credential begin(
       Session.Owner owner, String policy, Instant now, Duration length, RandomGenerator random) {
     long start = now.getEpochSecond();
-    Session session = new Session(owner, policy, start, start + length.toSeconds());
+    Session session =
+        new Session(owner, policy, start, start + length.toSeconds(), suspensionsOf(owner));
     return resolve(session, PREFIX + BASE64.encode(key.seal(WireJson.write(session), random)))
         .orElseThrow(() -> new KittenException(ErrorCode.FORBIDDEN, "This token has just ended."));
   }
 
   /**
-   * Opens a session token; empty if the token was altered, or its parent is gone. The session may
-   * have expired.
+   * Opens a session token; empty if the token was altered, its holder has logged out, or its parent
+   * is gone or was disabled since. The session may have expired.
    */
   Optional<Credential> open(String token) {
     Credential known = credentialsBySessionToken.getIfPresent(token);
@@ -73,11 +75,16 @@ final class Sessions {
 
   private Optional<Credential> resolve(Session session, String token) {
     Instant end = Instant.ofEpochSecond(session.end());
+    String accessKey =
+        Session.ACCESS_KEY_PREFIX
+            + BaseEncoding.base32().encode(Credential.hashOf(token).asBytes(), 0, 10);
+    if (tokens.wasLoggedOut(accessKey)
+        || !Objects.equals(session.suspensions(), suspensionsOf(session.owner()))) {
+      return Optional.empty();
+    }
     return parentOf(session)
         .map(
             parent -> {
-              String accessKey =
-                  "ASIA" + BaseEncoding.base32().encode(Credential.hashOf(token).asBytes(), 0, 10);
               // The session's secret key depends on the secret key of the token that began it, so
               // changing that password invalidates the session.
               String secretKey = key.sign(token + "\n" + parent.secretKey());
@@ -98,11 +105,16 @@ final class Sessions {
             });
   }
 
+  private Integer suspensionsOf(Session.Owner owner) {
+    int count = tokens.suspensionsOf(owner.id());
+    return count == 0 ? null : count;
+  }
+
   private Optional<Credential> parentOf(Session session) {
     Session.Owner owner = session.owner();
     Instant start = Instant.ofEpochSecond(session.start());
     return switch (owner.kind()) {
-      case TOKEN, PASSWORD -> tokens.withId(owner.id());
+      case TOKEN -> tokens.withId(owner.id());
       case SECRET ->
           Optional.of(
               new Credential(

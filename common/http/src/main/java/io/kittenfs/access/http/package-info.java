@@ -11,8 +11,8 @@
  *   <li>Tokens travel with the map, as SHA-256. So each node decides alone, also while the master
  *       is down. The price: all tokens are on every disk, at most 1,000, and a worker that is cut
  *       off accepts a deleted one until its next heartbeat.
- *   <li>The 256 random bits of a token need neither salt nor a slow hash. A password that only logs
- *       in has both.
+ *   <li>The 256 random bits of a token need neither salt nor a slow hash. A password has both,
+ *       unless it is also a key for S3. Each node hashes it once, and remembers the result.
  *   <li>The node that a client asks decides. It forwards requests with its own credentials, so
  *       control of one node is control of the cluster.
  * </ul>

@@ -186,7 +186,7 @@ public final class Routes {
                 exchange.header("Vary", "Accept");
                 exchange.status(302);
               } else {
-                route.handle(control.require(exchange, access, ""));
+                route.handle(control.checkPasswordAndRequire(exchange, access, ""));
               }
             });
     return this;
@@ -273,7 +273,8 @@ public final class Routes {
         any -> true,
         exchange -> {
           try {
-            control.require(exchange, access, exchange.query().get("prefix").orElse(""));
+            control.checkPasswordAndRequire(
+                exchange, access, exchange.query().get("prefix").orElse(""));
             exchange.query().requireReadable();
             if (exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent()) {
               throw KittenException.invalid("This route takes no body.");
@@ -519,7 +520,8 @@ public final class Routes {
 
   /** Wraps a route with the access check that applies to the routes added through this object. */
   private KeyRoute withAccessCheck(KeyRoute route) {
-    return (exchange, key) -> route.handle(control.require(exchange, access, key.text()), key);
+    return (exchange, key) ->
+        route.handle(control.checkPasswordAndRequire(exchange, access, key.text()), key);
   }
 
   private void addNonBlocking(String method, String path, NonBlockingRoute route) {
@@ -541,7 +543,8 @@ public final class Routes {
         path,
         exchange ->
             route.handle(
-                control.require(exchange, access, exchange.query().get("prefix").orElse(""))));
+                control.checkPasswordAndRequire(
+                    exchange, access, exchange.query().get("prefix").orElse(""))));
     return this;
   }
 
@@ -618,7 +621,7 @@ public final class Routes {
   private void answer(Exchange exchange, Route route) {
     try {
       String start = access == Access.PER_FOLDER ? exchange.query().get("prefix").orElse("") : "";
-      route.handle(control.require(exchange, access, start));
+      route.handle(control.checkPasswordAndRequire(exchange, access, start));
     } catch (IOException | RuntimeException e) {
       Failures.answer(exchange, e);
     }

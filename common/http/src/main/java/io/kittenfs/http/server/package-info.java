@@ -51,11 +51,12 @@
  *   <li>Routes below {@code /local} never wait for a request thread of another node. The one
  *       exception, files of large values, asks {@code /local/groups}, which sends no requests but
  *       for the missing parts of an upload, a few at a time.
- *   <li>Whatever waits is bounded. Of 608 threads at most 96 wait for owners of keys, 16 for lists,
- *       batches and ZIP files, 192 for a turn at those, 32 for frozen slots, 32 for files of large
- *       values, and 128 for bodies of large values. 48 are left for {@code /local} and moves. A
- *       master has no frozen slots or files; up to 64 of its threads wait for the acting master.
- *       {@code ThreadBudget} has the numbers, and {@code ThreadBudgetTest} adds them up.
+ *   <li>Whatever waits is bounded. Of 672 threads at most 96 wait for owners of keys, 64 for
+ *       passwords, 16 for lists, batches and ZIP files, 192 for a turn at those, 32 for frozen
+ *       slots, 32 for files of large values, and 128 for bodies of large values. 48 are left for
+ *       {@code /local} and moves. A master has no frozen slots or files; up to 64 of its threads
+ *       wait for the acting master. {@code ThreadBudget} has the numbers, and {@code
+ *       ThreadBudgetTest} adds them up.
  * </ul>
  *
  * <p>Requests beyond a bound get a 503 with {@code Retry-After}; large bodies wait without a

@@ -1,9 +1,16 @@
 package io.kittenfs.access.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.ClusterSecret;
+import io.kittenfs.access.Credential;
 import io.kittenfs.http.RawClient;
 import io.kittenfs.http.Reply;
+import io.kittenfs.wire.WireJson;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,5 +71,27 @@ public final class GuardedRoutes {
             .replaceAll("\\{\\w+}", "0");
     Reply reply = client.send(method, path, headers);
     return reply.status() != 401 && reply.status() != 403;
+  }
+
+  /**
+   * Stores a token as an earlier release may have, with prefixes that a new token cannot have, and
+   * returns its text.
+   */
+  public static String storeEarlierToken(
+      RawClient master, List<Credential.Right> rights, List<String> prefixes) {
+    String text = "kfs_earlier" + prefixes.hashCode();
+    Credential token =
+        Credential.of(
+            Credential.hashOf(text), "earlier", rights, prefixes, Instant.now(), Optional.empty());
+    assertThat(
+            master
+                .sendText(
+                    "POST",
+                    "/local/accounts",
+                    WireJson.text(AccountChange.of(token)),
+                    bearer(SECRET))
+                .status())
+        .isEqualTo(204);
+    return text;
   }
 }
