@@ -16,6 +16,7 @@ import io.kittenfs.cluster.TokenUses;
 import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.cluster.map.UnreachableWorkers;
+import io.kittenfs.cluster.map.ViewAge;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.http.server.Routes;
@@ -142,12 +143,16 @@ final class MasterServices {
   /** Begins to answer requests, and to watch for problems. */
   Port.Service serve(Closer openResources) throws IOException {
     HttpSettings http = settings.http();
+    ViewAge viewAge =
+        openResources.register(
+            new ViewAge(node::view, node::hasLatestDecisions, parts.client.http()));
     AccessControl control =
         new AccessControl(
             http.secret(),
             http.s3().root(),
             tokens,
             node::rules,
+            viewAge::requireCurrent,
             tokenUses::add,
             parts.clock,
             parts.scheduler);

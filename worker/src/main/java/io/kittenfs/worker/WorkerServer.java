@@ -7,6 +7,7 @@ import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cluster.Jitter;
 import io.kittenfs.cluster.RoutedKeys;
 import io.kittenfs.cluster.TokenUses;
+import io.kittenfs.cluster.map.ViewAge;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.server.Port;
 import io.kittenfs.kv.ApiDescription;
@@ -133,12 +134,19 @@ public final class WorkerServer implements Closeable {
     AccessAfterStart access =
         new AccessAfterStart(
             parts.identity, settings.masters().isEmpty(), parts.scheduler::nanoTime);
+    ViewAge viewAge =
+        openedResources.register(
+            new ViewAge(
+                parts.identity::lastReceivedView,
+                () -> registration.map(Registration::followsActingMaster).orElse(true),
+                parts.client.http()));
     AccessControl control =
         new AccessControl(
             settings.http().secret(),
             settings.http().s3().root(),
             new AdmittedTokens(access::tokens, settings.http().s3().openId()),
             access::rules,
+            viewAge::requireCurrent,
             uses::add,
             parts.clock,
             parts.scheduler);

@@ -56,6 +56,7 @@ public final class Signatures {
       return Signer.ANYBODY;
     }
     if (!parameters.isSignedWithV2(request) && !SignatureV4.isIn(request, parameters)) {
+      control.requireCurrentView();
       return Signer.NOBODY;
     }
     return signer(
@@ -76,6 +77,7 @@ public final class Signatures {
       return Signer.ANYBODY;
     }
     if (form.field(Form.POLICY_FIELD).isEmpty()) {
+      control.requireCurrentView();
       return Signer.NOBODY;
     }
     return signer(

@@ -48,6 +48,7 @@ public final class AccessControl {
   private final FailedAttempts failedAttempts;
   private final InstantSource clock;
   private final Supplier<ClusterSettings> rules;
+  private final Runnable requireCurrentView;
   private final Consumer<Credential> tokenUseListener;
 
   /** The access control of a node without a root user and without rules. */
@@ -63,12 +64,14 @@ public final class AccessControl {
       Supplier<List<Credential>> tokens,
       Supplier<ClusterSettings> rules,
       InstantSource clock) {
-    this(secret, root, tokens, rules, token -> {}, clock, new SystemScheduler());
+    this(secret, root, tokens, rules, () -> {}, token -> {}, clock, new SystemScheduler());
   }
 
   /**
    * @param secret the secret of the cluster; empty when it has none
    * @param tokens the current tokens, in an immutable list
+   * @param requireCurrentView throws UNAVAILABLE if the tokens and rules may be outdated; must not
+   *     wait
    * @param tokenUseListener is called for each use of a token; must not wait
    */
   public AccessControl(
@@ -76,11 +79,13 @@ public final class AccessControl {
       Optional<ChosenKeys> root,
       Supplier<List<Credential>> tokens,
       Supplier<ClusterSettings> rules,
+      Runnable requireCurrentView,
       Consumer<Credential> tokenUseListener,
       InstantSource clock,
       Scheduler scheduler) {
     HashedPasswords passwords = new HashedPasswords(Bulkhead.forLogins(scheduler));
     this.rules = rules;
+    this.requireCurrentView = requireCurrentView;
     this.tokenUseListener = tokenUseListener;
     this.clock = clock;
     this.callers =
@@ -164,6 +169,7 @@ public final class AccessControl {
           keyOrPrefix);
     }
     if (ofAnybody.isPresent() && exchange.header("Authorization").isEmpty()) {
+      requireCurrentView();
       return ofAnybody.get();
     }
     Caller caller = callerOf(exchange);
@@ -588,9 +594,25 @@ public final class AccessControl {
     return caller;
   }
 
-  /** Notes that a request has a token, or a valid signature by it. */
+  /**
+   * Throws UNAVAILABLE if this node may not know that a token was deleted, or that a folder is no
+   * longer public. Call this before a request without credentials is admitted.
+   */
+  public void requireCurrentView() {
+    requireCurrentView.run();
+  }
+
+  /**
+   * Notes that a request has a token, or a valid signature by it. Throws as {@link
+   * #requireCurrentView} does, except for the root user and the secret, which no other node can
+   * revoke.
+   */
   public void noteUse(Exchange exchange, Credential token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
+    if (!token.id().equals(Credential.ROOT_ID)
+        && (token.session() == null || token.session().kind() != Session.Kind.SECRET)) {
+      requireCurrentView();
+    }
     if (token.session() == null || token.session().kind() == Session.Kind.TOKEN) {
       tokenUseListener.accept(token);
     }
