@@ -76,7 +76,7 @@ public final class UserCommands {
         command
             .messages()
             .printf(
-                "S3 programs need a key: kittenfs token create NAME --parent %s --for rclone%n",
+                "The password is no key for S3. Make one under My keys in the console, or with kittenfs token create NAME --parent %s --for rclone.%n",
                 ClientCommand.printable(user));
       }
     }

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
 
 /**
- * A page of another site cannot change anything here, even if it sends requests through a browser
- * that knows a token with all rights.
+ * A page of another site cannot change or load anything private here, even if it sends requests
+ * through a browser that knows a token with all rights.
  */
 @NeedsChromium
 class ForeignPagesIT {
@@ -109,6 +109,30 @@ class ForeignPagesIT {
       }
     }
     assertThat(state()).isEqualTo(before);
+  }
+
+  @Test
+  void onlyAPublicObjectLoadsAsAScript() {
+    RawClient node = cluster.master();
+    List<String> keys = List.of("notes/private.js", "notes/public/a.js");
+    for (String key : keys) {
+      node.sendText(
+          "PUT", "/kv/" + key, "var loaded = 1", "Content-Type: text/javascript", bearer(token));
+    }
+    node.send("PUT", "/kv:public?prefix=notes/public/", bearer(token));
+    browser.get("http://localhost:" + otherSite.getAddress().getPort());
+
+    assertThat(keys)
+        .map(
+            key ->
+                browser.executeAsyncScript(
+                    """
+                    const [src, done] = arguments;
+                    document.body.append(Object.assign(document.createElement('script'),
+                        {src, onload: () => done('loaded'), onerror: () => done('refused')}));
+                    """,
+                    "http://localhost:" + node.port() + "/kv/" + key))
+        .containsExactly("refused", "loaded");
   }
 
   @Test
