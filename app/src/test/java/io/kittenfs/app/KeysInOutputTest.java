@@ -62,16 +62,14 @@ class KeysInOutputTest {
     try (OneMachine store = new OneMachine(directory, Optional.of(GuardedRoutes.SECRET))) {
       store.put("wiki/a", "value");
       for (String bucket : List.of("wiki", "wikki", "Wiki")) {
-        for (String command : List.of("token create app --bucket %s", "public kv:%s/")) {
-          assertThat(
-                  store.run(
-                      Map.of("KITTEN_TOKEN", GuardedRoutes.SECRET),
-                      command.formatted(bucket).split(" ", -1)))
-              .isZero();
-          assertThat(store.messages().contains("no bucket " + bucket))
-              .as(store.messages())
-              .isEqualTo(!bucket.equals("wiki"));
-        }
+        assertThat(
+                store.run(
+                    Map.of("KITTEN_TOKEN", GuardedRoutes.SECRET),
+                    ("token create app --bucket " + bucket).split(" ", -1)))
+            .isZero();
+        assertThat(store.messages().contains("no bucket " + bucket))
+            .as(store.messages())
+            .isEqualTo(!bucket.equals("wiki"));
       }
     }
   }

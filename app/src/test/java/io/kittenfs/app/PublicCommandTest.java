@@ -23,6 +23,7 @@ class PublicCommandTest {
       assertThat(machine.client().send("GET", "/site/img/cat").status()).isEqualTo(404);
       assertThat(machine.run("public", "kv:site/img")).isNotZero();
       assertThat(machine.run("public", "kv:site/img/")).isZero();
+      assertThat(machine.run("bucket", "create", "docs")).isZero();
       assertThat(machine.run("public", "kv:docs/", "--list")).isZero();
     }
     MoreFiles.deleteRecursively(data.resolve("master"), RecursiveDeleteOption.ALLOW_INSECURE);

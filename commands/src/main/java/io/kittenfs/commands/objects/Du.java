@@ -2,10 +2,10 @@ package io.kittenfs.commands.objects;
 
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
-import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.HumanSizes;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.Sources;
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
 import picocli.CommandLine.Command;
@@ -66,11 +66,11 @@ public final class Du extends ClientCommand {
           total.accept(entry.size());
         });
     enter("");
-    if (total.getCount() == 0 && !top.isEmpty()) {
+    if (total.getCount() == 0) {
       if (top.equals("/")) {
         throw emptyNameError(folderArgument);
       }
-      throw CommandFailure.nothingUnder(top);
+      new Sources(keys).requireMayBeEmpty(top);
     }
     print(total, top);
     return ExitCode.OK;

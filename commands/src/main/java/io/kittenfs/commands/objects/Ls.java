@@ -14,6 +14,7 @@ import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.commands.TimeOption;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
+import io.kittenfs.commands.selection.Sources;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.model.PartKey;
@@ -76,12 +77,27 @@ public final class Ls extends ClientCommand {
 
   @Mixin private HumanSizes sizes;
 
+  private boolean hasFoundAny;
+
   public Ls(CommandContext context) {
     super(context);
   }
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
+    int exitCode = list(keys);
+    String wanted = key(prefixArgument);
+    if (exitCode == ExitCode.OK && !hasFoundAny && !wanted.isEmpty()) {
+      // A folder that exists may have no deleted objects, or may have had none at that time.
+      boolean isFiltered = listsDeleted || pastTime != null;
+      if (!isFiltered || !new KeyVersions(keys).hasAny(wanted)) {
+        new Sources(keys).requireMayBeEmpty(wanted);
+      }
+    }
+    return exitCode;
+  }
+
+  private int list(RemoteKeys keys) throws IOException {
     Map<String, String> parameters = new HashMap<>();
     if (!isRecursive) {
       parameters.put("delimiter", "/");
@@ -149,6 +165,7 @@ public final class Ls extends ClientCommand {
           && page.prefixes().isEmpty()) {
         throw emptyNameError(prefixArgument);
       }
+      hasFoundAny |= !page.prefixes().isEmpty() || !page.keys().isEmpty();
       page.prefixes().forEach(this::printFolder);
       page.keys().forEach(this::printKey);
       StandardOutput.check();
@@ -170,6 +187,7 @@ public final class Ls extends ClientCommand {
                 listHistory(versions, keyPrefix + "/", parameters, failures);
                 return;
               }
+              hasFoundAny |= !page.prefixes().isEmpty() || !page.versions().isEmpty();
               page.prefixes().forEach(this::printFolder);
               page.versions().forEach(entry -> printVersion(entry, failures));
               StandardOutput.check();

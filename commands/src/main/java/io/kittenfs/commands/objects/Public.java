@@ -7,6 +7,7 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.selection.Sources;
 import io.kittenfs.http.request.KeyPath;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import java.io.IOException;
@@ -63,7 +64,8 @@ public final class Public extends ClientCommand {
       }
     } else {
       if (folder.endsWith("/")) {
-        warnIfNoBucket(keys, folder, "");
+        // A misspelled name would make a later bucket of that name public.
+        new Sources(keys).requireFolder(folder.substring(0, folder.indexOf('/') + 1));
       }
       keys.ask(call.with("list", allowsListing));
       messages()
