@@ -14,4 +14,7 @@ before_backup_end() {
   [ ${#kept[@]} -eq 7 ]
   [ "${kept[0]##*/}" = 2020-01-04-033001.tar ]
   [ -s "${kept[6]}" ]
+  echo '"cluster":"of another store"' >/mnt/backup/kittenfs/store-id
+  if ./backup.sh; then return 1; fi
+  [ -e "${kept[0]}" ]
 }

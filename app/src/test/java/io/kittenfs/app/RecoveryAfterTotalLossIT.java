@@ -131,7 +131,7 @@ class RecoveryAfterTotalLossIT {
       assertThat(shell.run("token rm laptop")).isZero();
       assertThat(shell.run("public kv:site/ --off")).isZero();
       machine.clear();
-      assertThat(shell.run("restore all.tar")).as(shell::messages).isZero();
+      assertThat(shell.run("restore all.tar")).as(shell::messages).isOne();
       assertThat(shell.messages())
           .contains(
               "public folder kv:site/ (the store is in use",
@@ -155,7 +155,7 @@ class RecoveryAfterTotalLossIT {
     }
     try (OneMachine machine = new OneMachine(data, Optional.of(SECRET));
         Shell shell = shell(machine, SECRET)) {
-      assertThat(shell.run("restore all.tar")).isZero();
+      assertThat(shell.run("restore all.tar")).isOne();
       assertThat(shell.messages()).contains("token laptop, token job (the store is in use");
       assertThat(statusOfLaptop(machine)).isEqualTo(401);
       assertThat(shell.run("restore --settings all.tar")).as(shell::messages).isZero();
@@ -168,13 +168,14 @@ class RecoveryAfterTotalLossIT {
     try (OneMachine machine =
             new OneMachine(data, Optional.empty(), Map.of("KITTEN_KEEP_DELETED", "0"));
         Shell shell = shell(machine, "")) {
-      assertThat(shell.run("restore --no-settings all.tar")).as(shell::messages).isZero();
+      assertThat(shell.run("restore --no-settings all.tar")).as(shell::messages).isOne();
       assertThat(shell.messages()).contains("bucket settings; 2 held versions");
       assertThat(machine.send("GET", "/settings:backup", "").text()).doesNotContain("site/");
 
-      for (String consent : new String[] {"restore all.tar", "restore --yes all.tar"}) {
+      String restore = "restore --no-settings --no-versions all.tar";
+      for (String consent : new String[] {restore, restore + " --yes"}) {
         machine.put("site/index", "newer");
-        assertThat(shell.run("restore all.tar", "n\n")).isEqualTo(1);
+        assertThat(shell.run(restore, "n\n")).isEqualTo(1);
         assertThat(machine.get("site/index")).isEqualTo("newer");
         assertThat(shell.run(consent, consent.contains("yes") ? "" : "y\n")).isZero();
         assertThat(machine.get("site/index")).isEqualTo("hello");

@@ -73,7 +73,7 @@ class WholeHistoryInBackupsTest {
       assertThat(owner.run(1, "restore " + chain)).contains("admin right", "--no-versions");
       assertThat(owner.history("box/a")).isEmpty();
 
-      assertThat(owner.run("restore --no-versions " + chain))
+      assertThat(owner.run("restore --no-versions --no-settings " + chain))
           .contains("Not included: old versions", "who stored each object");
       assertThat(owner.machine.get("box/a")).isEqualTo("second");
     }
@@ -142,7 +142,7 @@ class WholeHistoryInBackupsTest {
       assertThat(owner.run(1, "restore " + chain)).contains("kv:box/a has an older version");
       assertThat(owner.history("box/a")).hasSize(1);
 
-      owner.run("restore --exclude /box/a " + chain);
+      owner.run("restore --no-settings --exclude /box/a " + chain);
     }
   }
 }

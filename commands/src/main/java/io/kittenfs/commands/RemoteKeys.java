@@ -40,6 +40,7 @@ public final class RemoteKeys {
   private final ClusterVariables variables;
   private final Transport nodeTransport;
   private final KittenClient client;
+  private final boolean hasPartialLists;
 
   /**
    * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
@@ -54,6 +55,25 @@ public final class RemoteKeys {
     variables = ClusterVariables.read(context.environment());
     nodeTransport = variables.connect(context);
     client = new KittenClient(nodeTransport);
+    hasPartialLists = false;
+  }
+
+  private RemoteKeys(RemoteKeys connected, boolean hasPartialLists) {
+    variables = connected.variables;
+    nodeTransport = connected.nodeTransport;
+    client = connected.client;
+    this.hasPartialLists = hasPartialLists;
+  }
+
+  /** The same connection, with lists that leave out the disks that do not answer. */
+  public RemoteKeys withPartialLists() {
+    return new RemoteKeys(this, true);
+  }
+
+  /** Requests a page of a list of keys or histories. */
+  public <T> T askForPage(Call call, Class<T> type) throws IOException {
+    return askWithRetries(
+        hasPartialLists ? call.with(KvProtocol.PARTIAL_PARAMETER, true) : call, type);
   }
 
   /**
@@ -194,7 +214,7 @@ public final class RemoteKeys {
       throws IOException {
     Call first =
         Call.of("GET", "/kv").with("prefix", prefix).with("limit", PAGE_SIZE).withAll(parameters);
-    return askWithRetries(after.map(key -> first.with("after", key)).orElse(first), KeyPage.class);
+    return askForPage(after.map(key -> first.with("after", key)).orElse(first), KeyPage.class);
   }
 
   /** Stores a value with these headers. */
@@ -412,6 +432,15 @@ public final class RemoteKeys {
   /** The node's description of itself, from {@code GET /}. */
   public NodeInfo nodeInfo() throws IOException {
     return ask("/", NodeInfo.class);
+  }
+
+  /** The id of the store; empty text if it is unknown, since a proxy may block {@code GET /}. */
+  public String storeId() {
+    try {
+      return Strings.nullToEmpty(nodeInfo().cluster());
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   /** The workers of the cluster. */

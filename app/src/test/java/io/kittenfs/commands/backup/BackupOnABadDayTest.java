@@ -163,6 +163,7 @@ class BackupOnABadDayTest {
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void aBackupIsPrivateAndCompleteOrMissing() throws IOException {
+    cluster.put("a", "x");
     assertThat(
             cluster.run(
                 "backup", "--since", "nope.tar", directory.resolve("backup.tar").toString()))

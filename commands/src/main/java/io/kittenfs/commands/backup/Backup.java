@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Writes all objects of the store or of a folder to a tar file, while clients read and write.",
       "An admin's backup includes held objects. An admin's backup of the whole store also includes tokens and bucket settings.",
+      "It fails if there is nothing to save. If a part of the store cannot be read, it saves the rest and fails.",
       "An object that changes during the backup is saved as it was either before or after the change. See also kittenfs restore."
     })
 public final class Backup extends ClientCommand {
@@ -55,26 +56,16 @@ public final class Backup extends ClientCommand {
   }
 
   @Override
-  protected int run(RemoteKeys keys) throws IOException {
+  protected int run(RemoteKeys wholeStore) throws IOException {
     String folder = folder();
     Optional<Path> file = file();
-    if (!folder.isEmpty() && keys.isEmpty(folder)) {
-      throw CommandFailure.nothingUnder(folder);
-    }
-    new PatternCheck(this, keys, selection).requireRelativePatterns(List.of("kv:" + folder));
-    if (selection.excludesAny()
-        && !keys.isEmpty(folder)
-        && !keys.hasAny(folder, key -> !selection.excludes(key, folder))) {
-      throw new CommandFailure(
-          "--exclude leaves out every object below kv:"
-              + printable(folder)
-              + ". No backup was made.",
-          CommandFailure.NOT_FOUND);
-    }
     FailureLog failures = new FailureLog(messages());
     try (Archive before =
         earlierBackup == null ? null : Archive.read(earlierBackup, context().in())) {
-      BackupRun run = new BackupRun(keys, folder, selection, Optional.ofNullable(before), failures);
+      BackupSource source = BackupSource.open(wholeStore, folder, failures);
+      source.requireObjects(Optional.ofNullable(before));
+      requireUsefulPatterns(source.keys(), folder);
+      BackupRun run = new BackupRun(source, selection, Optional.ofNullable(before), failures);
       if (selection.isDryRun()) {
         run.preview(key -> Selection.printDryRunLine(this, "save", "kv:" + key));
         messages().println(run.summary());
@@ -91,6 +82,19 @@ public final class Backup extends ClientCommand {
       }
     }
     return failures.exitCode();
+  }
+
+  private void requireUsefulPatterns(RemoteKeys keys, String folder) throws IOException {
+    new PatternCheck(this, keys, selection).requireRelativePatterns(List.of("kv:" + folder));
+    if (selection.excludesAny()
+        && !keys.isEmpty(folder)
+        && !keys.hasAny(folder, key -> !selection.excludes(key, folder))) {
+      throw new CommandFailure(
+          "--exclude leaves out every object below kv:"
+              + printable(folder)
+              + ". No backup was made.",
+          CommandFailure.NOT_FOUND);
+    }
   }
 
   @Override

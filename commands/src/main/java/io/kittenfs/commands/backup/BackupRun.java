@@ -1,6 +1,5 @@
 package io.kittenfs.commands.backup;
 
-import com.google.common.base.Strings;
 import com.google.common.io.Closer;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
@@ -9,7 +8,6 @@ import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.ExcludePattern;
-import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.InternalKeys;
@@ -40,6 +38,7 @@ final class BackupRun {
 
   private final RemoteKeys keys;
   private final String folder;
+  private final boolean lacksDisks;
   private final Selection selection;
   private final Optional<Archive> earlierBackup;
   private final FailureLog failures;
@@ -54,17 +53,16 @@ final class BackupRun {
   private long requestedValueCount;
 
   /**
-   * @param folder the prefix of the keys
    * @param earlierBackup an earlier backup, whose values are left out
    */
   BackupRun(
-      RemoteKeys keys,
-      String folder,
+      BackupSource source,
       Selection selection,
       Optional<Archive> earlierBackup,
       FailureLog failures) {
-    this.keys = keys;
-    this.folder = folder;
+    this.keys = source.keys();
+    this.folder = source.folder();
+    this.lacksDisks = source.isPartial();
     this.selection = selection;
     this.earlierBackup = earlierBackup;
     this.failures = failures;
@@ -93,7 +91,6 @@ final class BackupRun {
 
   /** Writes the whole backup. */
   Manifest write(ArchiveWriter archive, Instant startedAt) throws IOException {
-    new KeyVersions(keys).requireHistories(folder);
     try (Closer lists = Closer.create()) {
       KeyList present = lists.register(new KeyList(NAME_IN_MESSAGES));
       savePass(archive, 1, lists.register(new KeyList(NAME_IN_MESSAGES)), present);
@@ -120,8 +117,12 @@ final class BackupRun {
       }
       Optional<SettingsDocument> settings = settings();
       KeyList named = lists.register(new KeyList(NAME_IN_MESSAGES));
-      if (!history.copyWithAuthors(present, named)) {
+      if (!history.copyWithAuthorsAndTags(present, named)) {
         omissions.add("who stored some objects (the store is damaged)");
+        if (unchangedObjectCount > 0) {
+          failures.add(
+              "Changed tags", "they cannot be listed in a damaged store. Make a full backup.");
+        }
       }
       KeyList described = lists.register(new KeyList(NAME_IN_MESSAGES));
       history.copyWithVersionDetails(
@@ -293,14 +294,28 @@ final class BackupRun {
     boolean isWhole =
         !selection.excludesAny() && failures.count() + history.unreadableHeldCount() == 0;
     return new Manifest(
-        cluster(),
+        keys.storeId(),
         folder,
         selection.excludePatterns().stream().map(ExcludePattern::text).toList(),
         earlierBackup.isPresent(),
         settings,
         List.copyOf(omissions),
         isWhole ? history.gaps(startedAt) : Map.of(),
-        hasNoNodeLocalKeys());
+        hasNoNodeLocalKeys(),
+        losses());
+  }
+
+  /** What the backup has failed to save, and has no line in its lists. */
+  private List<String> losses() {
+    List<String> losses = new ArrayList<>();
+    if (lacksDisks) {
+      losses.add("the objects on the disks that did not answer");
+    }
+    if (history.failedCount() > 0) {
+      losses.add(
+          Display.count(history.failedCount(), "earlier version") + " that could not be read");
+    }
+    return losses;
   }
 
   /** Whether every disk is up and reports no node-local keys; false if that is unknown. */
@@ -310,16 +325,6 @@ final class BackupRun {
           .allMatch(it -> it.state() == MemberState.UP && it.lastSeen() != null && it.keys() == 0);
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  private String cluster() {
-    try {
-      return Strings.nullToEmpty(keys.nodeInfo().cluster());
-    } catch (IOException e) {
-      // A proxy may block GET /. The backup works without the cluster id, which only helps a
-      // restore to detect files from different stores.
-      return "";
     }
   }
 

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  * @param gaps for each bucket with versions that was saved whole, the time spans that are missing
  *     from its saved history
  * @param noNodeLocalKeys whether the store is known to have had no node-local keys
+ * @param losses descriptions for the user of what this backup has failed to save, apart from the
+ *     keys that its list marks as unsaved
  */
 record Manifest(
     String cluster,
@@ -37,7 +39,8 @@ record Manifest(
     Optional<SettingsDocument> settings,
     List<String> omissions,
     Map<String, List<Gap>> gaps,
-    boolean noNodeLocalKeys) {
+    boolean noNodeLocalKeys,
+    List<String> losses) {
   static final Manifest OF_EARLIER_RELEASE =
       new Manifest(
           "",
@@ -47,12 +50,21 @@ record Manifest(
           Optional.empty(),
           List.of(Settings.NAME + ", and held versions (an earlier release made the backup)"),
           Map.of(),
-          false);
+          false,
+          List.of());
 
   /** Stands for a manifest that cannot be read. */
   static final Manifest DAMAGED =
       new Manifest(
-          "", "", List.of(), false, Optional.empty(), List.of(Settings.NAME), Map.of(), false);
+          "",
+          "",
+          List.of(),
+          false,
+          Optional.empty(),
+          List.of(Settings.NAME),
+          Map.of(),
+          false,
+          List.of());
 
   /** A manifest as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -64,7 +76,8 @@ record Manifest(
       SettingsDocument settings,
       List<String> omissions,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<Gap>> gaps,
-      Boolean noNodeLocalKeys) {}
+      Boolean noNodeLocalKeys,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> losses) {}
 
   /** Parses a manifest; empty if the bytes do not have this digest. */
   static Optional<Manifest> read(byte[] bytes, String digest) throws IOException {
@@ -81,7 +94,8 @@ record Manifest(
             Optional.ofNullable(json.settings()),
             json.omissions(),
             Objects.requireNonNullElse(json.gaps(), Map.of()),
-            Objects.requireNonNullElse(json.noNodeLocalKeys(), false)));
+            Objects.requireNonNullElse(json.noNodeLocalKeys(), false),
+            Objects.requireNonNullElse(json.losses(), List.of())));
   }
 
   static String digest(byte[] bytes) {
@@ -98,7 +112,13 @@ record Manifest(
             settings.orElse(null),
             omissions,
             gaps,
-            noNodeLocalKeys));
+            noNodeLocalKeys,
+            losses));
+  }
+
+  /** Whether this backup is known to be of the store with this id. */
+  boolean isOfStore(String id) {
+    return !cluster.isEmpty() && cluster.equals(id);
   }
 
   /** Whether this backup is known to be of another cluster or folder than an earlier one. */

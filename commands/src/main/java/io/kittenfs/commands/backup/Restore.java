@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description = {
       "Puts the objects of a backup into a store, as they were when the backup was made.",
-      "Other objects in the store do not change. If the store is empty, tokens and bucket settings are restored too."
+      "Other objects in the store do not change. If the store is empty, tokens and bucket settings are restored too. If it is another store and not empty, choose --settings or --no-settings."
     })
 public final class Restore extends ClientCommand {
   @Parameters(
@@ -119,7 +119,7 @@ public final class Restore extends ClientCommand {
       } else {
         Settings settings = new Settings(keys, failures, omissions);
         requireStoreAcceptsVersions(keys, chain, named, settings);
-        Optional<SavedSettings> rest = restoreSettings(settings, chain.last());
+        Optional<SavedSettings> rest = restoreSettings(keys, settings, chain.last());
         boolean isWhole = restore(keys, chain, failures);
         if (rest.isPresent()) {
           settings.restoreQuotasAndEventRules(rest.get(), selection.isDryRun(), messages());
@@ -258,6 +258,11 @@ public final class Restore extends ClientCommand {
         failures.add(archive.toString(), "its manifest is damaged");
       }
     }
+    for (String loss : chain.last().manifest().orElse(Manifest.DAMAGED).losses()) {
+      failures.add(
+          chain.last().toString(),
+          "it lacks " + loss + ". Afterwards, restore an earlier backup with --missing.");
+    }
     return contents;
   }
 
@@ -293,8 +298,8 @@ public final class Restore extends ClientCommand {
             countUnlessZero(failures.count(), "failed"));
   }
 
-  private Optional<SavedSettings> restoreSettings(Settings settings, Archive backup)
-      throws IOException {
+  private Optional<SavedSettings> restoreSettings(
+      RemoteKeys keys, Settings settings, Archive backup) throws IOException {
     Optional<SettingsDocument> saved = backup.manifest().flatMap(Manifest::settings);
     boolean isForced = wantsSettings != null && wantsSettings;
     if (saved.isEmpty()) {
@@ -302,7 +307,9 @@ public final class Restore extends ClientCommand {
         throw new CommandFailure(backup + " has no " + Settings.NAME + ". Nothing was restored.");
       }
     } else if (includesSettings()) {
-      return settings.restore(saved.get(), isForced, selection.isDryRun(), messages());
+      boolean isOfThisStore = backup.manifest().orElseThrow().isOfStore(keys.storeId());
+      return settings.restore(
+          saved.get(), isForced, isOfThisStore, selection.isDryRun(), messages());
     } else {
       omissions.add(Settings.NAME);
     }
@@ -379,18 +386,22 @@ public final class Restore extends ClientCommand {
       omissions.add("the holds of old versions (all machines must be upgraded)");
     }
     if (held.contains(Outcome.LEFT_OUT)) {
-      omissions.add(
-          Display.count(
-                  held.count(Outcome.LEFT_OUT),
-                  "held version (it needs",
-                  "held versions (they need")
-              + " the admin right, undo, and objects that are not in use)");
+      reportHeldLeftOut(held.count(Outcome.LEFT_OUT), failures);
     }
     return !isWithoutVersions
         && failures.count() == 0
         && !target.hasLostIds()
-        && !target.hasLostOrigins()
-        && !held.contains(Outcome.LEFT_OUT);
+        && !target.hasLostOrigins();
+  }
+
+  private void reportHeldLeftOut(int count, FailureLog failures) {
+    String held =
+        Display.count(count, "held version (it needs", "held versions (they need")
+            + " the admin right, undo, and objects that are not in use)";
+    omissions.add(held);
+    if (!isWithoutVersions) {
+      failures.add("Not restored", held + ". To do without, add --no-versions.");
+    }
   }
 
   static String versionCounts(long held, long old) {

@@ -1,5 +1,6 @@
 package io.kittenfs.commands.backup;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Maps;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.client.Value;
@@ -8,6 +9,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
+import io.kittenfs.commands.StoredFields;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
@@ -47,6 +49,7 @@ final class SavedHistory {
   private long versionCount;
   private long heldValueCount;
   private long unreadableHeldCount;
+  private long failedCount;
 
   /** The folders of the buckets that have versions, in the order of their keys. */
   private final SortedSet<String> versionedBucketFolders = new TreeSet<>();
@@ -81,6 +84,7 @@ final class SavedHistory {
     versionCount = 0;
     heldValueCount = 0;
     unreadableHeldCount = 0;
+    failedCount = 0;
     try (KeyList.Reader known = listOfEarlierPasses.open();
         KeyList.Reader before =
             earlierBackup.isPresent()
@@ -152,28 +156,29 @@ final class SavedHistory {
   }
 
   /**
-   * Copies the list of present values, and adds who stored those that have no version.
+   * Copies the list of present values, and adds the authors and the tags of those that have no
+   * version. Tags change without a new ETag, so the earlier backup that has a value may have other
+   * tags.
    *
-   * @return false if a damaged record has hidden some of the names
+   * @return false if a damaged record has hidden some of them
    */
-  boolean copyWithAuthors(KeyList present, KeyList outputList) throws IOException {
+  boolean copyWithAuthorsAndTags(KeyList present, KeyList outputList) throws IOException {
     AtomicBoolean lacksAny = new AtomicBoolean();
     try (KeyList.Reader lines = present.open()) {
       lines.forEach(line -> lacksAny.compareAndSet(false, !line.isVersion()));
     }
     try (KeyList.Reader lines = present.open()) {
-      boolean isWhole = !lacksAny.get() || listAuthors(lines, outputList);
+      boolean isWhole = !lacksAny.get() || listAuthorsAndTags(lines, outputList);
       lines.forEach(outputList::add);
       return isWhole;
     }
   }
 
-  private boolean listAuthors(KeyList.Reader lines, KeyList outputList) throws IOException {
+  private boolean listAuthorsAndTags(KeyList.Reader lines, KeyList outputList) throws IOException {
     try {
-      new KeyVersions(keys)
-          .history(folder, Map.of())
-          .filter(entry -> entry.latest() && entry.value() != null && entry.storedBy() != null)
-          .forEach(entry -> copyLineWithAuthor(entry, lines, outputList));
+      list(folder, false, unused -> {})
+          .filter(listed -> listed.entry().latest() && listed.entry().value() != null)
+          .forEach(listed -> copyLineWithAuthorAndTags(listed, lines, outputList));
       return true;
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.INTERNAL)) {
@@ -183,8 +188,9 @@ final class SavedHistory {
     }
   }
 
-  private static void copyLineWithAuthor(
-      VersionEntry entry, KeyList.Reader lines, KeyList outputList) throws IOException {
+  private void copyLineWithAuthorAndTags(
+      DetailedEntry listed, KeyList.Reader lines, KeyList outputList) throws IOException {
+    VersionEntry entry = listed.entry();
     Key key = Key.of(entry.key());
     while (lines.isBefore(key)) {
       outputList.add(lines.read().orElseThrow());
@@ -193,10 +199,19 @@ final class SavedHistory {
     if (line.isPresent()) {
       boolean isSame = line.get().etag().equals(RemoteKeys.entry(entry.value()).etag());
       outputList.add(
-          isSame && !line.get().isVersion()
-              ? line.get().withStoredBy(entry.storedBy())
-              : line.get());
+          isSame && !line.get().isVersion() ? withAuthorAndTags(line.get(), listed) : line.get());
     }
+  }
+
+  private KeyLine withAuthorAndTags(KeyLine line, DetailedEntry listed) {
+    Optional<Map<String, String>> fields = listed.details().map(VersionDetails::fields);
+    try {
+      StoredFields.requireTagsNotWithheld(fields.orElse(Map.of())::get);
+    } catch (CommandFailure e) {
+      failures.add("kv:" + line.key().text(), e);
+      return KeyLine.ofUnsaved(line.key());
+    }
+    return line.withStoredBy(Strings.nullToEmpty(listed.entry().storedBy())).withFields(fields);
   }
 
   private void copyBucketWithVersionDetails(String bucket, KeyList.Reader lines, KeyList outputList)
@@ -274,7 +289,7 @@ final class SavedHistory {
    * Whether an entry belongs to the saved history. The present value is in another part, and a
    * value that undo keeps without holding it is not saved.
    */
-  private static boolean isSavedAsHistory(VersionEntry entry) {
+  static boolean isSavedAsHistory(VersionEntry entry) {
     return entry.kind() == VersionEntry.Kind.UNDO
         ? entry.held()
         : entry.kind() == VersionEntry.Kind.MARKER || !entry.latest();
@@ -299,6 +314,7 @@ final class SavedHistory {
       }
       if (!e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         failures.add(RestoreRun.name(line, Section.HISTORY), e);
+        failedCount++;
       } else if (line.is(GivenVersion.Kind.HELD)
           && (unreadableHeldCount > 0 || isStillListed(line))) {
         unreadableHeldCount++;
@@ -317,6 +333,11 @@ final class SavedHistory {
         .filter(entry -> entry.version().equals(line.id()))
         .forEach(entry -> found.increment());
     return found.sum() > 0;
+  }
+
+  /** The number of values that the last pass has failed to read. */
+  long failedCount() {
+    return failedCount;
   }
 
   long bytes() {

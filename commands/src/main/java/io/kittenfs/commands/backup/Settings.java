@@ -16,6 +16,7 @@ import io.kittenfs.wire.backup.RestoreReport;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,9 +43,13 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
         .anyMatch(refusal::hasStatusOf);
   }
 
-  private static String remedy(CommandFailure refusal) {
+  private static boolean lacksRight(CommandFailure refusal) {
     return refusal.hasStatusOf(ErrorCode.UNAUTHENTICATED)
-            || refusal.hasStatusOf(ErrorCode.FORBIDDEN)
+        || refusal.hasStatusOf(ErrorCode.FORBIDDEN);
+  }
+
+  private static String remedy(CommandFailure refusal) {
+    return lacksRight(refusal)
         ? "they need a token with the admin right"
         : "KITTEN_URL must name the main port of a server of this release";
   }
@@ -54,10 +59,10 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       return Optional.of(
           keys.askWithRetries(Call.of("GET", "/settings:backup"), SettingsDocument.class));
     } catch (CommandFailure e) {
-      if (isNotOffered(e)) {
+      if (lacksRight(e)) {
         omissions.add(NAME + " (" + remedy(e) + ")");
       } else {
-        failures.add("Settings", e);
+        failures.add("Settings", isNotOffered(e) ? new CommandFailure(remedy(e)) : e);
         omissions.add(NAME);
       }
       return Optional.empty();
@@ -69,27 +74,41 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
    * because a bucket may have been above its quota, and restored keys must cause no events.
    *
    * @param isForced whether to restore the settings even into a cluster that is in use
+   * @param isOfThisStore whether the backup was made of this cluster, which then has its own
+   *     settings, as they were or as they were changed on purpose
    * @return the settings that are due after the keys
    * @throws CommandFailure if the settings were not restored, but another attempt may succeed. The
    *     restore must stop then, because a cluster that has keys counts as in use, and takes
    *     settings only by force
    */
   Optional<SavedSettings> restore(
-      SettingsDocument saved, boolean isForced, boolean isDryRun, PrintWriter messages)
+      SettingsDocument saved,
+      boolean isForced,
+      boolean isOfThisStore,
+      boolean isDryRun,
+      PrintWriter messages)
       throws IOException {
     if (saved.isEmpty()) {
       return Optional.empty();
     }
     Optional<SavedSettings> rest = saved.partRestoredAfterKeys();
+    List<String> waiting = new ArrayList<>();
     try {
       if (rest.isPresent()) {
         RestoreReport planned = send(rest.get(), isForced, true);
         if (!planned.needsForce().isEmpty()) {
           print(planned, true, messages);
+          waiting.addAll(planned.needsForce());
           rest = Optional.empty();
         }
       }
-      print(send(saved.partRestoredBeforeKeys(), isForced, isDryRun), isDryRun, messages);
+      RestoreReport report = send(saved.partRestoredBeforeKeys(), isForced, isDryRun);
+      print(report, isDryRun, messages);
+      waiting.addAll(report.needsForce());
+      if (!waiting.isEmpty()) {
+        leaveOut(
+            String.join(", ", waiting), "the store is in use; --settings adds them", isOfThisStore);
+      }
       return rest;
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
@@ -100,8 +119,16 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
             "No object was restored, because " + NAME + " come first. --no-settings skips them.");
         throw e;
       }
-      omissions.add(NAME + " (" + remedy(e) + "; then add --settings)");
+      leaveOut(NAME, remedy(e) + "; then add --settings", isOfThisStore);
       return Optional.empty();
+    }
+  }
+
+  private void leaveOut(String names, String why, boolean isOfThisStore) {
+    omissions.add(names + " (" + why + ")");
+    if (!isOfThisStore) {
+      failures.add(
+          "Not restored", names + " (" + why + "). To restore only objects, add --no-settings.");
     }
   }
 
@@ -180,10 +207,6 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
       messages.println(
           ClientCommand.printable(
               (isDryRun ? "Would restore " : "Restored ") + String.join(", ", restored) + "."));
-    }
-    List<String> waiting = report.needsForce();
-    if (!waiting.isEmpty()) {
-      omissions.add(String.join(", ", waiting) + " (the store is in use; --settings adds them)");
     }
     omissions.addAll(report.leftOut());
     for (RestoreReport.Failure failure : report.failed()) {

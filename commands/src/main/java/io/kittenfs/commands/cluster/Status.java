@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -113,7 +114,8 @@ public final class Status extends ClientCommand {
       Map<String, String> masters,
       Boolean takeover,
       Long usableBytes,
-      Integer fillsFirst) {}
+      Integer fillsFirst,
+      UUID cluster) {}
 
   private static Report read(RemoteKeys keys) throws IOException {
     ClusterStatus status = keys.withClient(KittenClient::status);
@@ -131,7 +133,8 @@ public final class Status extends ClientCommand {
         status.masters(),
         status.takeover(),
         status.usableBytes(),
-        status.fillsFirst());
+        status.fillsFirst(),
+        status.cluster());
   }
 
   /** Whether all keys can be read and written. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Queries the current values of keys and their histories (old versions, delete markers and values
@@ -93,7 +94,7 @@ public record KeyVersions(RemoteKeys keys) {
 
   HistoryPage read(Call call) throws IOException {
     try {
-      return keys.askWithRetries(call, HistoryPage.class);
+      return keys.askForPage(call, HistoryPage.class);
     } catch (CommandFailure e) {
       throw e.hasStatusOf(ErrorCode.NOT_FOUND)
           ? new CommandFailure(
@@ -107,6 +108,19 @@ public record KeyVersions(RemoteKeys keys) {
     return !read(Call.of("GET", KvProtocol.VERSIONS_ROUTE).with("prefix", prefix).with("limit", 1))
         .versions()
         .isEmpty();
+  }
+
+  /** Whether an entry below a prefix meets a condition. Lists only up to the first that does. */
+  public boolean hasAny(String prefix, Predicate<VersionEntry> condition) throws IOException {
+    Optional<Map<String, String>> place = Optional.of(Map.of());
+    while (place.isPresent()) {
+      HistoryPage page = read(firstCall(prefix, place.get()));
+      if (page.versions().stream().anyMatch(condition)) {
+        return true;
+      }
+      place = page.nextPageParameters();
+    }
+    return false;
   }
 
   /**
