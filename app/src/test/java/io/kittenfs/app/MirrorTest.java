@@ -114,12 +114,12 @@ class MirrorTest {
   @Test
   void aNewOrEmptySourceDeletesNothing() {
     assertThat(mirror(first)).isZero();
-    assertThat(mirror(second, "--delete")).isOne();
-    assertThat(second.messages()).contains("another store");
-    assertThat(mirror(second, "--delete", "--reset")).isOne();
+    assertThat(mirror(second, "--delete")).isEqualTo(3);
+    assertThat(mirror(second, "--delete", "--reset")).isEqualTo(3);
     second.put("m/new", "new");
     assertThat(mirror(second, "--delete")).isOne();
-    assertThat(files()).containsExactly("a", "b/c", "new");
+    assertThat(second.messages()).contains("another store");
+    assertThat(files()).containsExactly("a", "b/c");
     assertThat(mirror(second, "--delete", "--reset")).isZero();
     assertThat(files()).containsExactly("new");
   }

@@ -7,6 +7,8 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.StoredFields;
 import io.kittenfs.commands.cp.Download;
+import io.kittenfs.commands.selection.KeyLookup;
+import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.Key;
@@ -87,6 +89,22 @@ final class ClusterTarget implements MirrorTarget {
       }
     }
     return false;
+  }
+
+  @Override
+  public Comparison compare() throws IOException {
+    KeyLookup copies = new KeyVersions(targetKeys).lookUpPresent(prefix);
+    boolean withModified = maySetModifiedTime();
+    return (entry, name) ->
+        onTargetCluster(() -> copies.find(prefix + name))
+            .map(RemoteKeys::entry)
+            .filter(copy -> copy.digest().equals(entry.digest()))
+            .filter(
+                copy ->
+                    withModified
+                        ? copy.times().equals(entry.times())
+                        : copy.times().expires().equals(entry.times().expires()))
+            .isPresent();
   }
 
   @Override

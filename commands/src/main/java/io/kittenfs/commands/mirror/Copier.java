@@ -5,10 +5,14 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.SortedSpool;
+import io.kittenfs.commands.selection.KeyLookup;
+import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -118,8 +122,9 @@ final class Copier implements AutoCloseable {
    * Tries again what has failed, unless it has just been tried.
    *
    * @param treatsMissingAsDeleted whether a key that the source lacks was deleted, and not lost
+   * @param comparesAll whether to look for differences even if no failure calls for that
    */
-  void retry(boolean treatsMissingAsDeleted) throws IOException {
+  void retry(boolean treatsMissingAsDeleted, boolean comparesAll) throws IOException {
     Map<String, Optional<RemoteKeys.Entry>> changes = new HashMap<>();
     for (String name : failedNames()) {
       if (!recentlyFailedNames.contains(name)) {
@@ -132,8 +137,8 @@ final class Copier implements AutoCloseable {
       }
     }
     apply(changes);
-    if (!areUnrecordedFailuresRecent) {
-      copyMissing();
+    if (comparesAll || !areUnrecordedFailuresRecent) {
+      copyDiffering();
     }
     if (unrecordedFailureCount.get() > 0) {
       messages.printf(
@@ -142,17 +147,21 @@ final class Copier implements AutoCloseable {
     }
   }
 
-  private void copyMissing() throws IOException {
+  /** Copies the keys that the target lacks, or has with another size or time. */
+  private void copyDiffering() throws IOException {
     // Keys that fail again are counted anew. Subtract the old count only after the whole listing,
     // so that an interrupted one forgets no failure.
     long before = unrecordedFailureCount.get();
     Map<String, RemoteKeys.Entry> batch = new HashMap<>();
+    MirrorTarget.Comparison comparison = target.compare();
     feed.keys()
         .list(
             feed.prefix(),
             entry -> {
               String name = entry.key().substring(feed.prefix().length());
-              if (!scope.skips(name) && !failedNames.contains(name) && mayBeMissingInTarget(name)) {
+              if (!scope.skips(name)
+                  && !failedNames.contains(name)
+                  && !comparison.looksSame(entry, name)) {
                 batch.put(name, entry);
               }
               if (batch.size() == BATCH_SIZE) {
@@ -230,13 +239,25 @@ final class Copier implements AutoCloseable {
 
   /** Lists the names that exist in the mirror's target, but not in the source. */
   void listNamesOnlyInTarget(MirrorTarget.NameConsumer consumer) throws IOException {
-    target.list(
-        name -> {
-          if (!scope.skips(name) && !feed.keys().exists(feed.prefix() + name)) {
-            consumer.accept(name);
-          }
-        });
+    try (SortedSpool<Name> names =
+        new SortedSpool<>(Name.class, Comparator.comparing(Name::text, KeyLookup.ORDER))) {
+      target.list(name -> names.add(new Name(name)));
+      KeyLookup source = new KeyVersions(feed.keys()).lookUpPresent(feed.prefix());
+      names
+          .map(Name::text)
+          .filter(name -> !scope.skips(name))
+          .forEach(
+              name -> {
+                String key = feed.prefix() + name;
+                // The page of the lookup may be older than the key.
+                if (source.find(key).isEmpty() && !feed.keys().exists(key)) {
+                  consumer.accept(name);
+                }
+              });
+    }
   }
+
+  private record Name(String text) {}
 
   List<String> failedNames() {
     return List.copyOf(failedNames);

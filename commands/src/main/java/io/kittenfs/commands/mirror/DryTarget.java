@@ -22,6 +22,9 @@ final class DryTarget implements MirrorTarget {
    */
   private final Set<String> deletedNames = ConcurrentHashMap.newKeySet();
 
+  /** The names whose copy was printed. Both the feed and the comparison may find a name. */
+  private final Set<String> copiedNames = ConcurrentHashMap.newKeySet();
+
   private Optional<byte[]> writtenState = Optional.empty();
 
   DryTarget(MirrorTarget realTarget, PrintWriter out) {
@@ -48,8 +51,13 @@ final class DryTarget implements MirrorTarget {
   }
 
   @Override
+  public Comparison compare() throws IOException {
+    return realTarget.compare();
+  }
+
+  @Override
   public boolean copy(RemoteKeys.Entry entry, String name) throws IOException {
-    if (!isCurrent(entry, name)) {
+    if (!isCurrent(entry, name) && copiedNames.add(name)) {
       out.println("would copy kv:" + ClientCommand.printable(entry.key()));
     }
     return false;

@@ -1,6 +1,7 @@
 package io.kittenfs.commands.mirror;
 
 import com.google.common.base.Joiner;
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
@@ -15,9 +16,11 @@ import io.kittenfs.files.SyncedFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,6 +32,10 @@ import java.util.regex.Pattern;
 final class FolderTarget implements MirrorTarget {
   private static final Pattern RESERVED_NAME_PATTERN =
       Pattern.compile("(?is)" + Pattern.quote(MirrorState.FILE_NAME) + "(\\.next|\\.lock)?(/.*)?");
+
+  /** The steps in which file systems store times; exFAT and FAT have the coarse ones. */
+  private static final ImmutableList<Integer> TIME_RESOLUTIONS_MILLIS =
+      ImmutableList.of(1, 10, 1_000, 2_000);
 
   private final Path root;
   private final TargetFolder folder;
@@ -137,6 +144,33 @@ final class FolderTarget implements MirrorTarget {
     Path file = file(entry, name);
     return name.isEmpty()
         || (contains(name) && !Files.isSymbolicLink(file) && Download.hasValue(file, entry));
+  }
+
+  @Override
+  public Comparison compare() {
+    return this::looksSame;
+  }
+
+  private boolean looksSame(RemoteKeys.Entry entry, String name) throws IOException {
+    if (entry.key().endsWith("/")) {
+      return Download.isFolder(entry) && (name.isEmpty() || contains(name));
+    }
+    try {
+      if (!contains(name)) {
+        return false;
+      }
+      BasicFileAttributes found =
+          Files.readAttributes(
+              file(entry, name), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      long modified = entry.times().modified().orElseThrow().toEpochMilli();
+      return found.isRegularFile()
+          && found.size() == entry.size()
+          && TIME_RESOLUTIONS_MILLIS.stream()
+              .anyMatch(step -> found.lastModifiedTime().toMillis() == modified - modified % step);
+    } catch (FileSystemException e) {
+      // The attempt to copy the key reports the cause.
+      return false;
+    }
   }
 
   @Override

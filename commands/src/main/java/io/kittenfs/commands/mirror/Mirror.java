@@ -6,6 +6,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.commands.selection.Sources;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,10 +24,11 @@ import picocli.CommandLine.Parameters;
     name = "mirror",
     description = {
       "Keeps a copy of a folder up to date, locally or in a second store.",
-      "It continues where it stopped, and does not notice changes that others make to the copy."
+      "It continues where it stopped. Each run also compares names, sizes and times, and repairs what differs in the copy."
     })
 public final class Mirror extends ClientCommand {
   private static final Duration REPORT_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration COMPARISON_INTERVAL = Duration.ofDays(1);
   private static final String INCOMPLETE_MESSAGE = "The copy is not complete.";
 
   @Parameters(
@@ -45,7 +47,7 @@ public final class Mirror extends ClientCommand {
   @Option(
       names = {"-f", "--follow"},
       description =
-          "Keep copying until Ctrl-C, even through outages. Once a minute, print how far behind the copy is.")
+          "Keep copying until Ctrl-C, even through outages. Once a minute, print how far behind the copy is. Once a day, compare the copy.")
   private boolean followsChanges;
 
   @Option(names = "--delete", description = "Delete from the copy what the source does not have.")
@@ -54,7 +56,7 @@ public final class Mirror extends ClientCommand {
   @Option(
       names = "--reset",
       description =
-          "Compare all objects again. Trust the source even if it is a new store or has lost data.")
+          "Compare the content of all objects. Trust the source even if it is a new store or has lost data.")
   private boolean resetsState;
 
   @Option(
@@ -85,6 +87,7 @@ public final class Mirror extends ClientCommand {
         selection.isDryRun() ? new DryTarget(target(feed), out()) : target(feed)) {
       SavedState saved = new SavedState(target);
       MirrorState state = state(saved, feed.prefix());
+      new Sources(keys).requireFolder(feed.prefix());
       if (!saved.exists()) {
         confirmFirstRun(feed, scope, target);
       }
@@ -180,13 +183,20 @@ public final class Mirror extends ClientCommand {
     }
   }
 
+  private boolean hasPassed(Duration interval, Instant start) {
+    return Duration.between(start, context().clock().instant()).abs().compareTo(interval) >= 0;
+  }
+
   private int follow(MirrorSteps steps) throws IOException {
     Retries retries = new Retries(messages(), context().pause());
     Instant reportedAt = Instant.EPOCH;
+    Instant comparedAt = context().clock().instant();
     while (true) {
-      boolean isReportDue =
-          Duration.between(reportedAt, context().clock().instant()).abs().compareTo(REPORT_INTERVAL)
-              >= 0;
+      boolean isReportDue = hasPassed(REPORT_INTERVAL, reportedAt);
+      if (isReportDue && hasPassed(COMPARISON_INTERVAL, comparedAt)) {
+        steps.compareAgain();
+        comparedAt = context().clock().instant();
+      }
       try {
         Feed.Page page = steps.step(!isReportDue, isReportDue);
         retries.resetPause();

@@ -41,6 +41,9 @@ final class MirrorSteps {
 
   private boolean isRetryDue;
 
+  /** Whether to look for changes that others have made to the copy, which no feed reports. */
+  private boolean isComparisonDue;
+
   /** How many names that only the copy has were kept, because the source may have lost them. */
   private long withheldDeletionCount;
 
@@ -64,6 +67,13 @@ final class MirrorSteps {
     excludePatterns = state.excluded();
     lastChanges = new LastChanges(state.lastChanges());
     lastCompleteAt = state.completeAt();
+    // A feed that is read from the start has all keys, so its pages compare them.
+    isComparisonDue = !cursor.equals(Feed.START_CURSOR);
+  }
+
+  /** Compares the whole copy as soon as it has all changes of the source. */
+  void compareAgain() {
+    isComparisonDue = true;
   }
 
   /** Applies the next page, and returns it. After a failure it can be called again. */
@@ -88,16 +98,21 @@ final class MirrorSteps {
       saveStateBeforeChanges(changes);
     }
     copier.apply(changes);
+    boolean compares = page.isComplete() && isComparisonDue;
+    if (compares) {
+      expectNamesOnlyInCopy();
+    }
     if (page.isComplete()
         && scope.deletes()
         && extras != Extras.NONE
         && withheldDeletionCount == 0) {
       pruneNamesOnlyInCopy(page.cursor());
     }
-    if (page.isComplete() && isRetryDue) {
+    if (compares || (page.isComplete() && isRetryDue)) {
       savedState.requireUnchanged();
-      copier.retry(extras != Extras.MAYBE_LOST);
+      copier.retry(extras != Extras.MAYBE_LOST, compares);
       isRetryDue = false;
+      isComparisonDue = false;
     }
     save(page.cursor(), page.isComplete() && copier.failureCount() == 0 ? askedAt : lastCompleteAt);
     return page;

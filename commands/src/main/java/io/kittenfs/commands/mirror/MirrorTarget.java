@@ -16,6 +16,15 @@ interface MirrorTarget extends Closeable {
     void accept(String name) throws IOException;
   }
 
+  /** Compares keys with the target without reading any content. Used by one thread. */
+  interface Comparison {
+    /** Whether a name has the size and the time of a key. The names must ascend. */
+    boolean looksSame(RemoteKeys.Entry entry, String name) throws IOException;
+  }
+
+  /** Begins a comparison. */
+  Comparison compare() throws IOException;
+
   /** The file or key with this name, as users write it. */
   String describe(String name);
 

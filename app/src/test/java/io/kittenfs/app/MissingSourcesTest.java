@@ -1,0 +1,105 @@
+package io.kittenfs.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.fixture.FilesBelow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A command whose source does not exist fails, and changes nothing. */
+class MissingSourcesTest {
+  @AutoClose private static Owner owner;
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws IOException {
+    owner = new Owner(data);
+    owner.run("bucket create photos");
+    owner.run("bucket create hollow");
+    owner.machine.put("photos/2026/cat.jpg", "cat");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ls %s",
+        "ls -r %s",
+        "ls --json %s",
+        "ls --deleted %s",
+        "ls --versions %s",
+        "ls --at now %s",
+        "du %s",
+        "cat %s",
+        "stat %s",
+        "share %s",
+        "cp %s DIR",
+        "cp %s kv:hollow/",
+        "mv %s kv:hollow/",
+        "rm --yes %s",
+        "undo %s",
+        "backup %s DIR/backup.tar",
+        "mirror %s DIR",
+        "mirror --delete --yes %s DIR",
+        "mirror --delete --yes --reset %s DIR",
+        "mirror --delete --yes --follow %s DIR"
+      })
+  void aMisspelledBucketOrFolder(String line) throws IOException {
+    Path own = Files.writeString(directory.resolve("own.txt"), "mine");
+
+    for (String source : List.of("kv:fotos", "kv:fotos/", "kv:photos/2025/", "kv:Photos/")) {
+      owner.run(
+          CommandFailure.NOT_FOUND, line.formatted(source).replace("DIR", directory.toString()));
+    }
+
+    assertThat(FilesBelow.list(directory)).containsExactly(own);
+  }
+
+  @Test
+  void aMisspelledBucketDoesNotBecomePublic() {
+    owner.run(CommandFailure.NOT_FOUND, "public kv:fotos/");
+
+    assertThat(owner.run("public")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ls kv:hollow",
+        "ls kv:hollow/",
+        "ls --versions kv:hollow/",
+        "ls --deleted kv:photos/2026/",
+        "du kv:hollow/"
+      })
+  void anEmptyAnswerAboutSomethingThatExists(String line) {
+    owner.run(line);
+  }
+
+  @Test
+  void aCopyOutlivesItsFolderButFollowsAnEmptiedBucket() {
+    owner.run("bucket create docs");
+    owner.machine.put("docs/tax/2026.pdf", "tax");
+    String ofFolder = "mirror --delete kv:docs/tax/ " + directory.resolve("folder");
+    String ofBucket = "mirror --delete kv:docs/ " + directory.resolve("bucket");
+    String ofDeletedBucket = "mirror --delete kv:docs/ " + directory.resolve("deleted");
+    List.of(ofFolder, ofBucket, ofDeletedBucket).forEach(owner::run);
+
+    owner.run("rm --yes kv:docs/");
+    owner.run(CommandFailure.NOT_FOUND, ofFolder);
+    owner.run(ofBucket);
+    owner.run("bucket rm docs");
+    owner.run(CommandFailure.NOT_FOUND, ofDeletedBucket);
+
+    assertThat(directory.resolve("folder/2026.pdf")).hasContent("tax");
+    assertThat(directory.resolve("bucket/tax/2026.pdf")).doesNotExist();
+    assertThat(directory.resolve("deleted/tax/2026.pdf")).hasContent("tax");
+  }
+}
