@@ -66,6 +66,27 @@ class LockedBucketTest {
   }
 
   @Test
+  void aNewLockCoversTheExistingObjectsUnlessTheUserDeclines() throws IOException {
+    try (Owner owner = new Owner(data)) {
+      owner.run("bucket create versioned --versions");
+      for (String bucket : List.of("plain", "versioned", "spared")) {
+        owner.machine.put(bucket + "/folder/old", "x");
+      }
+
+      for (String bucket : List.of("plain", "versioned")) {
+        assertThat(owner.run("bucket set " + bucket + " --lock 30d")).contains("Locked 1 object.");
+        owner.run(1, "rm --forever kv:" + bucket + "/folder/old");
+      }
+      owner.run("bucket set plain --lock 60d");
+      assertThat(owner.history("plain/folder/old").at("/0/lock/days_after").asInt()).isEqualTo(60);
+
+      owner.run(2, "bucket set spared --versions --only-new");
+      assertThat(owner.run("bucket set spared --lock 30d --only-new")).contains("unprotected");
+      owner.run("rm --forever kv:spared/folder/old");
+    }
+  }
+
+  @Test
   void aRepeatedRequestAddsOneVersion() throws IOException {
     try (OneMachine machine = new OneMachine(data)) {
       run(machine, "bucket", "create", "vault", "--lock", "30d");

@@ -165,7 +165,9 @@ class NamedCommandsHelpTest {
   void forWhatALockLeavesOpen() {
     owner.machine.put("late/a", VALUE);
     String said =
-        owner.run(Iterables.getOnlyElement(named(owner.run(1, "bucket lock late"), "late")));
+        owner.run(
+            Iterables.getOnlyElement(named(owner.run(1, "bucket lock late"), "late"))
+                + " --only-new");
     assertThat(owner.run("bucket info late")).contains("unprotected", "for ever");
     assertThat(owner.run("status --check")).doesNotContain("late");
 

@@ -278,7 +278,7 @@ class OnePlanIT {
   @CsvSource({"vault1, --yes", "vault2, --yes --exclude *.tmp"})
   void whatALockForbidsIsRefusedBeforeTheFirstStep(String bucket, String flags) {
     owner.machine.put(bucket + "/a", "free");
-    owner.run("bucket set " + bucket + " --lock 30d");
+    owner.run("bucket set " + bucket + " --lock 30d --only-new");
     owner.machine.put(bucket + "/b", "locked");
 
     assertThat(owner.run(1, "rm --forever " + flags + " kv:" + bucket + "/"))

@@ -92,6 +92,25 @@ public final class BucketCommands {
       }
     }
 
+    /** Applies the bucket's lock to the objects that lack it, or only counts them. */
+    final void lockExistingObjects(RemoteKeys keys, boolean isDryRun) throws IOException {
+      Call call = Call.of("POST", KvProtocol.APPLY_DEFAULT_LOCK_ROUTE).with("prefix", name() + "/");
+      FolderTotals totals =
+          isDryRun
+              ? keys.ask(call.with("dry_run", true), FolderTotals.class)
+              : keys.changeMany(call);
+      messages()
+          .printf(
+              "%s %s.%n",
+              isDryRun ? "Would lock" : "Locked",
+              Display.count(isDryRun ? totals.keys() : totals.newlyLocked(), "object"));
+      if (totals.locked() > 0) {
+        throw new CommandFailure(
+            "%s a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
+                .formatted(Display.count(totals.locked(), "object keeps", "objects keep")));
+      }
+    }
+
     final String path() {
       return KvProtocol.BUCKETS_ROUTE + "/" + name();
     }
@@ -188,6 +207,11 @@ public final class BucketCommands {
         description = "At a terminal: do not ask before --keep-versions destroys old versions.")
     private boolean isSure;
 
+    @Option(
+        names = "--only-new",
+        description = "With --lock: leave the objects that the bucket has now unlocked.")
+    private boolean locksOnlyNewObjects;
+
     Change(CommandContext context) {
       super(context);
     }
@@ -196,6 +220,9 @@ public final class BucketCommands {
     protected int run(RemoteKeys keys) throws IOException {
       if (quota.isEmpty() && versions.isEmpty()) {
         throw usageError("Give --quota, --quota-objects, --versions, --keep-versions or --lock.");
+      }
+      if (locksOnlyNewObjects && !versions.locks()) {
+        throw usageError("Give --only-new together with --lock DAYS.");
       }
       boolean asks = !isSure && context().isAtTerminal().getAsBoolean();
       Optional<String> due = dueVersions(keys, asks);
@@ -215,15 +242,26 @@ public final class BucketCommands {
         due.ifPresent(text -> messages().println("The store now destroys " + text + "."));
       }
       if (versions.changesLock()) {
-        BucketInfo bucket = keys.askWithRetries(Call.of("GET", path()), BucketInfo.class);
-        messages()
-            .println(
-                bucket.settings().lock().mode() == null
-                    ? "New objects get no lock. Existing locks stay."
-                    : "New objects are locked from now on.");
-        lockReportLines(keys, bucket).forEach(messages()::println);
+        completeLock(keys);
       }
       return ExitCode.OK;
+    }
+
+    private void completeLock(RemoteKeys keys) throws IOException {
+      messages()
+          .println(
+              versions.locks()
+                  ? "New objects are locked from now on."
+                  : "New objects get no lock. Existing locks stay.");
+      if (versions.locks() && !locksOnlyNewObjects) {
+        try {
+          lockExistingObjects(keys, false);
+        } catch (CommandFailure e) {
+          throw e.afterPartialWork("Not all existing objects are locked.");
+        }
+      }
+      lockReportLines(keys, keys.askWithRetries(Call.of("GET", path()), BucketInfo.class))
+          .forEach(messages()::println);
     }
 
     /**
@@ -266,7 +304,7 @@ public final class BucketCommands {
   @Command(
       name = "lock",
       description =
-          "Applies a bucket's lock to the objects that lack it. Use it for objects stored before you set --lock. Nobody can end the lock early.")
+          "Applies a bucket's lock to the objects that lack it. Use it after --only-new, or after an S3 client has set a default lock. Nobody can end the lock early.")
   private static final class Protect extends SingleBucketCommand {
     @Option(names = "--dry-run", description = "Only count the objects that lack the lock.")
     private boolean isDryRun;
@@ -277,21 +315,7 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
-      Call call = Call.of("POST", KvProtocol.APPLY_DEFAULT_LOCK_ROUTE).with("prefix", name() + "/");
-      FolderTotals totals =
-          isDryRun
-              ? keys.ask(call.with("dry_run", true), FolderTotals.class)
-              : keys.changeMany(call);
-      messages()
-          .printf(
-              "%s %s.%n",
-              isDryRun ? "Would lock" : "Locked",
-              Display.count(isDryRun ? totals.keys() : totals.newlyLocked(), "object"));
-      if (totals.locked() > 0) {
-        throw new CommandFailure(
-            "%s a longer lock in the mode governance, which an admin can bypass. Shorten it through S3, and repeat this."
-                .formatted(Display.count(totals.locked(), "object keeps", "objects keep")));
-      }
+      lockExistingObjects(keys, isDryRun);
       return ExitCode.OK;
     }
   }

@@ -29,7 +29,7 @@ final class VersionFlags {
       paramLabel = "DAYS",
       converter = LockDays.class,
       description =
-          "Lock each new object. When it is deleted or replaced, its old version stays locked for this many days. Not even an admin can end a lock early. --lock none stops locking new objects.")
+          "Lock the bucket's objects, now and from now on. When an object is deleted or replaced, its old version stays locked for this many days. Not even an admin can end a lock early. --lock none stops locking new objects.")
   private String lockDays;
 
   /** Converts a number of days into the value of a query parameter. */
@@ -88,6 +88,11 @@ final class VersionFlags {
 
   boolean changesLock() {
     return lockDays != null;
+  }
+
+  /** Whether the flags give objects a lock. */
+  boolean locks() {
+    return changesLock() && !lockDays.equals("none");
   }
 
   boolean isEmpty() {

@@ -284,7 +284,7 @@ class SameAsCommandsIT {
         assertThat(run("rm -f --old-versions kv:@/")).isEqualTo(kind == Kind.LOCKED ? 1 : 0);
       }
       case KEEP_VERSIONS -> command("bucket set @ --keep-versions 3d");
-      case LOCK -> command("bucket set @ --lock 40d", "bucket lock @");
+      case LOCK -> command("bucket set @ --lock 40d");
       case ADD_RULE ->
           new S3Urls(cluster, token)
               .set(
@@ -407,9 +407,7 @@ class SameAsCommandsIT {
       case LOCK -> {
         openVersions();
         page.fill("Lock for", "40d" + Keys.ENTER);
-        page.awaitText("Changed the versions");
-        page.awaitText("Lock what is there");
-        finish("Lock", "Locked 3 objects.");
+        page.awaitText("Locked 3 objects.");
       }
       case ADD_RULE -> {
         open("buckets", settings, "Lifecycle rules");

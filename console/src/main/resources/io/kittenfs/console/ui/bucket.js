@@ -9,7 +9,7 @@ import {BUCKET_NAME} from './folder.js';
 import {changed} from './live.js';
 import {quotaFields, quotaOf} from './quota.js';
 import {describeEvents, describeLifecycle, editEvents, editLifecycle} from './rules.js';
-import {askIfDue, freeSpace, mayFreeSpace, offerLock, versionFields} from './versions.js';
+import {askIfDue, freeSpace, lockExisting, mayFreeSpace, versionFields} from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.
@@ -49,7 +49,7 @@ export function changeQuota({name, settings, usage}) {
 
 /** @param {Bucket} bucket */
 function changeVersions({name, settings = {}}) {
-  const [fields, read] = versionFields(settings);
+  const [fields, read, locksExisting] = versionFields(settings);
   confirm({
     title: `Versions of ${name}`,
     content: [fields, settings.versioning && h('p.quiet', {}, 'A shorter time removes older versions at once. Turning versions off keeps those that exist.')],
@@ -58,7 +58,8 @@ function changeVersions({name, settings = {}}) {
       const wanted = await read();
       const save = async () => {
         if (Object.values(wanted).some(Boolean)) await change(setBucket(name, 'versions', wanted), `Changed the versions of ${name}.`);
-        if (Number(wanted.lock_days)) await offerLock(name);
+        const days = wanted.lock_days ?? settings.object_lock?.days ?? settings.object_lock?.years;
+        if (Number(days) && locksExisting()) await lockExisting(name);
       };
       return Number(wanted.keep_versions) ? askIfDue(name, {noncurrent_days: wanted.keep_versions}, save) : save();
     },

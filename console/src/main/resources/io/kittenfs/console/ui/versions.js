@@ -13,8 +13,8 @@ import {typed} from './typed.js';
 const inDays = count => (count ? `${count}d` : '');
 
 /**
- * The fields, and a function that reads what the user has changed.
- * @type {(settings?: BucketSettings) => [fields: import('./dom.js').Child, read: () => Promise<import('./directory.js').Settings>]}
+ * The fields, a function that reads what the user has changed, and one that tells whether to lock the objects that are there.
+ * @type {(settings?: BucketSettings) => [fields: import('./dom.js').Child, read: () => Promise<import('./directory.js').Settings>, locksExisting: () => boolean]}
  */
 export const versionFields = settings => {
   const {versioning, object_lock: lock, lifecycle_rules: rules} = settings ?? {};
@@ -22,13 +22,16 @@ export const versionFields = settings => {
   const keep = typed('days', 'Remove old versions after', `Such as 30d. Empty: ${settings ? 'this rule removes none' : 'when their lock ends, or never'}.`,
     {defaultValue: inDays(rules?.find(rule => rule.id === 'kittenfs-keep-versions')?.noncurrent_days)});
   const locked = typed('days', 'Lock for', 'Such as 30d. Empty: no lock.', {defaultValue: inDays(lock?.days ?? 365 * (lock?.years ?? 0))});
-  const details = h('div.stack', {hidden: !isKept.checked}, keep.field, locked.field,
-    h('small', {}, 'A lock keeps each new object for so long after it is deleted or replaced. Nobody can end it early, not even you.'));
+  const alsoExisting = h('input', {type: 'checkbox', defaultChecked: !lock?.days && !lock?.years});
+  // A new period is for all objects, unless the user has set the box herself.
+  locked.field.addEventListener('input', () => alsoExisting.toggleAttribute('checked', true));
+  const details = h('div.stack', {hidden: !isKept.checked}, keep.field, locked.field, settings && checkbox('Also lock the objects that are there', alsoExisting),
+    h('small', {}, 'A lock keeps each object for so long after it is deleted or replaced. Nobody can end it early, not even you.'));
   isKept.addEventListener('change', () => details.toggleAttribute('hidden', !isKept.checked));
   return [[checkbox('Keep old versions', isKept), details], async () => ({
     versioning: isKept.checked === isKept.defaultChecked ? undefined : isKept.checked ? 'enabled' : 'suspended',
     ...isKept.checked && {keep_versions: await keep.change('forever'), lock_days: await locked.change(lock ? 'none' : '') || undefined},
-  })];
+  }), () => alsoExisting.checked];
 };
 
 /**
@@ -76,21 +79,10 @@ export async function freeSpace({name}) {
 }
 
 /**
- * A new lock is only for what is stored later. This offers it for the rest.
+ * Gives the lock of a bucket to the objects that lack it.
  * @param {string} name
  */
-export async function offerLock(name) {
-  const prefix = `${name}/`;
-  const {keys} = await ask('POST', url('/kv:protect', {prefix, dry_run: true}));
-  if (keys === 0) return;
-  confirm({
-    title: 'Lock what is there, too?',
-    content: `The lock of ${name} does not cover ${counted(keys, 'object')} from before. Nobody can end a lock early.`,
-    label: 'Lock',
-    isDangerous: true,
-    action: async () => {
-      const {newly_locked: done, locked} = await changeFolder('POST', url('/kv:protect', {prefix}), 'newly_locked');
-      notice(`Locked ${counted(done, 'object')}.`, undefined, locked ? `An admin can bypass the longer lock of ${counted(locked, 'object')}.` : undefined);
-    },
-  });
+export async function lockExisting(name) {
+  const {newly_locked: done, locked} = await changeFolder('POST', url('/kv:protect', {prefix: `${name}/`}), 'newly_locked');
+  notice(`Locked ${counted(done, 'object')}.`, undefined, locked ? `An admin can bypass the longer lock of ${counted(locked, 'object')}.` : undefined);
 }
