@@ -161,7 +161,7 @@ final class PrefixOperations {
         () ->
             at.or(undo::time)
                 .map(time -> new HistoryGaps(keys, control::rules).gapsAtTime(scope.prefix(), time))
-                .orElse(List.of());
+                .orElseGet(() -> erasures(scope.prefix(), undo.since().orElse(Instant.EPOCH)));
     answer(
         exchange,
         () ->
@@ -171,6 +171,13 @@ final class PrefixOperations {
                     ? plans(scope).restoreTo(at.get(), isInAnyGap(gaps.get()))
                     : plans(scope).undo(undo),
                 gaps));
+  }
+
+  /** The folders with values that were deleted since a time, and then erased to make room. */
+  private List<Gap> erasures(String prefix, Instant since) {
+    return keys.gaps(prefix).erasuresUnder(prefix).stream()
+        .filter(gap -> gap.to().isAfter(since))
+        .toList();
   }
 
   private static Predicate<String> isInAnyGap(List<Gap> gaps) {

@@ -38,8 +38,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rm",
     description =
-        "Deletes objects. A name that ends in a slash deletes the whole folder, after you confirm. By default, kittenfs undo can bring objects back for a day.")
+        "Deletes objects. A name that ends in a slash deletes the whole folder, after you confirm. By default, kittenfs undo can bring objects back for a day. If a nearly full disk prevents that, the command asks first.")
 public final class Rm extends ClientCommand {
+  private static final String NO_ROOM_MESSAGE =
+      "A disk is nearly full, so undo may not be able to bring back what you delete.";
+
   @Parameters(
       arity = "1..*",
       paramLabel = "kv:KEY",
@@ -107,6 +110,7 @@ public final class Rm extends ClientCommand {
     }
     new PatternCheck(this, keys, selection)
         .requireRelativePatterns(wanted.stream().map(key -> "kv:" + key).toList());
+    requireConsentIfUndoHasNoRoom(keys, wanted);
     if (wanted.size() == 1) {
       remove(keys, wanted.get(0));
       return ExitCode.OK;
@@ -120,6 +124,24 @@ public final class Rm extends ClientCommand {
       }
     }
     return failures.exitCode();
+  }
+
+  /** Asks once for all keys. A folder has a question of its own, which follows the message. */
+  private void requireConsentIfUndoHasNoRoom(RemoteKeys keys, List<String> wanted)
+      throws IOException {
+    if (isForever || isOnlyHeld || removesOnlyOldVersions) {
+      return;
+    }
+    List<String> endangered = new UndoLimits(keys).withoutRoom(wanted);
+    if (endangered.isEmpty()) {
+      return;
+    }
+    messages().println(NO_ROOM_MESSAGE);
+    if (needsConfirmation()
+        && !endangered.stream().allMatch(key -> key.endsWith("/"))
+        && !isConfirmed("Delete anyway?")) {
+      throw new CommandFailure("Nothing was deleted. --yes deletes without asking.");
+    }
   }
 
   /** The key in an argument, unless the user seems to mean a local file. */

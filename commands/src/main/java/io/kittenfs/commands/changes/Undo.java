@@ -1,5 +1,6 @@
 package io.kittenfs.commands.changes;
 
+import com.google.common.collect.Comparators;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
@@ -20,8 +21,11 @@ import io.kittenfs.model.history.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -34,7 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "undo",
     description =
-        "Reverts the last deletion or replacement of an object. If the name ends in a slash, the command brings back all deleted objects in that folder.")
+        "Reverts the last deletion or replacement of an object. If the name ends in a slash, the command brings back all deleted objects in that folder, and fails if some were erased to make room.")
 public final class Undo extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -89,7 +93,8 @@ public final class Undo extends ClientCommand {
    * @param notOlder the keys that stay, because their kept value is not the older one
    * @param olderHeld the keys that also have a held value that is older than the restored one
    */
-  private record Totals(long restored, long notOlder, long lost, long olderHeld, List<Gap> gaps) {}
+  private record Totals(
+      long restored, long notOlder, long lost, long olderHeld, long overtaken, List<Gap> gaps) {}
 
   public Undo(CommandContext context) {
     super(context);
@@ -128,10 +133,12 @@ public final class Undo extends ClientCommand {
       return new UndoToTime(this, keys, selection, restoreTime).run(key, isSure);
     }
     if (key.endsWith("/")) {
-      restoreFolder(keys, key);
-    } else if (since != null) {
+      return restoreFolder(keys, key);
+    }
+    if (since != null) {
       throw usageError("--since is for folders, which end in a slash.");
-    } else if (!selection.excludes(key, key)) {
+    }
+    if (!selection.excludes(key, key)) {
       restoreKey(keys, key);
     }
     return ExitCode.OK;
@@ -196,7 +203,7 @@ public final class Undo extends ClientCommand {
     return found.sum() > 0;
   }
 
-  private void restoreFolder(RemoteKeys keys, String folder) throws IOException {
+  private int restoreFolder(RemoteKeys keys, String folder) throws IOException {
     Totals totals =
         selection.needsKeyListing()
             ? restoreKeyByKey(keys, folder)
@@ -223,7 +230,14 @@ public final class Undo extends ClientCommand {
               totals.olderHeld(), "of the objects also holds", "of the objects also hold"),
           folder);
     }
-    PastKeys.report(totals.gaps(), new FailureLog(messages()));
+    if (totals.overtaken() > 0) {
+      messages().printf("Not restored: %,d that others changed meanwhile.%n", totals.overtaken());
+    }
+    FailureLog losses = new FailureLog(messages());
+    reportGaps(folder, totals.gaps(), losses);
+    if (totals.lost() + totals.overtaken() + losses.count() > 0) {
+      return ExitCode.SOFTWARE;
+    }
     if (totals.restored() == 0) {
       throw new CommandFailure(
           includesReplacedVersions
@@ -233,6 +247,30 @@ public final class Undo extends ClientCommand {
                   + ". For replaced versions, add --replaced.",
           CommandFailure.NOT_FOUND);
     }
+    return ExitCode.OK;
+  }
+
+  /** Reports the folders with objects that should have come back, but of which nothing is left. */
+  private void reportGaps(String folder, List<Gap> gaps, FailureLog losses) {
+    if (since != null && includesReplacedVersions) {
+      // What the store did not have before it began cannot have been replaced in it.
+      PastKeys.report(gaps.stream().filter(gap -> !PastKeys.isBeforeHistory(gap)).toList(), losses);
+      return;
+    }
+    Map<String, Instant> lastLosses = new TreeMap<>();
+    for (Gap gap : gaps) {
+      if (gap.prefix().equals(folder) || !selection.excludes(gap.prefix(), folder)) {
+        lastLosses.merge(gap.prefix(), gap.to(), Comparators::max);
+      }
+    }
+    lastLosses.forEach(
+        (prefix, time) ->
+            losses.add(
+                "kv:" + prefix,
+                ("some objects that were deleted or replaced until %s cannot come back, because"
+                        + " the store has erased them to make room on a nearly full disk."
+                        + " `kittenfs restore --missing` gets deleted objects from a backup.")
+                    .formatted(Display.timeInSeconds(time))));
   }
 
   private Call request(String folder) {
@@ -249,7 +287,12 @@ public final class Undo extends ClientCommand {
   private Totals restoreInOneRequest(RemoteKeys keys, String folder) throws IOException {
     FolderTotals totals = keys.changeMany(request(folder));
     return new Totals(
-        totals.restored(), totals.notOlder(), totals.lost(), totals.olderHeld(), totals.gaps());
+        totals.restored(),
+        totals.notOlder(),
+        totals.lost(),
+        totals.olderHeld(),
+        totals.overtaken(),
+        totals.gaps());
   }
 
   private Totals restoreKeyByKey(RemoteKeys keys, String folder) throws IOException {
@@ -260,12 +303,17 @@ public final class Undo extends ClientCommand {
     RemoteLists lists = new RemoteLists(keys, folder);
     try (FolderWork work = new FolderWork(this, selection, folder)) {
       work.addAll(new FolderPlans(lists).undo(undo));
+      FolderWork.Result done = work.run(keys, false);
       return new Totals(
-          work.run(keys, false).restored(),
+          done.restored(),
           work.count(Note.NOT_OLDER),
           work.count(Note.LOST),
           work.count(Note.OLDER_HELD),
-          lists.gaps(selection));
+          done.overtaken(),
+          undo.time().isPresent()
+              ? lists.gaps(selection)
+              : keys.askWithRetries(request(folder).with("dry_run", true), FolderTotals.class)
+                  .gaps());
     }
   }
 }

@@ -18,7 +18,8 @@ import java.util.List;
  * @param notKept how many of the deleted keys hold an earlier value
  * @param olderHeld how many of the restored keys hold an older value than the one that came back
  * @param gaps the gaps of the history at the time that was asked for, in which further keys may
- *     have existed
+ *     have existed. For an undo without such a time, the folders whose kept values were erased to
+ *     make room, with their times of deletion
  * @param deleted null unless keys are deleted
  * @param restored null unless keys are restored
  * @param newlyLocked null unless keys are locked

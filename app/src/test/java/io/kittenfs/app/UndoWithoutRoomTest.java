@@ -1,0 +1,93 @@
+package io.kittenfs.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kittenfs.commands.CommandFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where a nearly full disk takes the room of undo, rm asks first, and undo names the loss. */
+class UndoWithoutRoomTest {
+  private static final String MEGABYTE = "x".repeat(1_000_000);
+
+  @TempDir private Path data;
+
+  /** A store with six objects, which leave less than twice {@code --min-free}. */
+  private Owner nearlyFull() throws IOException {
+    Owner owner = new Owner(data, Map.of("KITTEN_CAPACITY", "100MB", "KITTEN_MIN_FREE", "47MB"));
+    IntStream.range(0, 6).forEach(number -> owner.machine.put("box/big/" + number, MEGABYTE));
+    await().until(() -> owner.machine.send("GET", "/", "").text().contains("disk-nearly-full"));
+    return owner;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--since 1h ", "--replaced ", "--exclude *.tmp "})
+  void undoFailsAfterObjectsGaveWay(String flags) throws IOException {
+    try (Owner owner = nearlyFull()) {
+      assertThat(owner.run("rm --yes kv:box/big/")).contains("nearly full");
+      await()
+          .until(() -> owner.machine.send("GET", "/kv?deleted", "").json().at("/keys").size() < 6);
+      owner.machine.stop();
+      owner.machine.start(TestServer.GUARDED);
+
+      assertThat(owner.run(CommandFailure.FAILED, "undo " + flags + "kv:box/"))
+          .contains("kv:box/big/: some objects", "cannot come back");
+      owner.run(CommandFailure.NOT_FOUND, "undo " + flags + "kv:box/small/");
+    }
+  }
+
+  @Test
+  void undoFailsAfterAFullDiskHasNotKeptAnObject() throws IOException {
+    try (Owner owner = new Owner(data)) {
+      owner.machine.put("box/a", "x");
+      owner.machine.stop();
+      owner.machine.start(
+          TestServer.merged(TestServer.GUARDED, Map.of("KITTEN_MIN_FREE", "1000TB")));
+      owner.run("rm --yes kv:box/a");
+
+      assertThat(owner.run(CommandFailure.FAILED, "undo kv:box/")).contains("cannot come back");
+    }
+  }
+
+  @Test
+  void rmAsksUnlessTheObjectStaysAnyway() throws IOException {
+    try (Owner owner = nearlyFull()) {
+      assertThat(owner.run(CommandFailure.FAILED, "rm kv:box/big/0"))
+          .contains("nearly full", "--yes");
+      assertThat(owner.run(CommandFailure.FAILED, "rm kv:box/big/")).contains("nearly full");
+      assertThat(owner.machine.get("box/big/0")).hasSameSizeAs(MEGABYTE);
+
+      owner.run("bucket create papers --versions");
+      owner.machine.put("papers/a", "x");
+      assertThat(owner.run("rm kv:papers/a")).isEmpty();
+
+      CommandRun careful = new CommandRun(owner.machine);
+      careful.environment.put("KITTEN_TOKEN", owner.token("app", "safe_write"));
+      assertThat(careful.run("rm", "kv:box/big/1")).as(() -> careful.messages).isZero();
+
+      owner.commands.input = "y\n";
+      owner.run("rm kv:box/big/0");
+    }
+  }
+
+  @Test
+  void objectsThatWereOverwrittenOftenOrDeletedForGoodAreNoLoss() throws IOException {
+    try (Owner owner = new Owner(data)) {
+      List.of("1", "2", "3").forEach(value -> owner.machine.put("box/a", value));
+      assertThat(owner.run("rm --yes kv:box/")).isEmpty();
+
+      owner.machine.put("box/secret", "x");
+      owner.run("rm --forever kv:box/secret");
+
+      assertThat(owner.run("undo kv:box/")).isEqualToIgnoringNewLines("Restored 1 object.");
+    }
+  }
+}
