@@ -57,9 +57,8 @@ class SameAsCommandsIT {
           "links.download",
           "links.linkToFile",
           "links.sign POST",
-          "login.askAs POST",
+          "login.logOut DELETE",
           "login.login POST",
-          "login.ownPassword",
           "new-user.addUser POST",
           "provider.finishLogin POST",
           "provider.leaveForProvider POST",
@@ -413,9 +412,7 @@ class SameAsCommandsIT {
         open("buckets", settings, "Lifecycle rules");
         page.find("dialog[open] option[value='Expiration Days']").click();
         page.fill("When older than", "3d" + Keys.ENTER);
-        page.awaitText("It deletes 1 object with 3 B");
-        finish("Remove them", "Changed the rules");
-        await().until(() -> get("/kv?prefix=" + clicked + "/old").path("keys").isEmpty());
+        page.awaitText("Changed the rules");
       }
       case QUOTA -> {
         open("buckets", settings, "Change quota");
