@@ -50,17 +50,13 @@ take_flag() { # NAME VALUE
 
 # As in MinIO, the file wins over the environment, and its values are only text.
 read_variables() { # FILE
-  local line value number=0
+  local lines line
   [ -r "$1" ] || refuse "MINIO_CONFIG_ENV_FILE names $1, which cannot be read."
-  while IFS= read -r line || [ -n "$line" ]; do
-    number=$((number + 1))
-    line=${line#$'\xef\xbb\xbf'} && line=${line##+([[:space:]])} && line=${line%%+([[:space:]])}
-    [[ -n $line && $line != "#"* ]] || continue
-    [[ $line =~ ^(export[[:space:]]+)?([A-Za-z_][^=[:space:]]*)=(.*)$ ]] || refuse "$1, line $number: write NAME=VALUE."
-    line=${BASH_REMATCH[2]} value=${BASH_REMATCH[3]}
-    [[ $value != @(\"*\"|\'*\') ]] || value=${value:1:-1}
-    [[ $line != @(MINIO|KITTEN)_+([A-Za-z0-9_]) ]] || export "$line=$value"
-  done <"$1"
+  lines=$(LC_ALL=C.UTF-8 java -XX:-UsePerfData -cp /opt/kittenfs/node.jar io.kittenfs.app.minio.ConfigEnvFile "$1") || exit
+  while IFS= read -r line; do
+    # Java prints its own warnings here, too.
+    [[ $line != @(MINIO|KITTEN)_*=* ]] || export "${line?}"
+  done <<<"$lines"
 }
 
 # Without a directory in the command: that of Bitnami's image if its volume is there, and otherwise /data.
