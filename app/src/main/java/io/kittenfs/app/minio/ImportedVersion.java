@@ -40,6 +40,15 @@ public record ImportedVersion(
   private static final int SMALL_BYTES = 64 << 10;
   private static final int NANOS_PER_MILLI = 1_000_000;
 
+  /** The place of a version is taken, so that no repetition can store it. */
+  static final class OtherObjectException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private OtherObjectException() {
+      super("the store has another object with this key, which stays.");
+    }
+  }
+
   /** The versions of a key that can be imported, the newest first. */
   public static List<ImportedVersion> allOf(
       String key, List<MinioVersion> versions, Instant now, Findings findings) {
@@ -160,7 +169,7 @@ public record ImportedVersion(
   private Proof requireSameBytes(Optional<String> storedDigest) throws IOException {
     ProvedBody body = new ProvedBody(source);
     if (!storedDigest.equals(Optional.of(Metadata.reprDigestOf(body.readSha256())))) {
-      throw new CommandFailure("the store has another object with this key, which stays.");
+      throw new OtherObjectException();
     }
     return body.proof();
   }

@@ -63,6 +63,7 @@ public final class MinioImport {
   private final AtomicLong doneBytes = new AtomicLong();
   private final Set<String> refusedSettings = new HashSet<>();
   private Instant lastReportTime;
+  private volatile boolean hasMetOtherObjects;
 
   private interface VersionAction {
     Proof apply(ImportedVersion version, BucketSettings bucket) throws IOException;
@@ -122,6 +123,8 @@ public final class MinioImport {
    * @param maxRetention the longest lock of the store, if it is known
    */
   public void prepare(RemoteKeys keys, Optional<Duration> maxRetention) throws IOException {
+    drives.requireStopped();
+    note().requireNoOtherState(keys);
     losses.requireAccepted("Nothing was written.");
     if (maxRetention.filter(max -> survey.longestLock.compareTo(max) > 0).isPresent()) {
       throw new CommandFailure(survey.maxRetentionAdvice() + " Nothing was written.");
@@ -138,6 +141,7 @@ public final class MinioImport {
 
   /** Stores everything in a cluster, and replaces no object there. Call {@link #prepare} first. */
   public void run(RemoteKeys keys) throws IOException {
+    note().save(keys);
     for (String bucket : survey.buckets.keySet()) {
       createIfMissing(keys, bucket);
     }
@@ -150,11 +154,18 @@ public final class MinioImport {
         null,
         false);
     forEach((version, bucket) -> version.store(keys, bucket));
-    requireComplete("The import is not complete; repeat it to continue.");
+    requireComplete(
+        hasMetOtherObjects
+            ? "An import replaces nothing. Import into a new store, or first delete the store's own objects with these keys."
+            : "The import is not complete; repeat it to continue.");
     // The other settings come last: a quota may be exceeded, lifecycle rules count versions, and
     // imported objects must cause no events.
     sendSettings(keys, UnaryOperator.identity(), users, false);
     messages.println("Imported: " + result());
+  }
+
+  private ImportNote note() {
+    return new ImportNote(drives.deploymentId(), survey.fingerprint);
   }
 
   private String result() {
@@ -245,7 +256,7 @@ public final class MinioImport {
   private void requireComplete(String outcomeMessage) throws IOException {
     if (!failures.isStopped() && drives.fingerprint() != survey.fingerprint) {
       throw new CommandFailure(
-          "MinIO has written meanwhile. Stop it, and import into an empty store.");
+          "MinIO has written meanwhile. Stop it, and import into a new store.");
     }
     if (failures.count() > 0) {
       throw new CommandFailure(
@@ -356,6 +367,10 @@ public final class MinioImport {
           // lost.
           next = MinioImport::verifyBytes;
         }
+      } catch (ImportedVersion.OtherObjectException e) {
+        hasMetOtherObjects = true;
+        failures.add(version.name(), e.getMessage());
+        return;
       } catch (IOException | RuntimeException | Error e) {
         failures.addFromTask(version.name(), e);
         return;

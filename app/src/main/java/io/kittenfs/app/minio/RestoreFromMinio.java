@@ -55,6 +55,9 @@ public final class RestoreFromMinio implements Restore.Importer {
     } else {
       work.prepare(keys, Optional.empty());
       work.run(keys);
+      command
+          .messages()
+          .println("Keep MinIO stopped: a second import cannot bring its later changes.");
     }
     return true;
   }

@@ -3,7 +3,8 @@
  *
  * <p>{@link io.kittenfs.app.minio.MinioImport} walks them three times: to find what cannot be
  * imported, to copy, and to see that nothing has changed. It keeps no list and no position. Each
- * write can be repeated, so an import continues by running again.
+ * write can be repeated, so an import continues by running again, as long as the drives have the
+ * fingerprint that {@code ImportNote} has saved in the store.
  *
  * <p>Each key is a directory with a file {@code xl.meta}, on all drives of one set. It lists the
  * versions, and has the bytes of small ones. Others are in {@code DATA_DIRECTORY/part.N}. Each

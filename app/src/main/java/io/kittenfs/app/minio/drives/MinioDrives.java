@@ -175,6 +175,18 @@ public final class MinioDrives {
     }
   }
 
+  /**
+   * Fails if a MinIO can be seen to run on these drives, because its later writes would be lost.
+   */
+  public void requireStopped() throws CommandFailure {
+    Optional<Long> process = RunningMinio.processOn(drives.stream().map(Drive::path).toList());
+    if (process.isPresent()) {
+      throw new CommandFailure(
+          "MinIO is running on these drives, as process %d, and an import cannot catch up with it later. Stop MinIO first. Nothing was written."
+              .formatted(process.get()));
+    }
+  }
+
   public String deploymentId() {
     return deploymentId;
   }
