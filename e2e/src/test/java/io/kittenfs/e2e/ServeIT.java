@@ -332,7 +332,7 @@ class ServeIT {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems have only 127.0.0.1")
-  void aGivenSecretIsUsedOrNamedAsIgnored() throws Exception {
+  void aGivenSecretIsUsedOrRefused() throws Exception {
     Path home = directory.resolve("data");
     Path stored = home.resolve("cluster-secret");
     Map<String, String> given = Map.of("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET + "\r");
@@ -344,11 +344,10 @@ class ServeIT {
     stop();
 
     assertThat(run(given, open)).contains("with TLS").doesNotContain(GuardedRoutes.SECRET);
-    assertThat(log(home.toString())).content().doesNotContain("is ignored");
     stop();
 
-    assertThat(run(Map.of("KITTEN_CLUSTER_SECRET", "x".repeat(32)), open)).contains("is ready");
-    assertThat(log(home.toString())).content().contains("is ignored: it differs from " + stored);
+    assertThat(run(Map.of("KITTEN_CLUSTER_SECRET", "x".repeat(32)), open)).isEmpty();
+    assertThat(log(home.toString())).content().contains("differs from the secret in " + stored);
     assertThat(stored).hasContent(GuardedRoutes.SECRET);
   }
 

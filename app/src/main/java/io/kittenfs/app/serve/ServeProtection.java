@@ -165,15 +165,21 @@ final class ServeProtection {
       generateSecret();
     }
     String used = read(home.secret());
-    String ignored = " is ignored: it differs from " + home.secret() + ", which stays in use.";
     if (variable(SECRET_VARIABLE).filter(given -> !given.equals(used)).isPresent()) {
-      warn(SECRET_VARIABLE + ignored);
+      throw secondSecret(SECRET_VARIABLE);
     }
     if (variable(SECRET_FILE_VARIABLE)
         .filter(file -> !read(Path.of(file)).equals(used))
         .isPresent()) {
-      warn(SECRET_FILE_VARIABLE + ignored);
+      throw secondSecret(SECRET_FILE_VARIABLE);
     }
+  }
+
+  /** Neither secret may win: the earlier one may have leaked, and the later one may be mistyped. */
+  private KittenException secondSecret(String variable) {
+    return KittenException.invalid(
+        "%s differs from the secret in %s, so nothing was started. Give that secret, or replace it by writing the new one to that file on every disk."
+            .formatted(variable, home.secret()));
   }
 
   /**

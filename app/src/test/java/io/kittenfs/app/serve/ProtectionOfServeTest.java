@@ -181,6 +181,19 @@ class ProtectionOfServeTest {
     }
   }
 
+  @Test
+  void aSecretBesideTheSavedOneIsRefused() throws Exception {
+    Home home = new Home(scratch.resolve("home"));
+    Protection.addSecret(home);
+    Map.of("KITTEN_CLUSTER_SECRET", SECRET, "KITTEN_CLUSTER_SECRET_FILE", elsewhere.secret())
+        .forEach(
+            (variable, value) -> {
+              Start start = new Start(home.directory());
+              start.variables.put(variable, value.toString());
+              assertThatThrownBy(start::plan).hasMessageStartingWith(variable + " differs from");
+            });
+  }
+
   /** The variables are those of a compose file without its .env, and of one for MinIO. */
   @ParameterizedTest
   @ValueSource(
@@ -258,7 +271,7 @@ class ProtectionOfServeTest {
             set("tls-cert", "cert.pem", spelling);
             set("tls-key", "key.pem", spelling);
           }
-          case "stored-secret" -> Protection.addSecret(home);
+          case "stored-secret" -> Protection.saveSecret(home, SECRET);
           case "stored-certificate" -> Protection.addCertificate(home, List.of("localhost"));
           case "earlier-secret-file" -> Protection.requireTokens(home);
           default -> set(setting.substring(0, 4), setting.substring(5), spelling);
