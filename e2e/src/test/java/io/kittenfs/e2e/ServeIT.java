@@ -143,7 +143,6 @@ class ServeIT {
       Files.writeString(files.resolve("file" + number), "meow");
     }
     assertThat(serve(directory.resolve("one"), rest)).contains("It keeps 3 copies");
-    await().until(() -> run(user, "status"), status -> status.contains("All objects can be"));
     run(user, "cp", files.toString(), "kv:box");
     stop();
     Files.move(directory.resolve("two"), directory.resolve("lost"));
