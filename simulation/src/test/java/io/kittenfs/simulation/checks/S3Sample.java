@@ -49,7 +49,8 @@ public record S3Sample(String method, String target, String body, Map<String, St
                 operation.takesVersion() ? version : ""),
         body(operation, subject),
         operation.name().contains("COPY")
-            ? Map.of("x-amz-copy-source", path + query(version))
+            ? Map.of(
+                "x-amz-copy-source", path + query(version), "x-amz-metadata-directive", "REPLACE")
             : Map.of());
   }
 
