@@ -11,4 +11,4 @@ before_provisioning() {
 
 before_provisioning_ansible() { expect "no bucket logs" "! kittenfs bucket info logs 2>&1"; }
 
-before_provisioning_end() { expect changed=0 "ansible-playbook bucket.yaml"; }
+before_provisioning_end() { expect changed=0 "ansible-playbook -e ansible_python_interpreter=/usr/bin/python3 bucket.yaml"; }
