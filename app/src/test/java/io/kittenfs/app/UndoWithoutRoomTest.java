@@ -46,12 +46,19 @@ class UndoWithoutRoomTest {
 
   @Test
   void undoFailsAfterAFullDiskHasNotKeptAnObject() throws IOException {
-    try (Owner owner = new Owner(data)) {
+    try (Owner owner =
+        new Owner(data, Map.of("KITTEN_CAPACITY", "20MB", "KITTEN_MIN_FREE", "8MB"))) {
       owner.machine.put("box/a", "x");
-      owner.machine.stop();
-      owner.machine.start(
-          TestServer.merged(TestServer.GUARDED, Map.of("KITTEN_MIN_FREE", "1000TB")));
+      int count = 0;
+      for (int size = MEGABYTE.length(); size >= 1_000 && count < 2_000; count++) {
+        String value = MEGABYTE.substring(0, size);
+        if (owner.machine.send("PUT", "/kv/filler/" + count, value).status() == 507) {
+          size /= 10;
+        }
+      }
       owner.run("rm --yes kv:box/a");
+      await()
+          .until(() -> owner.machine.send("GET", "/kv?deleted", "").json().at("/keys").isEmpty());
 
       assertThat(owner.run(CommandFailure.FAILED, "undo kv:box/")).contains("cannot come back");
     }
