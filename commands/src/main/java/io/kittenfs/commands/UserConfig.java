@@ -1,21 +1,19 @@
 package io.kittenfs.commands;
 
-import com.google.common.base.CharMatcher;
 import io.kittenfs.cli.EnvironmentDefaults;
+import io.kittenfs.cli.SettingsFile;
 import io.kittenfs.cli.UserHome;
 import io.kittenfs.client.internal.Addresses;
-import io.kittenfs.files.TextFile;
+import io.kittenfs.error.KittenException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Variables that users keep in {@code ~/.config/kittenfs/config}, one per line, such as {@code
@@ -23,11 +21,6 @@ import java.util.stream.Stream;
  * goes only to the addresses in the file.
  */
 public final class UserConfig {
-  private static final Pattern LINE =
-      Pattern.compile(
-          "(?:export\\h+)?(KITTEN_[A-Z_]+)\\h*=\\h*(?:\"(.*?)\"|'(.*?)'|(.*?))(?:\\h*(?<=\\h)#.*)?",
-          Pattern.DOTALL);
-  private static final Pattern SECOND_ASSIGNMENT_IN_LINE = Pattern.compile("[\\h;]KITTEN_[A-Z_]+=");
   private static final Pattern HOME_PREFIX = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=[/\\\\])");
 
   private UserConfig() {}
@@ -104,27 +97,11 @@ public final class UserConfig {
 
   private static Map<String, String> read(Path file) throws IOException {
     Map<String, String> variables = new HashMap<>();
-    List<String> lines =
-        TextFile.read(file).lines().map(CharMatcher.whitespace()::trimFrom).toList();
-    for (int number = 1; number <= lines.size(); number++) {
-      String line = lines.get(number - 1);
-      if (line.isEmpty() || line.startsWith("#")) {
-        continue;
-      }
-      Matcher variable = LINE.matcher(line);
-      if (!variable.matches()) {
-        throw new CommandFailure(
-            file + ", line " + number + ": write a variable such as KITTEN_URL=https://host:3000",
-            CommandFailure.USAGE);
-      }
-      String value =
-          Stream.of(2, 3, 4).map(variable::group).filter(Objects::nonNull).findFirst().get();
-      if (SECOND_ASSIGNMENT_IN_LINE.matcher(value).find()) {
-        throw new CommandFailure(
-            file + ", line " + number + ": write each variable on a line of its own",
-            CommandFailure.USAGE);
-      }
-      variables.put(variable.group(1), value);
+    try {
+      SettingsFile.read(file, "KITTEN_[A-Z_]+", "KITTEN_URL=https://host:3000")
+          .forEach(variable -> variables.put(variable.name(), variable.value()));
+    } catch (KittenException e) {
+      throw new CommandFailure(e.getMessage(), CommandFailure.USAGE);
     }
     return variables;
   }
