@@ -100,6 +100,12 @@ public final class SimulatedClient implements KeySender {
     return ask(request(host.url(), method, target), headers);
   }
 
+  /** Sends a GET without credentials. */
+  Reply visit(Host host, String target) {
+    return ask(
+        request(host.url(), "GET", target).headers(fields -> fields.remove("Authorization")));
+  }
+
   /** Sends a GET to a URL. */
   Reply get(String node, String target) {
     return ask(request(NodeUrl.parse(node), "GET", target));
