@@ -58,7 +58,7 @@ record BucketRoutes(
   void addTo(Routes routes) {
     routes
         .openTo(Access.KNOWN)
-        .get(KvProtocol.BUCKETS_ROUTE, withListLimit(this::list))
+        .get(KvProtocol.BUCKETS_ROUTE, withListLimit(this::list), "after", "limit")
         .get(BUCKET_PATH, withListLimit(this::describe))
         .postWithoutBody(
             BUCKET_PATH,
@@ -72,7 +72,12 @@ record BucketRoutes(
         .delete(BUCKET_PATH, withListLimit(this::delete));
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
-        .get(BUCKET_PATH + "/due", withListLimit(this::countDueRemovals))
+        .get(
+            BUCKET_PATH + "/due",
+            withListLimit(this::countDueRemovals),
+            "folder",
+            "days",
+            "noncurrent_days")
         .putWithoutBody(
             BUCKET_PATH + "/quota",
             withListLimit(

@@ -97,7 +97,10 @@ public final class KvRoutes {
             "/kv",
             watch.withWaitForChange(
                 (exchange, key, none) -> tryGet(exchange, key, sites, routes.control())),
-            (exchange, key) -> get(exchange, key, sites, routes.control()))
+            (exchange, key) -> get(exchange, key, sites, routes.control()),
+            KvProtocol.CONSISTENCY_PARAMETER,
+            KvProtocol.MAX_STALE_PARAMETER,
+            "wait")
         .getValueFromMemory(
             "/kv", (exchange, key) -> tryGet(exchange, key, sites, routes.control()).getNow(false))
         .putKey(
@@ -115,7 +118,18 @@ public final class KvRoutes {
             KvProtocol.HELD_PARAMETER,
             KvProtocol.HOLD_PARAMETER,
             PrefixOperations.SINCE_PARAMETER);
-    routes.openTo(Access.PER_LIST).getList("/kv", exchange -> list(exchange, routes.control()));
+    routes
+        .openTo(Access.PER_LIST)
+        .getList(
+            "/kv",
+            exchange -> list(exchange, routes.control()),
+            "prefix",
+            "delimiter",
+            "after",
+            "limit",
+            "salvage",
+            "deleted",
+            KvProtocol.PARTIAL_PARAMETER);
     routes
         .openTo(Access.PER_PRESENT_KEY)
         .patchKey("/kv", this::touch, "ttl")

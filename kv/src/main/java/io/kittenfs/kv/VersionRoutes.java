@@ -46,14 +46,33 @@ record VersionRoutes(
   private static final int MAX_LIMIT = 1_000;
 
   /**
-   * Adds the routes. Versions have their own path, because {@code /kv} may be public and must
-   * ignore a {@code ?version=} that a web page adds to a link.
+   * Adds the routes. Versions have their own path, because {@code /kv} may be public, and the past
+   * is not.
    */
   void addTo(Routes routes) {
     routes
         .openTo(Access.PER_HISTORY)
-        .getList(KvProtocol.VERSIONS_ROUTE, this::listFolder)
-        .getKey(KvProtocol.VERSIONS_ROUTE, this::get);
+        .getList(
+            KvProtocol.VERSIONS_ROUTE,
+            this::listFolder,
+            "prefix",
+            "delimiter",
+            "after",
+            "after_version",
+            "limit",
+            "former",
+            KvProtocol.PARTIAL_PARAMETER,
+            AT_TIME_PARAMETER,
+            DETAILS_PARAMETER)
+        .getKey(
+            KvProtocol.VERSIONS_ROUTE,
+            this::get,
+            KvProtocol.VERSION_PARAMETER,
+            KvProtocol.PARTIAL_PARAMETER,
+            "after",
+            "after_version",
+            "limit",
+            DETAILS_PARAMETER);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .putKey(
@@ -100,6 +119,13 @@ record VersionRoutes(
   }
 
   private void get(Exchange exchange, Key key) throws IOException {
+    if (exchange
+        .query()
+        .get("after")
+        .filter(text -> !text.isEmpty() && !text.equals(key.text()))
+        .isPresent()) {
+      throw KittenException.invalid("In the history of one key, ?after= can only name that key.");
+    }
     Optional<VersionId> id = ValueHandler.version(exchange);
     if (id.isEmpty()) {
       ListScope scope =

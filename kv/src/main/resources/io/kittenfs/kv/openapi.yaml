@@ -250,6 +250,9 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/Version"}
         - {$ref: "#/components/parameters/AfterVersion"}
+        - {name: details, in: query, description: also what a backup needs of each entry, schema: {type: boolean}}
+        - {name: after, in: query, description: "the member next of the last page, which is this key", schema: {type: string}}
+        - {name: partial, in: query, description: "as in the list of all keys, but the disk of this key must answer", schema: {type: boolean}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
       responses:
         "200":

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Query parameters are used or refused, never ignored in a write. */
+/** Query parameters are used or refused. Only a read ignores foreign ones. */
 class QueryParametersTest {
   @TempDir private Path directory;
   private TestNode node;
@@ -31,7 +31,7 @@ class QueryParametersTest {
             BodyRules.withImports(Long.MAX_VALUE, Optional.empty()),
             routes ->
                 routes
-                    .get("/list", QueryParametersTest::list)
+                    .get("/list", QueryParametersTest::list, "limit")
                     .mutatingGetAndPost(
                         "/change", exchange -> Json.write(exchange, 200, "changed")));
     client = node.client();
@@ -89,7 +89,7 @@ class QueryParametersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"v=3", "ttl=5", "v=3&v=4", "utm_source=x&fbclid=y", "pretty=maybe", "="})
+  @ValueSource(strings = {"v=3", "v=3&v=4", "utm_source=x&fbclid=y", "pretty=maybe", "="})
   void aReadOfAValueLetsOtherParametersPass(String query) {
     client.sendText("PUT", "/put/mood", "happy");
     assertThat(client.send("GET", "/get/mood?" + query).text()).isEqualTo("happy");

@@ -261,7 +261,7 @@ final class CostedOperations {
         folder -> {
           store(folder, elements);
           kv("GET", "/kv:changes?since=start&prefix=" + folder, "");
-          return () -> kv("GET", "/kv:changes?since=start&limit=1000&prefix=" + folder, "");
+          return () -> kv("GET", "/kv:changes?since=start&prefix=" + folder, "");
         });
   }
 

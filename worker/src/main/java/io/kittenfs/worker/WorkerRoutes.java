@@ -69,7 +69,7 @@ final class WorkerRoutes {
         .get("/export", clones::export)
         .get("/entries", exchange -> nodeLocal.with(store -> entries(exchange, store)))
         .delete("/entries/{hash}", this::deleteKeyByHash)
-        .get("/gets", this::listAllWorkersEntries);
+        .get("/gets", this::listAllWorkersEntries, "limit");
     routes
         .openTo(Access.PER_UNCOUNTED_KEY)
         .putKey(

@@ -59,7 +59,11 @@ public final class WatchRoutes {
         .getAsync(
             KvProtocol.CHANGES_ROUTE,
             this::subscribe,
-            (exchange, refusal) -> FeedFormat.of(exchange).fail(exchange, refusal));
+            (exchange, refusal) -> FeedFormat.of(exchange).fail(exchange, refusal),
+            "prefix",
+            "since",
+            "wait",
+            "durable");
     routes.onStop(
         () -> {
           subscriptions.stop();

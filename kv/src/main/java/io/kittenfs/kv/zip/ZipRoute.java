@@ -43,7 +43,7 @@ public record ZipRoute(
   public static final String PATH = "/kv:zip";
 
   public void addTo(Routes routes) {
-    routes.openTo(Access.PER_FOLDER).get(PATH, this::answer);
+    routes.openTo(Access.PER_FOLDER).get(PATH, this::answer, "prefix", "name");
   }
 
   /** Returns a prefix, or refuses it if it names no folder. */

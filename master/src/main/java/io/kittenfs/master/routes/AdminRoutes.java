@@ -109,7 +109,7 @@ public final class AdminRoutes {
     forwarded.openTo(Access.EVERYBODY).getReady(this::ready);
     forwarded
         .openTo(Access.READERS)
-        .get("/problems", this::problems)
+        .get("/problems", this::problems, "warnings")
         .get("/history", exchange -> Json.write(exchange, 200, history.steps()))
         .get(
             "/stats",

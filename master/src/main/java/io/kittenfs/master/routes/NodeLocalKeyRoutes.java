@@ -30,7 +30,7 @@ public final class NodeLocalKeyRoutes {
   }
 
   public void addTo(Routes routes) {
-    routes.get("/gets", this::listKeys);
+    routes.get("/gets", this::listKeys, "limit");
     routes
         .openTo(Access.PER_KEY)
         .deleteKey("/delete", (exchange, key) -> delete(exchange, key, routes.control()));

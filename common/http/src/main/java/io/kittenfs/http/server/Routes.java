@@ -22,6 +22,7 @@ import io.kittenfs.http.ProgressReports;
 import io.kittenfs.http.body.EmptyBody;
 import io.kittenfs.http.request.Accept;
 import io.kittenfs.http.settings.HostNames;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.tasks.Scheduler;
@@ -44,10 +45,11 @@ import java.util.stream.Stream;
 /**
  * Declares the routes of a node: which query parameters each knows, and whether it reads a body.
  * Writes with other parameters, or with a body that would not be read, are refused, so that nothing
- * is ignored silently. GET and HEAD ignore unknown parameters. Every route knows {@code ?pretty},
- * and those for keys {@code ?key=}. A path is exact, except that {@code {name}} stands for one
- * segment. HEAD comes with GET. If the cluster has a secret, only admins may use a route unless
- * {@link #openTo} opens it to others. Used while the service starts, by one thread.
+ * is ignored silently. GET and HEAD refuse the other parameters of the API, and ignore foreign
+ * ones. Every route knows {@code ?pretty}, and those for keys {@code ?key=}. A path is exact,
+ * except that {@code {name}} stands for one segment. HEAD comes with GET. If the cluster has a
+ * secret, only admins may use a route unless {@link #openTo} opens it to others. Used while the
+ * service starts, by one thread.
  */
 public final class Routes {
   /** The internal path prefix under which the requests of S3 clients are routed. */
@@ -164,12 +166,12 @@ public final class Routes {
   }
 
   /** Adds a route that only reads. It also answers HEAD, for which the server drops the body. */
-  public Routes get(String path, Route route) {
+  public Routes get(String path, Route route, String... parameters) {
     if (access == Access.EVERYBODY) {
       keys.addOpenPath(path);
     }
-    add(HandlerType.HEAD, path, withoutBody(requiringWellFormedQuery(route)));
-    return add(HandlerType.GET, path, withoutBody(requiringWellFormedQuery(route)));
+    Route read = reading(route, ReadParameters.of(path, parameters));
+    return add(HandlerType.HEAD, path, read).add(HandlerType.GET, path, read);
   }
 
   /**
@@ -266,7 +268,9 @@ public final class Routes {
   public Routes getAsync(
       String path,
       AsyncRoute route,
-      BiFunction<AsyncExchange, KittenException, CompletableFuture<?>> refuse) {
+      BiFunction<AsyncExchange, KittenException, CompletableFuture<?>> refuse,
+      String... parameters) {
+    ReadParameters obeyed = ReadParameters.of(path, parameters);
     metrics.requests().registerRoute(path);
     keys.addAsync(
         path,
@@ -276,6 +280,7 @@ public final class Routes {
             control.checkPasswordAndRequire(
                 exchange, access, exchange.query().get("prefix").orElse(""));
             exchange.query().requireReadable();
+            obeyed.check(exchange.query());
             if (exchange.contentLength() > 0 || exchange.header("Transfer-Encoding").isPresent()) {
               throw KittenException.invalid("This route takes no body.");
             }
@@ -298,7 +303,7 @@ public final class Routes {
     String[] parameters = endpoint.parameters().toArray(String[]::new);
     boolean hasBody = endpoint.body().isPresent();
     return switch (endpoint.method()) {
-      case "GET" -> get(path, route);
+      case "GET" -> get(path, route, parameters);
       case "POST" ->
           hasBody ? post(path, route, parameters) : postWithoutBody(path, route, parameters);
       case "PUT" ->
@@ -336,27 +341,44 @@ public final class Routes {
         HandlerType.DELETE, path, withoutBody(allowingOnlyParameters(route, parameters)));
   }
 
-  /**
-   * Adds GET and HEAD of the values below a path, or of {@code ?key=}. Other parameters are
-   * ignored: web pages add them to the URLs that they load.
-   */
-  public Routes getValue(String path, KeyRoute route) {
-    add("GET", path, withoutBody(route));
-    return add("HEAD", path, withoutBody(route));
+  /** Adds GET and HEAD of the values below a path, or of {@code ?key=}. */
+  public Routes getValue(String path, KeyRoute route, String... parameters) {
+    ReadParameters obeyed = ReadParameters.ofKey(path, parameters);
+    KeyRoute read =
+        withoutBody(
+            (exchange, key) -> {
+              checkReadOfValue(obeyed, exchange, key);
+              route.handle(exchange, key);
+            });
+    return add("GET", path, read).add("HEAD", path, read);
   }
 
   /**
    * Adds GET and HEAD of the values below a path, with a non-blocking route for common requests.
    */
-  public Routes getValue(String path, NonBlockingRoute nonBlocking, KeyRoute route) {
+  public Routes getValue(
+      String path, NonBlockingRoute nonBlocking, KeyRoute route, String... parameters) {
+    ReadParameters obeyed = ReadParameters.ofKey(path, parameters);
     NonBlockingRoute withoutBody =
-        (exchange, key, body) ->
-            body.length == 0
-                ? nonBlocking.answer(exchange, key, body)
-                : NonBlockingRoute.NEEDS_THREAD;
+        (exchange, key, body) -> {
+          checkReadOfValue(obeyed, exchange, key);
+          return body.length == 0
+              ? nonBlocking.answer(exchange, key, body)
+              : NonBlockingRoute.NEEDS_THREAD;
+        };
     addNonBlocking("GET", path, withoutBody);
     addNonBlocking("HEAD", path, withoutBody);
-    return getValue(path, route);
+    return getValue(path, route, parameters);
+  }
+
+  private void checkReadOfValue(ReadParameters obeyed, Exchange exchange, Key key) {
+    if (access == Access.PER_KEY_OR_SIGNED
+        && !exchange.query().raw().isEmpty()
+        && control.rules().of(key.text()).publicPrefixes().mayRead(key.text())) {
+      obeyed.checkPublic(exchange.query());
+    } else {
+      obeyed.check(exchange.query());
+    }
   }
 
   /**
@@ -373,10 +395,12 @@ public final class Routes {
   }
 
   /** Adds GET and HEAD of information about the keys below a path, or about {@code ?key=}. */
-  public Routes getKey(String path, KeyRoute route) {
+  public Routes getKey(String path, KeyRoute route, String... parameters) {
+    ReadParameters obeyed = ReadParameters.ofKey(path, parameters);
     KeyRoute readable =
         (exchange, key) -> {
           exchange.query().requireReadable();
+          obeyed.check(exchange.query());
           route.handle(exchange, key);
         };
     add("GET", path, withoutBody(readable));
@@ -384,9 +408,9 @@ public final class Routes {
   }
 
   /** Adds GET and HEAD of a path of keys, for requests without a key. */
-  public Routes getList(String path, Route route) {
-    addList("GET", path, withoutBody(requiringWellFormedQuery(route)));
-    return addList("HEAD", path, withoutBody(requiringWellFormedQuery(route)));
+  public Routes getList(String path, Route route, String... parameters) {
+    Route read = reading(route, ReadParameters.of(path, parameters));
+    return addList("GET", path, read).addList("HEAD", path, read);
   }
 
   /** Adds DELETE of a path of keys, for requests without a key. */
@@ -556,15 +580,14 @@ public final class Routes {
     };
   }
 
-  /**
-   * Wraps a read-only route so that it refuses a malformed query but ignores unknown parameters.
-   * Those do no harm to a route that changes nothing, and health checks and caches add some.
-   */
-  private Route requiringWellFormedQuery(Route route) {
-    return exchange -> {
-      exchange.query().requireReadable();
-      wrapper.apply(route).handle(exchange);
-    };
+  /** Wraps a read-only route so that it refuses a body, and a query that it would not obey. */
+  private Route reading(Route route, ReadParameters parameters) {
+    return withoutBody(
+        exchange -> {
+          exchange.query().requireReadable();
+          parameters.check(exchange.query());
+          wrapper.apply(route).handle(exchange);
+        });
   }
 
   private Route withoutBody(Route route) {

@@ -88,7 +88,7 @@ class SignedUrlsTest {
         .deleteKey("/kv", (exchange, key) -> answer(exchange));
     routes
         .openTo(Access.PER_KEY)
-        .getList("/kv", this::answer)
+        .getList("/kv", this::answer, "prefix")
         .patchKey("/kv", (exchange, key) -> answer(exchange), "ttl")
         .getValue("/get", (exchange, key) -> answer(exchange));
   }

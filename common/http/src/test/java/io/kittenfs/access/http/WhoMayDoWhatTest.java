@@ -89,7 +89,7 @@ class WhoMayDoWhatTest {
               return NonBlockingRoute.ANSWERED;
             },
             (exchange, key) -> answer(exchange))
-        .getList("/kv", this::answer)
+        .getList("/kv", this::answer, "prefix")
         .putKey("/kv", (exchange, key) -> answer(exchange))
         .deleteKey("/kv", (exchange, key) -> answer(exchange))
         .deleteList("/kv", this::answer, "prefix", "dry_run");
