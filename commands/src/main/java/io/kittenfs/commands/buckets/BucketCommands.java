@@ -411,7 +411,8 @@ public final class BucketCommands {
 
   @Command(
       name = "rm",
-      description = "Deletes an empty bucket, with all its settings. Tokens for the bucket stay.")
+      description =
+          "Deletes an empty bucket, with its settings and shared links. Tokens and users keep their rights for the name, and are listed.")
   private static final class Remove extends SingleBucketCommand {
     Remove(CommandContext context) {
       super(context);
@@ -419,7 +420,9 @@ public final class BucketCommands {
 
     @Override
     protected int run(RemoteKeys keys) throws IOException {
+      List<String> remaining = RemainingTokens.linesFor(keys, name());
       keys.ask(Call.of("DELETE", path()));
+      remaining.forEach(messages()::println);
       return ExitCode.OK;
     }
   }

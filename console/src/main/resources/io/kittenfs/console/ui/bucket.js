@@ -1,5 +1,6 @@
 // The dialogs that create a bucket, and show, change or delete one.
 
+import {ask} from './api.js';
 import {h} from './dom.js';
 import {button, confirm, dialog, field, notice, showFailure} from './controls.js';
 import {counted, number, size, time, visible} from './format.js';
@@ -66,10 +67,26 @@ function changeVersions({name, settings = {}}) {
   });
 }
 
-/** @param {Bucket} bucket */
-const askToDelete = ({name}) => confirm({
+/**
+ * Says who would also have rights in a new bucket of this name.
+ * @param {Caller} caller
+ * @param {string} name
+ */
+async function remainingRights(caller, name) {
+  if (!may(caller, 'admin')) return 'Its tokens stay.';
+  /** @type {{name: string, prefixes?: string[]}[]} */
+  const tokens = await ask('GET', '/tokens');
+  const names = tokens.filter(({prefixes = []}) => prefixes.some(prefix => prefix.startsWith(`${name}/`) || name.startsWith(prefix))).map(token => visible(token.name));
+  return names.length ? `These keep their rights, and will have them in a new bucket of this name: ${names.join(', ')}.` : '';
+}
+
+/**
+ * @param {Bucket} bucket
+ * @param {string} rights
+ */
+const askToDelete = ({name}, rights) => confirm({
   title: `Delete ${name}`,
-  content: 'All its settings are removed, which cannot be undone. Its tokens stay.',
+  content: `All its settings and shared links are removed, which cannot be undone. ${rights}`,
   label: 'Delete',
   isDangerous: true,
   action: () => change(deleteBucket(name), `Deleted the bucket ${name}.`),
@@ -130,5 +147,5 @@ export const showBucket = async (caller, name) => {
     h('div.row', {}, may(caller, 'admin') && [next('Change quota', changeQuota), next('Versions and lock', changeVersions),
       next('Lifecycle rules', editLifecycle), next('Events', () => editEvents(caller, bucket))],
       mayFreeSpace(caller, bucket) && next('Free space', freeSpace),
-      !usage?.objects && mayDelete(caller, bucket) && next('Delete', askToDelete)));
+      !usage?.objects && mayDelete(caller, bucket) && next('Delete', async () => askToDelete(bucket, await remainingRights(caller, name)))));
 };
