@@ -140,13 +140,17 @@ public abstract class ClusterKeysContract {
                 modified,
                 expires,
                 Optional.empty()));
-    assertThat(keys().head(key))
-        .contains(
+    ValueInfo found = keys().head(key).orElseThrow();
+    // A store may add when the value has arrived.
+    assertThat(found.fields().without(RepresentationFields.ARRIVED_AT))
+        .isEqualTo(fields.withMd5(md5));
+    assertThat(found)
+        .isEqualTo(
             new ValueInfo(
                 stored.etag(),
                 modified.minusMillis(789),
                 expires,
-                fields.withMd5(md5),
+                found.fields(),
                 bytes.length,
                 Optional.of(Hashing.sha256().hashBytes(bytes)),
                 Optional.empty()));
