@@ -66,6 +66,10 @@ class RecoveryAfterTotalLossIT {
       assertThat(shell.run("backup keys.tar")).as(shell::messages).isZero();
       assertThat(shell.messages())
           .contains("Not included: 2 held versions", "bucket settings (they need");
+      shell.set("KITTEN_TOKEN", SECRET);
+      assertThat(shell.run("restore --missing keys.tar")).as(shell::messages).isZero();
+      assertThat(shell.messages())
+          .contains("Not included: 2 held versions", "bucket settings (they need");
       ofReader = Files.readAllBytes(shell.file("keys.tar"));
     }
   }

@@ -35,11 +35,13 @@ class UndoWithoutRoomTest {
       assertThat(owner.run("rm --yes kv:box/big/")).contains("nearly full");
       await()
           .until(() -> owner.machine.send("GET", "/kv?deleted", "").json().at("/keys").size() < 6);
+      owner.machine.put("box/held", "x");
+      owner.send(owner.token("app", "safe_write"), "DELETE", "/kv/box/held", "");
       owner.machine.stop();
       owner.machine.start(TestServer.GUARDED);
 
       assertThat(owner.run(CommandFailure.FAILED, "undo " + flags + "kv:box/"))
-          .contains("kv:box/big/: some objects", "cannot come back");
+          .contains("Restored ", "kv:box/big/: some objects", "cannot come back");
       owner.run(CommandFailure.NOT_FOUND, "undo " + flags + "kv:box/small/");
     }
   }
