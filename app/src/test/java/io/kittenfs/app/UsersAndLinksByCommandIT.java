@@ -98,6 +98,7 @@ class UsersAndLinksByCommandIT {
   @Test
   void aPasswordIsOnDiskOnlyAsAKeyForS3() throws IOException {
     assertThat(run(0, "user add anna --bucket photos")).contains("token create NAME --parent anna");
+    assertThat(isPasswordOnDisk()).isFalse();
     run(0, "user passwd anna");
     assertThat(isPasswordOnDisk()).isFalse();
 
