@@ -24,6 +24,7 @@ import io.kittenfs.kv.request.ListQuery;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.cluster.NodeIdentity;
+import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.cluster.ClusterMap;
 import java.io.IOException;
@@ -169,6 +170,11 @@ final class FailingOwner implements AutoCloseable {
                         .scope()
                         .withKind(
                             ListScope.Kind.valueOf(exchange.query().get("kind").orElseThrow()))))
+        .serve(
+            Endpoints.GAPS,
+            exchange ->
+                Endpoints.GAPS.reply(
+                    exchange, worker.gaps(0, ListQuery.of(exchange).scope().prefix())))
         .get(
             KvProtocol.UPLOADS_ROUTE,
             exchange -> {

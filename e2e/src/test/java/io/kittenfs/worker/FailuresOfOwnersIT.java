@@ -95,9 +95,8 @@ class FailuresOfOwnersIT {
                   new RoutedKeys(client),
                   List.of(),
                   routes.control()::rules,
-                  change -> {
-                    throw new AssertionError("No request here changes rules");
-                  }),
+                  // Deleting a bucket only ends its links, and there are none.
+                  change -> assertThat(change.bucketEnd()).isPresent()),
               subscriptions,
               limits,
               S3Settings.DEFAULT,
@@ -126,6 +125,7 @@ class FailuresOfOwnersIT {
     client.sendText("LOCK", "/kv/box/key", LOCK);
     client.sendText("PUT", "/kv/box/gone", "value");
     client.send("DELETE", "/kv/box/gone");
+    client.sendText("PUT", "/unused", "", S3);
     upload =
         "/box/joined?uploadId="
             + client
@@ -273,7 +273,7 @@ class FailuresOfOwnersIT {
           client.sendText(
               "POST", "/box?delete", "<Delete><Object><Key>key</Key></Object></Delete>", S3);
       case "s3-create-bucket" -> client.sendText("PUT", "/empty", "", S3);
-      case "s3-delete-bucket" -> client.send("DELETE", "/empty", S3);
+      case "s3-delete-bucket" -> client.send("DELETE", "/unused", S3);
       case "s3-begin" -> client.send("POST", "/box/joined?uploads", S3);
       case "s3-part" -> client.sendText("PUT", upload + "&partNumber=2", "part", S3);
       case "s3-complete" -> client.sendText("POST", upload, parts, S3);
