@@ -70,6 +70,7 @@ final class KeyCopy {
   /** Answers the request as if the client had sent the value. */
   void copy(Exchange exchange, Key to, AccessControl control) throws IOException {
     requireOneSourceAndNoBody(exchange);
+    WriteHeaders.refuseS3Headers(exchange);
     Key from = KeyPath.ofCopyFromHeader(exchange.header(COPY_FROM_HEADER).orElseThrow());
     exchange.notes().noteCopySource(from.text(), exchange.header(COPY_VERSION_HEADER).orElse(""));
     exchange

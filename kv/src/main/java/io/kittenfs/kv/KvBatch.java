@@ -9,6 +9,7 @@ import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
+import io.kittenfs.kv.request.WriteHeaders;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,6 +43,7 @@ final class KvBatch {
 
   /** Answers with one line for each line of the request, in the same order. */
   void answer(Exchange exchange) throws IOException {
+    WriteHeaders.refuseS3Headers(exchange);
     batches.run(
         () ->
             lists.run(

@@ -10,13 +10,40 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.event.EventType;
 import io.kittenfs.wire.KvProtocol;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Reads the options of a write from its headers: the condition, the idempotency key and the author.
  */
 public final class WriteHeaders {
+  /** The starts of S3's header fields that protect an object, or change what a write does. */
+  private static final List<String> S3_HEADER_PREFIXES =
+      List.of(
+          "x-amz-object-lock-",
+          "x-amz-server-side-encryption",
+          "x-amz-checksum-",
+          "x-amz-copy-source",
+          "x-amz-if-match");
+
   private WriteHeaders() {}
+
+  /**
+   * Refuses a write whose sender relies on a header field that only S3 obeys. Other fields of AWS
+   * pass, because proxies add some.
+   */
+  public static void refuseS3Headers(Exchange exchange) {
+    for (String name : exchange.headerNames()) {
+      for (String prefix : S3_HEADER_PREFIXES) {
+        if (name.regionMatches(true, 0, prefix, 0, prefix.length())) {
+          throw KittenException.invalid(
+              "The header "
+                  + name
+                  + " works only in S3. Send the request with an S3 client, or without this header. Nothing was changed.");
+        }
+      }
+    }
+  }
 
   /**
    * The idempotency key of a request, if it has one.
@@ -43,6 +70,7 @@ public final class WriteHeaders {
 
   /** The options of a request, with the given condition. */
   public static ChangeOptions of(Exchange exchange, Precondition condition) {
+    refuseS3Headers(exchange);
     return new ChangeOptions(
         condition,
         idempotencyKey(exchange),
