@@ -238,12 +238,6 @@ record BucketRoutes(
     SettingsChange settings = parseSettingsChange(exchange, name);
     Optional<String> model = exchange.query().get(LIKE_PARAMETER).map(BucketName::require);
     if (model.isEmpty()) {
-      // By default, old versions are kept as long as the lock lasts. This is safe because a new
-      // bucket has no old versions that the rule could remove unexpectedly.
-      settings
-          .newLock()
-          .filter(any -> exchange.query().get(KEEP_VERSIONS_PARAMETER).isEmpty())
-          .ifPresent(lock -> settings.versionDays(lock.days()));
       return settings;
     }
     if (settings.needsBucket()) {
