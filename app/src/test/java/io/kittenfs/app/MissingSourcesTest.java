@@ -63,6 +63,19 @@ class MissingSourcesTest {
     assertThat(FilesBelow.list(directory)).containsExactly(own);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"rm", "rm -f", "rm -rf", "rm -f kv:photos/gone"})
+  void aStarThatDeletesNothingIsNoSuccess(String command) {
+    for (String pattern : List.of("photos/2026/*.jpg", "photos/*", "photos/20*/")) {
+      assertThat(owner.run(CommandFailure.NOT_FOUND, command + " kv:" + pattern))
+          .contains("no wildcard");
+    }
+
+    owner.machine.put("photos/*", "a real name");
+    owner.run("rm -f kv:photos/*");
+    assertThat(owner.machine.get("photos/2026/cat.jpg")).isEqualTo("cat");
+  }
+
   @Test
   void aMisspelledBucketDoesNotBecomePublic() {
     owner.run(CommandFailure.NOT_FOUND, "public kv:fotos/");
