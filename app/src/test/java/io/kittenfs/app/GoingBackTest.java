@@ -49,7 +49,7 @@ class GoingBackTest {
 
   @Test
   void aTokenThatRepeatsItMeetsTheQuotaAndLeavesOthersTheirUndo() {
-    owner.run("bucket create again --quota 10 --versions");
+    owner.run("bucket create again --quota 10B --versions");
     owner.machine.put("again/a", "0123456789");
     String thief = owner.token("repeater", "write");
     for (int round = 0; round <= Twins.MAX_FREE_RESTORES; round++) {

@@ -163,8 +163,6 @@ class ShownAmountsTest {
             "Tuesday is Tuesday 20",
             "bucket create x --quota 1,5G",
             "1,5G is 1,500,000,000 bytes.",
-            "bucket create x --quota 10",
-            "Warning: 10 is 10 bytes.",
             "bucket create x --lock 1y",
             "1y is 365 days.")
         .forEach(
@@ -191,6 +189,20 @@ class ShownAmountsTest {
       assertThatThrownBy(() -> Main.commandLine(Map.of()).parseArgs(line.split(" ", -1)))
           .as(line)
           .hasMessageContaining("write 6min or 180d");
+    }
+  }
+
+  @Test
+  void aSmallQuotaNeedsItsUnit() {
+    for (String number : List.of("1", "500", " 050", "9999")) {
+      assertThatThrownBy(
+              () -> Main.commandLine(Map.of()).parseArgs("bucket", "set", "x", "--quota", number))
+          .hasMessageContainingAll(number.strip() + "GB", number.strip() + "B");
+    }
+    for (String size : List.of("0", "500B", "1048576", "none")) {
+      assertThat(
+              Main.commandLine(Map.of()).parseArgs("bucket", "set", "x", "--quota", size).errors())
+          .isEmpty();
     }
   }
 

@@ -30,16 +30,17 @@ final class QuotaFlags {
 
   /** Converts a size into the value of a query parameter. */
   static final class Size implements ITypeConverter<String>, ArgumentEcho.ExplainsInput {
-    /** Warns of a small number, whose unit was most likely forgotten. */
     @Override
     public Optional<String> remark(String text) {
-      return text.matches("[1-9][0-9]{0,3}")
-          ? Optional.of("Warning: %1$s is %1$s bytes. For gigabytes, write %1$sGB.".formatted(text))
-          : SizeText.interpretationNote(text);
+      return SizeText.interpretationNote(text);
     }
 
     @Override
     public String convert(String text) {
+      Optional<String> refusal = SizeText.missingUnitOfQuota(text);
+      if (refusal.isPresent()) {
+        throw new TypeConversionException(refusal.get());
+      }
       return text.equalsIgnoreCase(NONE) ? NONE : new ByteSize().convert(text).toString();
     }
   }

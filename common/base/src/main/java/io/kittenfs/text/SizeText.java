@@ -47,6 +47,15 @@ public final class SizeText {
         .map(BigInteger::longValue);
   }
 
+  /**
+   * Why a text is refused as a quota: it is a small number whose unit was most likely forgotten.
+   */
+  public static Optional<String> missingUnitOfQuota(String text) {
+    return Optional.of(text.strip())
+        .filter(number -> number.matches("0*[1-9][0-9]{0,3}"))
+        .map("'%1$s' needs a unit, such as %1$sGB; for bytes, write %1$sB"::formatted);
+  }
+
   /** The exact number of bytes. */
   public static String describe(long bytes) {
     return String.format(Locale.ROOT, "%,d bytes", bytes);

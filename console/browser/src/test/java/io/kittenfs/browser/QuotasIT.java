@@ -3,6 +3,7 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.cli.ByteSize;
+import io.kittenfs.text.SizeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +76,9 @@ class QuotasIT extends WithAndWithoutSecret {
 
   private static String readByACommand(String size) {
     try {
-      return new ByteSize().convert(size).toString();
+      return SizeText.missingUnitOfQuota(size).isPresent()
+          ? "refused"
+          : new ByteSize().convert(size).toString();
     } catch (TypeConversionException e) {
       return "refused";
     }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /**
  * Parses a size, a duration or a time that a user has typed into the console, with the same syntax
@@ -32,10 +33,7 @@ record TypedText(InstantSource clock) {
     String text = query.get("text").orElse("");
     ParsedValue reading =
         switch (query.get("kind").orElse("")) {
-          case "size" ->
-              SizeText.parse(text)
-                  .map(bytes -> new ParsedValue(bytes.toString(), SizeText.describe(bytes)))
-                  .orElseThrow(() -> refusal("a size such as " + SizeText.EXAMPLES));
+          case "size" -> parseQuota(text);
           case "days" ->
               DurationText.parseDays(text)
                   .map(
@@ -61,6 +59,16 @@ record TypedText(InstantSource clock) {
           default -> throw refusal("?kind= as size, days, duration or time");
         };
     Json.write(exchange, 200, reading);
+  }
+
+  private static ParsedValue parseQuota(String text) {
+    Optional<String> refusal = SizeText.missingUnitOfQuota(text);
+    if (refusal.isPresent()) {
+      throw KittenException.invalid(refusal.get() + ".");
+    }
+    return SizeText.parse(text)
+        .map(bytes -> new ParsedValue(bytes.toString(), SizeText.describe(bytes)))
+        .orElseThrow(() -> refusal("a size such as " + SizeText.EXAMPLES));
   }
 
   private ParsedValue parseTime(String text, String zone) {
