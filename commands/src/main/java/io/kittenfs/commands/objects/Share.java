@@ -1,6 +1,5 @@
 package io.kittenfs.commands.objects;
 
-import io.kittenfs.api.SignedUrl;
 import io.kittenfs.cli.TimeSpan;
 import io.kittenfs.client.Body;
 import io.kittenfs.client.internal.Call;
@@ -109,51 +108,38 @@ public final class Share extends ClientCommand {
               Call.of("POST", SharedLink.PATH).withBody(Body.of(WireJson.write(wanted))),
               SharedLink.class);
     } catch (CommandFailure e) {
-      shareUnlisted(keys, method, key, e);
+      if (keys.hasToken()
+          || !(isRouteMissing(e)
+              || e.hasStatusOf(ErrorCode.UNAUTHENTICATED)
+              || e.hasStatusOf(ErrorCode.CONFLICT))) {
+        throw isRouteMissing(e)
+            ? new CommandFailure(
+                "The server at KITTEN_URL keeps no links. Set KITTEN_URL to the store's main port.")
+            : e;
+      }
+      printOpenUrl(keys, key, e);
       return;
     }
     print(keys.urlOnLastAnsweringNode(link.url()), link.expiresAt());
     messages().println("To end it earlier, run kittenfs share --withdraw " + link.id());
   }
 
-  /**
-   * Prints a URL that the store does not list. That needs neither the master nor room among the
-   * links, and also works in a store without a secret.
-   */
-  private void shareUnlisted(RemoteKeys keys, String method, String key, CommandFailure whyUnlisted)
-      throws IOException {
-    SignedUrl signed;
-    try {
-      signed = keys.withClient(client -> client.sign(method, key, validity));
-    } catch (CommandFailure e) {
-      boolean isPublic = e.hasStatusOf(ErrorCode.UNAUTHENTICATED);
-      if (keys.hasToken() || !(isPublic || e.hasStatusOf(ErrorCode.CONFLICT))) {
-        throw isRouteMissing(whyUnlisted) ? e : whyUnlisted;
-      }
-      // The key can be read without a token, so anyone can read it.
-      out()
-          .println(
-              keys.urlOnLastAnsweringNode(
-                  key.endsWith("/")
-                      ? "/kv:zip?prefix=" + PercentEncoding.encode(key)
-                      : KeyPath.target(key)));
-      messages()
-          .println(
-              isPublic
-                  ? "This object is public: the URL works as long as it is. For one that expires, set KITTEN_TOKEN."
-                  : "This store has no secret: the URL never expires, and works wherever the store can be reached.");
-      return;
-    }
-    print(signed.url().toString(), signed.expiresAt());
+  /** Prints the plain URL of a key that was read without a token, so that anyone can read it. */
+  private void printOpenUrl(RemoteKeys keys, String key, CommandFailure whyNoLink) {
+    out()
+        .println(
+            keys.urlOnLastAnsweringNode(
+                key.endsWith("/")
+                    ? "/kv:zip?prefix=" + PercentEncoding.encode(key)
+                    : KeyPath.target(key)));
     messages()
         .println(
-            "Warning: this link is not listed, and only deleting your token ends it early. "
-                + (isRouteMissing(whyUnlisted)
-                    ? "The server at KITTEN_URL keeps no links."
-                    : whyUnlisted.getMessage()));
+            whyNoLink.hasStatusOf(ErrorCode.CONFLICT)
+                ? "This store has no secret: the URL never expires, and works wherever the store can be reached."
+                : "This object is public: the URL works as long as it is. For one that expires, set KITTEN_TOKEN.");
   }
 
-  /** Separate workers, and release 1.2.0, do not have the route for links. */
+  /** Separate workers do not have the route for links. */
   private static boolean isRouteMissing(CommandFailure failure) {
     return failure.hasStatusOf(ErrorCode.NOT_FOUND)
         || failure.hasStatusOf(ErrorCode.METHOD_NOT_ALLOWED);
