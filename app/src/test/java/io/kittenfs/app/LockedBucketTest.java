@@ -87,6 +87,17 @@ class LockedBucketTest {
   }
 
   @Test
+  void aLockRemovesNoOldVersionsUnasked() throws IOException {
+    try (Owner owner = new Owner(data)) {
+      assertThat(owner.run("bucket create vault --versions --lock 1d")).contains("for ever");
+      owner.run("bucket create brief --lock 1d --keep-versions 2d");
+
+      assertThat(owner.run("bucket info vault")).doesNotContain("lifecycle");
+      assertThat(owner.run("bucket info brief")).contains("old versions after 2 days");
+    }
+  }
+
+  @Test
   void aRepeatedRequestAddsOneVersion() throws IOException {
     try (OneMachine machine = new OneMachine(data)) {
       run(machine, "bucket", "create", "vault", "--lock", "30d");

@@ -146,6 +146,9 @@ public final class BucketCommands {
               ? call
               : call.with("like", nameIn(bucketToCopySettingsFrom)));
       messages().println("Created the bucket " + name() + ".");
+      if (versions.locks() && versions.keptDays().isEmpty()) {
+        messages().println(LockReport.keptForEverMessage(name(), versions.lockDays()));
+      }
       if (!quota.isEmpty()) {
         reportQuota(keys);
       }

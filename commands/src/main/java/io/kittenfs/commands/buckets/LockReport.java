@@ -32,11 +32,14 @@ record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
     lines.add(coverage());
     if (settings.lifecycleRules().stream()
         .noneMatch(rule -> rule.isActive() && rule.coversBucket() && rule.noncurrentDays() > 0)) {
-      lines.add(
-          "Old versions stay for ever. `kittenfs bucket set %s --keep-versions %dd` destroys each after that time, if its lock has ended."
-              .formatted(bucket.name(), settings.lock().defaultRetention().toDays()));
+      lines.add(keptForEverMessage(bucket.name(), settings.lock().defaultRetention().toDays()));
     }
     return lines;
+  }
+
+  static String keptForEverMessage(String bucket, long lockDays) {
+    return "Old versions stay for ever. `kittenfs bucket set %s --keep-versions %dd` destroys each after that time, if its lock has ended."
+        .formatted(bucket, lockDays);
   }
 
   private String coverage() throws IOException {

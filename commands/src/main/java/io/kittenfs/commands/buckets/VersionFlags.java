@@ -95,6 +95,11 @@ final class VersionFlags {
     return changesLock() && !lockDays.equals("none");
   }
 
+  /** The days of the lock; only if the flags give {@linkplain #locks one}. */
+  long lockDays() {
+    return Long.parseLong(lockDays);
+  }
+
   boolean isEmpty() {
     return isEnabled == null && daysToKeepVersions == null && lockDays == null;
   }

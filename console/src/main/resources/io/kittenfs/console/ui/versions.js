@@ -19,7 +19,7 @@ const inDays = count => (count ? `${count}d` : '');
 export const versionFields = settings => {
   const {versioning, object_lock: lock, lifecycle_rules: rules} = settings ?? {};
   const isKept = h('input', {type: 'checkbox', defaultChecked: versioning === 'enabled', disabled: Boolean(lock)});
-  const keep = typed('days', 'Remove old versions after', `Such as 30d. Empty: ${settings ? 'this rule removes none' : 'when their lock ends, or never'}.`,
+  const keep = typed('days', 'Remove old versions after', 'Such as 30d. Empty: this rule removes none.',
     {defaultValue: inDays(rules?.find(rule => rule.id === 'kittenfs-keep-versions')?.noncurrent_days)});
   const locked = typed('days', 'Lock for', 'Such as 30d. Empty: no lock.', {defaultValue: inDays(lock?.days ?? 365 * (lock?.years ?? 0))});
   const alsoExisting = h('input', {type: 'checkbox', defaultChecked: !lock?.days && !lock?.years});
