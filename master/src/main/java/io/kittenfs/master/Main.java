@@ -94,7 +94,7 @@ public final class Main implements Callable<Integer> {
       defaultValue = "24h",
       converter = TimeSpan.class,
       description =
-          "Keep deleted and replaced objects for this long, so that undo can bring them back. 0 deletes them at once. [KITTEN_KEEP_DELETED]")
+          "Keep the last earlier content of each deleted or replaced object for this long, so that undo can bring it back. A second change replaces it; only a bucket with versions keeps more. 0 keeps nothing. [KITTEN_KEEP_DELETED]")
   private Duration keepDeleted;
 
   @Option(
