@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,6 @@ public final class ServerDisks {
       this.choice = Optional.empty();
       this.home = given.get(0);
       usedDirectoriesByNumber.put(0, home);
-      NetworkFileSystems.warning(paths.get(0)).ifPresent(warnings);
       this.found = List.of();
       if (Files.isDirectory(home.resolve("worker"))) {
         requireWritable(paths.get(0));
@@ -161,7 +161,6 @@ public final class ServerDisks {
           directory
               + " is the home of kittenfs up, which cannot be served with other directories.");
     }
-    NetworkFileSystems.warning(directory).ifPresent(warnings);
     FoundDisk disk = FoundDisk.at(directory);
     return tryWrite(directory, DiskHealth.FREE_BYTES_TO_OPEN_DATABASES).isPresent()
         ? disk.unwritable()
@@ -196,6 +195,29 @@ public final class ServerDisks {
     SortedMap<Integer, Path> all = usedDirectoriesByNumber();
     absentDisks.forEach(entry -> all.put(entry.number(), Path.of(entry.path())));
     return all;
+  }
+
+  /**
+   * Refuses a new store on a network file system. An existing one only gets a warning, because its
+   * data must stay within reach.
+   *
+   * @throws KittenException with a message for the user
+   */
+  public void checkFileSystems() throws IOException {
+    List<Path> directories = List.copyOf(usedDirectoriesByNumber.values());
+    Collection<Optional<String>> risks =
+        tasks
+            .runOnEach(
+                directories,
+                "has an unknown file system",
+                directory -> NetworkFileSystems.warning(directory.toAbsolutePath()))
+            .values();
+    for (String risk : risks.stream().flatMap(Optional::stream).toList()) {
+      if (areNew()) {
+        throw KittenException.invalid(risk + " No store was created.");
+      }
+      warnings.accept(risk);
+    }
   }
 
   /** Whether no directory has, or had, a store. */

@@ -398,6 +398,7 @@ public final class Serve implements Callable<Integer> {
     Optional<ImportAtStart> importing = planImport(disks, volumes, given);
     Optional<RememberedStore> remembered =
         requireRememberedStore(disks, importing.filter(ImportAtStart::isRunning).isPresent());
+    disks.checkFileSystems();
     if (replacesMinio) {
       replaceMinio(disks);
     }
