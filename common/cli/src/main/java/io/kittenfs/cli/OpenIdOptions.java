@@ -1,5 +1,6 @@
 package io.kittenfs.cli;
 
+import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableSetMultimap;
@@ -60,6 +61,11 @@ public final class OpenIdOptions {
     if (issuer == null || clientId == null || clientId.isBlank() || !isUrl(issuer)) {
       throw KittenException.invalid(
           "Single sign-on needs --oidc-issuer with a URL such as https://auth.example.org, and --oidc-client-id.");
+    }
+    if (Ascii.equalsIgnoreCase(Strings.nullToEmpty(claim), "groups")
+        && policiesByGroup().isEmpty()) {
+      throw KittenException.invalid(
+          "With the claim \"groups\" alone, anybody who can create a group consoleAdmin at the provider would be an admin here. Say which groups give which policy, as in KITTEN_OIDC_GROUPS='staff=readwrite;admins=consoleAdmin'.");
     }
     return Optional.of(
         new OpenIdSettings(

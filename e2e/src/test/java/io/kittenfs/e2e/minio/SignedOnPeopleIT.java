@@ -68,7 +68,8 @@ class SignedOnPeopleIT {
 
     store.restart(provider.variables());
     assertThat(with("d", "consoleAdmin").text()).contains("AccessDenied", GROUPS);
-    store.restart(provider.variables("KITTEN_OIDC_CLAIM", "groups"));
+    store.restart(
+        provider.variables("KITTEN_OIDC_CLAIM", "groups", GROUPS, "consoleAdmin=consoleAdmin"));
     assertThat(store.rights(session(with("d", "consoleAdmin")))).isEqualTo("admin");
   }
 

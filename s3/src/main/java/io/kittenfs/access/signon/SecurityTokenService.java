@@ -5,7 +5,6 @@ import com.google.common.primitives.Ints;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.AccessControl;
-import io.kittenfs.access.http.OpenIdSettings;
 import io.kittenfs.access.policy.PolicyStatement;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.ErrorCode;
@@ -82,25 +81,13 @@ public final class SecurityTokenService {
   public void addLoginsTo(Routes routes) {
     new ConsoleLogins(control, provider, signOns, unauthenticatedRequestLimit, random)
         .addTo(routes);
-    provider
+    if (provider
         .map(IdentityProvider::settings)
-        .filter(it -> it.groups().isEmpty())
-        .ifPresent(SecurityTokenService::warnAboutGroupSettings);
-  }
-
-  /**
-   * Logs a warning for a configuration without {@code --oidc-groups}, if the provider's groups give
-   * no rights or are read as names of policies. Operators may expect the latter, which was the
-   * default up to version 1.2.0.
-   */
-  private static void warnAboutGroupSettings(OpenIdSettings settings) {
-    if (settings.chosenClaim().isEmpty() || settings.claim().equals("groups")) {
+        .filter(it -> it.groups().isEmpty() && it.chosenClaim().isEmpty())
+        .isPresent()) {
       LoggerFactory.getLogger(SecurityTokenService.class)
           .warn(
-              "{} Say which groups give which policy, as in KITTEN_OIDC_GROUPS='staff=readwrite;admins=consoleAdmin'.",
-              settings.chosenClaim().isEmpty()
-                  ? "Single sign-on reads only the claim \"policy\". The provider's groups give no rights."
-                  : "Whoever can create a group consoleAdmin at the provider becomes an admin here.");
+              "Single sign-on reads only the claim \"policy\". The provider's groups give no rights. Say which groups give which policy, as in KITTEN_OIDC_GROUPS='staff=readwrite;admins=consoleAdmin'.");
     }
   }
 
