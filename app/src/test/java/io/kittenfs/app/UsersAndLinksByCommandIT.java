@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -93,6 +94,30 @@ class UsersAndLinksByCommandIT {
     assertThat(store.run(ANNA, "stat", "kv:photos/cat")).isZero();
     assertThat(run(0, "user add job --all-buckets --rights read,safe_write"))
         .contains("read and write all buckets without destroying anything");
+  }
+
+  @Test
+  void aNewTokenSaysWhatItMayDo() {
+    assertThat(run(0, "token create all"))
+        .contains("which may read and write all buckets.", "KITTEN_TOKEN=kfs_");
+    assertThat(run(0, "token create one --bucket photos --rights read --json"))
+        .contains("which may read photos/.", "\"secret_key\"");
+    assertThat(run(0, "token rotate one")).contains("which may read photos/.");
+  }
+
+  @Test
+  void aRefusalWithoutATokenNamesWhatWorksWithoutOne() {
+    StringWriter printed = new StringWriter();
+    Main.commandLine(Map.of("KITTEN_URL", "http://localhost:" + store.port()))
+        .setErr(new PrintWriter(printed, true))
+        .execute("token", "create", "me");
+
+    assertThat(List.of(printed.toString(), store.client().send("GET", "/tokens").text()))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("USER:PASSWORD", "cluster-secret")
+                    .doesNotContain("token create"));
   }
 
   @Test

@@ -213,7 +213,9 @@ final class NodeCalls {
   /** What the refusal of a node means, and what to do. The answer to a HEAD has no detail. */
   private String refusalMessage(Response answer, Optional<String> detail) {
     if (answer.code() == 401 && authorization.isEmpty()) {
-      return "This store requires a token. Set " + names.token() + ".";
+      return "This store requires a token. Set "
+          + names.token()
+          + " to a token, to USER:PASSWORD, or to the store's secret from the file cluster-secret in its directory.";
     }
     return detail
         .map(this::withoutCredentials)

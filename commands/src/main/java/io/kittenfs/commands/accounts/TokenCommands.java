@@ -1,5 +1,6 @@
 package io.kittenfs.commands.accounts;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import io.kittenfs.access.Account;
@@ -138,6 +139,9 @@ public final class TokenCommands {
     return varies ? "varies" : String.join(",", info.token().rights());
   }
 
+  /** The part of the answer to a creation or a rotation that the commands print. */
+  record NewToken(@JsonUnwrapped Token made, List<String> may) {}
+
   /** A command that prints new keys. */
   private abstract static class KeyPrintingCommand extends ClientCommand {
     @Option(
@@ -167,10 +171,12 @@ public final class TokenCommands {
       }
     }
 
-    final int print(RemoteKeys keys, Token made) throws IOException {
+    final int print(RemoteKeys keys, NewToken created) throws IOException {
+      Token made = created.made();
       messages()
-          .println(
-              "Created the token " + made.name() + " (" + made.id() + "). It is not shown again.");
+          .printf(
+              "Created the token %s (%s), which may %s. It is not shown again.%n",
+              made.name(), made.id(), UserCommands.sentenceOf(created.may()));
       ClientSetup setup =
           new ClientSetup(
               CharMatcher.is('/').trimTrailingFrom(keys.urlOnLastAnsweringNode("/")),
@@ -187,7 +193,7 @@ public final class TokenCommands {
   @Command(
       name = "create",
       description = {
-        "Creates a token, and prints its settings for a shell. The token is shown only once. Example:",
+        "Creates a token, and prints its settings for a shell. Without --bucket or --grant, its rights apply to all buckets. The token is shown only once. Example:",
         "eval \"$(kittenfs token create laptop --bucket backups --for restic)\""
       })
   private static final class Create extends KeyPrintingCommand {
@@ -225,7 +231,7 @@ public final class TokenCommands {
       if (parentUserOrToken != null) {
         fields.put("parent", idOf(keys, parentUserOrToken));
       }
-      return print(keys, rights.create(this, keys, fields, Token.class));
+      return print(keys, rights.create(this, keys, fields, NewToken.class));
     }
   }
 
@@ -249,17 +255,17 @@ public final class TokenCommands {
     @Override
     protected int run(RemoteKeys keys) throws IOException {
       checkProgram(List.of());
-      Token made =
+      NewToken created =
           keys.ask(
               Call.of("POST", "/tokens/" + idOf(keys, name) + "/rotate")
                   .with("overlap", TimeSpan.text(oldKeysValidity)),
-              Token.class);
+              NewToken.class);
       messages()
           .println(
               "The old keys work until "
-                  + Display.timeInSeconds(made.createdAt().plus(oldKeysValidity))
+                  + Display.timeInSeconds(created.made().createdAt().plus(oldKeysValidity))
                   + ".");
-      return print(keys, made);
+      return print(keys, created);
     }
   }
 

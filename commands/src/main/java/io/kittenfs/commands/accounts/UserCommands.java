@@ -110,7 +110,7 @@ public final class UserCommands {
   static String sentenceOf(List<String> phrases) {
     // Release 1.2.0 does not describe rights.
     return phrases == null
-        ? "do what kittenfs user ls shows"
+        ? "do what kittenfs token ls shows"
         : ClientCommand.printable(String.join("; ", phrases));
   }
 

@@ -104,8 +104,8 @@ final class Callers {
     List<String> credentials = exchange.headers("Authorization");
     if (credentials.isEmpty()) {
       throw unauthenticated(
-          "Authentication required: send a token with -H 'Authorization: Bearer kfs_…', or as the"
-              + " password of -u. `kittenfs token create` makes one.");
+          "Authentication required: send -u USER:PASSWORD, or -H 'Authorization: Bearer TOKEN'."
+              + " The store's secret, in the file cluster-secret in its directory, works as a token.");
     }
     if (credentials.size() > 1) {
       throw unknownTokenError();
@@ -184,7 +184,7 @@ final class Callers {
       throw unauthenticated(
           "This token expired at "
               + token.expiresAt()
-              + ". `kittenfs token create` makes another.");
+              + ". An admin can make another with `kittenfs token create`.");
     }
     return token;
   }
