@@ -205,7 +205,7 @@ class UsersAndLinksByCommandIT {
   }
 
   @Test
-  void aServerWithoutLinksStillSigns() {
+  void noUrlIsPrintedThatCannotBeWithdrawn() {
     run(0, "user add anna --bucket photos");
     StringWriter printed = new StringWriter();
 
@@ -216,7 +216,7 @@ class UsersAndLinksByCommandIT {
                 .setOut(new PrintWriter(printed, true))
                 .setErr(new PrintWriter(printed, true))
                 .execute("share", "kv:photos/cat"))
-        .isZero();
-    assertThat(printed.toString()).contains("&signature=", "this link is not listed");
+        .isOne();
+    assertThat(printed.toString()).contains("main port").doesNotContain("signature=");
   }
 }
