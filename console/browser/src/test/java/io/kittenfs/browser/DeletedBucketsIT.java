@@ -118,7 +118,7 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     page.open("buckets");
     page.press("Settings of raced");
     page.press("Delete");
-    page.awaitText("All its settings are removed");
+    page.awaitText("All its settings and shared links are removed");
     cluster.put("raced/late", "meow", ADMIN);
     page.press("Delete");
     page.awaitText("The bucket has objects.");
