@@ -119,6 +119,23 @@ public final class KvRoutes {
             KvProtocol.HOLD_PARAMETER,
             PrefixOperations.SINCE_PARAMETER);
     routes
+        .openTo(Access.PER_PRESENT_KEY)
+        .patchKey("/kv", this::touch, "ttl")
+        .lockKey(
+            "/kv",
+            (exchange, key) -> locks.lock(exchange, key, routes.control()),
+            (exchange, key) -> locks.unlock(exchange, key, routes.control()));
+    addFolderRoutes(routes, prefixes);
+    addHistoryRoutes(routes, prefixes);
+    routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
+    routes
+        .openTo(Access.KNOWN)
+        .post("/kv:batch", batch::answer)
+        .post("/kv:sign", new KvSign(routes.control())::answer);
+  }
+
+  private void addFolderRoutes(Routes routes, PrefixOperations prefixes) {
+    routes
         .openTo(Access.PER_LIST)
         .getList(
             "/kv",
@@ -131,13 +148,6 @@ public final class KvRoutes {
             "deleted",
             KvProtocol.PARTIAL_PARAMETER);
     routes
-        .openTo(Access.PER_PRESENT_KEY)
-        .patchKey("/kv", this::touch, "ttl")
-        .lockKey(
-            "/kv",
-            (exchange, key) -> locks.lock(exchange, key, routes.control()),
-            (exchange, key) -> locks.unlock(exchange, key, routes.control()));
-    routes
         .openTo(Access.PER_FOLDER_DELETION)
         .deleteList(
             "/kv",
@@ -149,12 +159,6 @@ public final class KvRoutes {
             KvProtocol.DELETE_FOREVER_PARAMETER,
             KvProtocol.HELD_PARAMETER,
             PrefixOperations.SINCE_PARAMETER);
-    addHistoryRoutes(routes, prefixes);
-    routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
-    routes
-        .openTo(Access.KNOWN)
-        .post("/kv:batch", batch::answer)
-        .post("/kv:sign", new KvSign(routes.control())::answer);
   }
 
   private void addHistoryRoutes(Routes routes, PrefixOperations prefixes) {

@@ -24,17 +24,19 @@ record ReadParameters(boolean isChecked, List<String> obeyed) {
   /** The parameters in {@code openapi.yaml}, and S3's name for a version. */
   private static final Set<String> OF_THE_API =
       ImmutableSet.copyOf(
-          Splitter.on(CharMatcher.whitespace())
+          Splitter.on(CharMatcher.anyOf("?= \n"))
               .omitEmptyStrings()
               .split(
                   """
-                  accept_loss after after_version at ca_file consistency days deleted delimiter
-                  details discard dry_run durable ended_at ended_by endpoint exact expires_at
-                  folder force forever former held hold keep_versions key kind like limit list
-                  lock_days max_stale modified_at n name noncurrent_days null_version
-                  only_notice overlap partial prefix quota_bytes quota_objects replace replaced
-                  salvage same_as since spans steps stored_at stored_by ttl undone url version
-                  versionId versioning wait warnings webhook worker
+                  ?accept_loss= ?after= ?after_version= ?at= ?ca_file= ?consistency= ?days=
+                  ?deleted= ?delimiter= ?details= ?discard= ?dry_run= ?durable= ?ended_at=
+                  ?ended_by= ?endpoint= ?exact= ?expires_at= ?folder= ?force= ?forever= ?former=
+                  ?held= ?hold= ?keep_versions= ?key= ?kind= ?like= ?limit= ?list= ?lock_days=
+                  ?max_stale= ?modified_at= ?n= ?name= ?noncurrent_days= ?null_version=
+                  ?only_notice= ?overlap= ?partial= ?prefix= ?quota_bytes= ?quota_objects=
+                  ?replace= ?replaced= ?salvage= ?same_as= ?since= ?spans= ?steps= ?stored_at=
+                  ?stored_by= ?ttl= ?undone= ?url= ?version= ?versionId= ?versioning= ?wait=
+                  ?warnings= ?webhook= ?worker=
                   """));
 
   /** The routes between nodes and those of the console are no part of the API. */
