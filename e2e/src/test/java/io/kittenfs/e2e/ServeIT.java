@@ -142,12 +142,14 @@ class ServeIT {
     for (int number = 0; number < 20; number++) {
       Files.writeString(files.resolve("file" + number), "meow");
     }
-    assertThat(serve(directory.resolve("one"), rest)).contains("It keeps 3 copies");
+    assertThat(serve(directory.resolve("one"), rest)).contains("any one disk may fail");
     run(user, "cp", files.toString(), "kv:box");
     stop();
     Files.move(directory.resolve("two"), directory.resolve("lost"));
 
-    serve(directory.resolve("one"), rest);
+    assertThat(serve(directory.resolve("one"), rest))
+        .contains("a disk is missing or bad")
+        .doesNotContain("any one disk may fail");
     assertThat(run(user, "ls", "kv:box/")).hasLineCount(20);
   }
 

@@ -83,6 +83,11 @@ public final class DiskSet implements FailoverDatabase.DiskLocations {
         .toList();
   }
 
+  /** Whether no disk is absent or replaced, and all are usable. */
+  public boolean isComplete() {
+    return faultsOfAbsentDisks().isEmpty() && disks.stream().allMatch(Disk::isUsable);
+  }
+
   static DiskFault faultOfDiskNotOnCommandLine(DiskList.Entry entry) {
     return new DiskFault(
         entry.worker(),

@@ -272,6 +272,11 @@ public final class KittenServer implements Closeable {
     return workers.running().stream().map(worker -> NodeUrl.parse(worker.url())).toList();
   }
 
+  /** Whether each disk that this server has or had is there, and has no known fault. */
+  boolean hasAllDisks() {
+    return settings.disks().map(DiskSet::isComplete).orElse(true);
+  }
+
   /** The role of this server's master; empty if it runs none. */
   Optional<Role> role() {
     return master.map(MasterServer::role);

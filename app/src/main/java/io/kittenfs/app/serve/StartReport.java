@@ -70,7 +70,10 @@ final class StartReport implements KittenServer.Listener {
     if (joinUrls.isPresent()) {
       steps.printCopies(server.view(), url);
     } else if (nodes.disks().directoriesForWorkers().size() > 1) {
-      printDisks(server.view().copies(), nodes.disks().directoriesForWorkers().size());
+      printDisks(
+          server.view().copies(),
+          nodes.disks().directoriesForWorkers().size(),
+          server.hasAllDisks());
     }
     Optional<ChosenKeys> root = S3Options.rootUserKeys(nodes.variables());
     if (root.isPresent()) {
@@ -92,8 +95,12 @@ final class StartReport implements KittenServer.Listener {
     out.println(HOW_TO_STOP);
   }
 
-  private void printDisks(int copies, int disks) {
-    if (copies > 1 && disks >= copies) {
+  private void printDisks(int copies, int disks, boolean hasAllDisks) {
+    if (copies > 1 && !hasAllDisks) {
+      out.printf(
+          "It keeps %d copies of each object, but a disk is missing or bad, so no other may fail. kittenfs status names the next step.%n%n",
+          copies);
+    } else if (copies > 1 && disks >= copies) {
       out.printf("It keeps %d copies of each object, so any one disk may fail.%n%n", copies);
     } else {
       errors.println(
