@@ -1,6 +1,5 @@
 package io.kittenfs.app.disks;
 
-import io.kittenfs.files.Mount;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -13,10 +12,12 @@ final class NetworkFileSystems {
 
   private NetworkFileSystems() {}
 
-  /** A warning if this absolute path, which may be missing, is on a network file system. */
-  static Optional<String> warning(Path directory) {
-    return Mount.of(FoundDisk.nearestExistingPath(directory))
-        .flatMap(mount -> warning(directory, mount.type()));
+  /**
+   * Whether a new store may begin on this type despite its warning. Lima and Multipass share the
+   * host's folders with a virtual machine through sshfs, and a first try should work there.
+   */
+  static boolean mayBeSharedFolder(String type) {
+    return type.equals("fuse.sshfs");
   }
 
   static Optional<String> warning(Path directory, String type) {

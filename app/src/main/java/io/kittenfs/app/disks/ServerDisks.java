@@ -3,6 +3,7 @@ package io.kittenfs.app.disks;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.FileSystems;
+import io.kittenfs.files.Mount;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.worker.disk.DiskHealth;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -201,22 +202,22 @@ public final class ServerDisks {
    * Refuses a new store on a network file system. An existing one only gets a warning, because its
    * data must stay within reach.
    *
+   * @param mounts finds the mount of an existing path
    * @throws KittenException with a message for the user
    */
-  public void checkFileSystems() throws IOException {
-    List<Path> directories = List.copyOf(usedDirectoriesByNumber.values());
-    Collection<Optional<String>> risks =
-        tasks
-            .runOnEach(
-                directories,
-                "has an unknown file system",
-                directory -> NetworkFileSystems.warning(directory.toAbsolutePath()))
-            .values();
-    for (String risk : risks.stream().flatMap(Optional::stream).toList()) {
-      if (areNew()) {
-        throw KittenException.invalid(risk + " No store was created.");
+  public void checkFileSystems(Function<Path, Optional<Mount>> mounts) throws IOException {
+    Map<Path, Optional<Mount>> mountsByDirectory =
+        tasks.runOnEach(
+            List.copyOf(usedDirectoriesByNumber.values()),
+            "has an unknown file system",
+            directory -> mounts.apply(FoundDisk.nearestExistingPath(directory.toAbsolutePath())));
+    for (Map.Entry<Path, Optional<Mount>> disk : mountsByDirectory.entrySet()) {
+      String type = disk.getValue().map(Mount::type).orElse("");
+      Optional<String> risk = NetworkFileSystems.warning(disk.getKey().toAbsolutePath(), type);
+      if (risk.isPresent() && areNew() && !NetworkFileSystems.mayBeSharedFolder(type)) {
+        throw KittenException.invalid(risk.get() + " No store was created.");
       }
-      warnings.accept(risk);
+      risk.ifPresent(warnings);
     }
   }
 

@@ -17,6 +17,7 @@ import io.kittenfs.cli.S3Options;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.files.Mount;
 import io.kittenfs.http.server.AccessLogFile;
 import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.machine.SystemMachine;
@@ -398,7 +399,7 @@ public final class Serve implements Callable<Integer> {
     Optional<ImportAtStart> importing = planImport(disks, volumes, given);
     Optional<RememberedStore> remembered =
         requireRememberedStore(disks, importing.filter(ImportAtStart::isRunning).isPresent());
-    disks.checkFileSystems();
+    disks.checkFileSystems(Mount::of);
     if (replacesMinio) {
       replaceMinio(disks);
     }

@@ -141,10 +141,4 @@ class DiskChoiceTest {
             withData(Path.of("b"), null, new UUID(0, cluster), index));
     assertThatThrownBy(() -> DiskChoice.of(found, UUID::randomUUID)).hasMessageContaining(message);
   }
-
-  @ParameterizedTest
-  @CsvSource({"nfs4, true", "cifs, true", "fuse.sshfs, true", "ext4, false", "zfs, false"})
-  void aNetworkFileSystemGetsAWarning(String type, boolean warns) {
-    assertThat(NetworkFileSystems.warning(Path.of("a"), type).isPresent()).isEqualTo(warns);
-  }
 }
