@@ -35,7 +35,8 @@ public record AmbiguousPatterns(ClientCommand command, Selection selection) {
   private void check(ExcludePattern pattern, Sequence<String> names) throws IOException {
     ExcludePattern literal =
         ExcludePattern.parse(
-            pattern.withChoicesRewritten(choice -> "\\" + choice.replace(",*", "\\,*")));
+            pattern.withChoicesRewritten(
+                choice -> "\\" + choice.replaceAll("(?<!\\\\),", "\\\\,")));
     AtomicBoolean mayBeLiteral =
         new AtomicBoolean(pattern.choices().stream().anyMatch(BRACKETED_WORD.asMatchPredicate()));
     AtomicReference<String> further = new AtomicReference<>();

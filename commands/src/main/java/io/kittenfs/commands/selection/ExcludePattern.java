@@ -73,6 +73,24 @@ public record ExcludePattern(String text, Pattern regex) {
     }
   }
 
+  /**
+   * Reads a pattern that a user has typed. Unlike {@link #parse}, which also reads the patterns in
+   * backups, it refuses a comma that may be meant to separate patterns.
+   */
+  static ExcludePattern parseTyped(String text) {
+    ExcludePattern pattern = parse(text);
+    if (GLOB_PART_PATTERN
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .anyMatch(part -> part.contains(",") && !part.startsWith("\\") && !isChoice(part))) {
+      throw refused(
+          text,
+          "For several names, repeat --exclude or write '{a,b}'. For a name with a comma, write 'a\\,b'");
+    }
+    return pattern;
+  }
+
   private static TypeConversionException refused(String text, String remedy) {
     return new TypeConversionException(
         ClientCommand.printable(text) + " would not match what it seems to. " + remedy + ".");

@@ -78,7 +78,7 @@ public final class Selection {
   static final class Glob implements ITypeConverter<ExcludePattern> {
     @Override
     public ExcludePattern convert(String text) {
-      return ExcludePattern.parse(text);
+      return ExcludePattern.parseTyped(text);
     }
   }
 }

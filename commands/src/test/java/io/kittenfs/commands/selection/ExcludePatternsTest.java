@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Patterns of {@code --exclude} match as in .gitignore. */
@@ -40,6 +41,10 @@ class ExcludePatternsTest {
     "a[, a[, true",
     "'*.{jpg,png}', a/b.png, true",
     "'*.{jpg,png}', b.gif, false",
+    "'{a.txt,b.txt}', b.txt, true",
+    "'a\\,b', 'a,b', true",
+    "'a\\,b', a, false",
+    "'a[,;]b', 'a,b', true",
     "\\*, *, true",
     "\\*, a, false",
     "a\\\\b, a\\b, true",
@@ -50,6 +55,14 @@ class ExcludePatternsTest {
   })
   void matches(String pattern, String name, boolean isExcluded) {
     assertThat(excluding(pattern).excludes(name)).isEqualTo(isExcluded);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a.txt,b.txt", "a, b", "cache/,tmp/", "a,", "{a,b},c", "*.{a,b},c", "{a,b"})
+  void aCommaOutsideBracesIsRefusedButReadFromABackup(String pattern) {
+    assertThatThrownBy(() -> excluding(pattern)).hasMessageContainingAll("{a,b}", "a\\,b");
+    assertThat(ExcludePattern.parse(pattern).text()).isEqualTo(pattern);
   }
 
   @Test
