@@ -37,7 +37,7 @@ class BucketsOfATokenIT {
     page.press("Close");
     page.press("Settings of own-plain");
     page.press("Delete");
-    page.awaitText("All its settings are removed");
+    page.awaitText("All its settings and shared links are removed");
     page.press("Delete");
     page.awaitNames("own-limited", "parted");
     page.press("New bucket");

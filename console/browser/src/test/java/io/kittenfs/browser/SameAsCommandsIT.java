@@ -439,7 +439,7 @@ class SameAsCommandsIT {
       }
       case DELETE_EMPTY_BUCKET -> {
         open("buckets", settings + "2", "Delete");
-        page.awaitText("All its settings are removed");
+        page.awaitText("All its settings and shared links are removed");
         finish("Delete", "Deleted the bucket");
       }
     }
