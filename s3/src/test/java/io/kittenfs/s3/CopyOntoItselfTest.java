@@ -34,6 +34,8 @@ class CopyOntoItselfTest {
           List.of("Content-Type: text/csv", COLOUR, LANGUAGE),
           List.of(TYPE, COLOUR, LANGUAGE, "Cache-Control: max-age=1"),
           List.of(TYPE, COLOUR, LANGUAGE, "x-amz-tagging: new=yes"));
+  private static final String MOVE = "aws-cli/2.9.19 prompt/off command/s3.mv";
+  private static final String NEWER_MOVE = "aws-cli/2.22.7 md/prompt#off md/command#s3.mv";
   private static final String SOURCE = "x-amz-copy-source: " + OBJECT;
 
   private record Range(int first, int end) {}
@@ -66,6 +68,15 @@ class CopyOntoItselfTest {
   }
 
   @Test
+  void aMoveIsRefusedEvenIfItReplacesTheMetadata() {
+    Reply reply =
+        SERVER.send(
+            "PUT", OBJECT, "", SOURCE, "x-amz-metadata-directive: REPLACE", "User-Agent: " + MOVE);
+
+    assertThat(reply.text()).contains("InvalidRequest");
+  }
+
+  @Test
   void inParts() {
     Seeds.each(
         3,
@@ -94,17 +105,22 @@ class CopyOntoItselfTest {
     int uploaded = choices.nextInt(4) == 0 ? choices.nextInt(ranges.size()) : -1;
     StringBuilder text = new StringBuilder();
     ranges.forEach(range -> text.append(TEXT, range.first(), range.end()));
-    boolean changesNothing = uploaded < 0 && TEXT.contentEquals(text) && !changesHeaders;
+    String agent =
+        choices.of("Boto3/1.43", "Boto3/1.43", MOVE, NEWER_MOVE, "aws-cli/2.9.19 command/s3.cp");
+    boolean isRefused =
+        uploaded < 0
+            && TEXT.contentEquals(text)
+            && (agent.endsWith("mv") || (agent.startsWith("Boto3") && !changesHeaders));
 
-    Reply reply = copy(ranges, uploaded, headers);
+    Reply reply = copy(ranges, uploaded, headers, agent);
 
     assertThat(reply.text())
-        .contains(changesNothing ? "InvalidRequest" : "CompleteMultipartUploadResult");
+        .contains(isRefused ? "InvalidRequest" : "CompleteMultipartUploadResult");
     assertThat(SERVER.text("desk/in/a.txt")).contains(text.toString());
   }
 
   /** Copies these ranges, except that the client sends the bytes of the one at {@code uploaded}. */
-  private static Reply copy(List<Range> ranges, int uploaded, List<String> headers) {
+  private static Reply copy(List<Range> ranges, int uploaded, List<String> headers, String agent) {
     String begun =
         SERVER.send("POST", OBJECT + "?uploads", "", headers.toArray(String[]::new)).text();
     String upload = OBJECT + "?uploadId=" + element(begun, "UploadId");
@@ -119,7 +135,7 @@ class CopyOntoItselfTest {
               : element(SERVER.send("PUT", part, "", SOURCE, bytes).text(), "ETag");
       list.append("<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>".formatted(i + 1, etag));
     }
-    return SERVER.send("POST", upload, list + "</CompleteMultipartUpload>");
+    return SERVER.send("POST", upload, list + "</CompleteMultipartUpload>", "User-Agent: " + agent);
   }
 
   private static String element(String xml, String name) {

@@ -131,6 +131,27 @@ class EverydayClientsIT {
   }
 
   @Test
+  void awsMovesNothingOntoItselfWhateverTheHeaders() throws Exception {
+    run(
+        "aws",
+        """
+        BUCKET=aws-headers
+        kv -T files/large -H 'Kitten-Metadata: owner=ann&Color=Red' "$URL/kv/$BUCKET/in/large?ttl=1h" \\
+          -H "$(printf 'Content-Disposition: attachment; filename="K\\303\\244se.txt"')"
+        kv -T files/a.txt $URL/kv/$BUCKET/in/a.txt
+        rm -r files/sub
+        s3() { aws --endpoint-url $URL s3 "$@"; }
+        fails s3 mv --recursive s3://$BUCKET/in s3://$BUCKET/in/
+        fails s3 mv --recursive s3://$BUCKET/in s3://$BUCKET/in/ --metadata-directive REPLACE
+        holds in
+        for run in first second; do
+          s3 cp --recursive s3://$BUCKET/in s3://$BUCKET/in --metadata-directive REPLACE --content-type a/b
+        done
+        has_header in/large 'content-type: a/b'
+        """);
+  }
+
+  @Test
   void s3cmd() throws Exception {
     run(
         "s3cmd",

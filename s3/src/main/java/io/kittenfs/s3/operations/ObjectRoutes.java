@@ -200,7 +200,7 @@ public final class ObjectRoutes {
     ChangeOptions change = ObjectFields.changeOptionsOfCopy(request, source, target);
     try {
       ValueInfo value = source.describe(request, cluster);
-      SelfCopies.checkCopy(request.fields(), source, target);
+      SelfCopies.checkCopy(request, source, target);
       PutOptions fields = fieldsOfCopy(request, value.fields());
       // A copy of an object onto itself must not overwrite an upload that arrives meanwhile.
       boolean needsGuard =

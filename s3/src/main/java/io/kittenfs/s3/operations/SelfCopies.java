@@ -11,11 +11,14 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.s3.protocol.RequestFields;
 import io.kittenfs.s3.protocol.S3Error;
+import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Refuses a copy of an object onto itself that changes nothing. Clients move an object by copying
@@ -30,13 +33,26 @@ public final class SelfCopies {
           RepresentationFields.PARTS_MD5,
           RepresentationFields.S3_CHECKSUM);
 
+  /** The AWS command line names its command in the User-Agent, such as {@code mv} or {@code cp}. */
+  private static final Pattern AWS_COMMAND = Pattern.compile("\\bcommand[/#]s3\\.(\\w+)");
+
   private SelfCopies() {}
 
   /** Checks CopyObject. A copy that names a version is allowed, since that restores the version. */
-  static void checkCopy(RequestFields request, CopySource source, Target target) {
-    if (isOntoItself(source, target) && !asksForAChange(request)) {
+  static void checkCopy(S3Request request, CopySource source, Target target) {
+    if (isOntoItself(source, target)
+        && (isMove(request).orElse(false) || !asksForAChange(request.fields()))) {
       throw refusal();
     }
+  }
+
+  /** Whether the client will delete the source next; empty if it does not say. */
+  private static Optional<Boolean> isMove(S3Request request) {
+    return request
+        .header("User-Agent")
+        .map(AWS_COMMAND::matcher)
+        .filter(Matcher::find)
+        .map(command -> command.group(1).equals("mv"));
   }
 
   private static boolean isOntoItself(CopySource source, Target target) {
@@ -72,15 +88,20 @@ public final class SelfCopies {
 
   /**
    * Checks the completion of an upload, because clients copy a large object in parts. Such a copy
-   * has no directive, so only its headers show whether it changes anything.
+   * has no directive, so its headers decide unless the client names its command.
    *
    * @param fields the headers of the upload
    */
   public static void checkParts(
-      ClusterKeys keys, List<ListingEntry> parts, RepresentationFields fields, Target target) {
+      S3Request request,
+      ClusterKeys keys,
+      List<ListingEntry> parts,
+      RepresentationFields fields,
+      Target target) {
     long size = parts.stream().mapToLong(ListingEntry::size).sum();
     if (keys.head(target.key())
-        .filter(present -> present.size() == size && repeats(fields, present.fields()))
+        .filter(present -> present.size() == size)
+        .filter(present -> isMove(request).orElseGet(() -> repeats(fields, present.fields())))
         .filter(present -> areCopiesOf(present, parts, keys))
         .isPresent()) {
       throw refusal();
@@ -127,6 +148,6 @@ public final class SelfCopies {
     return new S3Error(
         400,
         "InvalidRequest",
-        "This request copies an object onto itself, and changes nothing. Choose another target, or replace the metadata in a single CopyObject.");
+        "This request moves an object onto itself, or copies it there without a change. Choose another target, or replace the metadata in a single CopyObject.");
   }
 }

@@ -354,7 +354,7 @@ public final class MultipartUploads {
         throw new S3Error(400, "InvalidRequest", "The parts have " + bytes + " bytes.");
       }
       List<ListingEntry> entries = parts.stream().map(Part::entry).toList();
-      SelfCopies.checkParts(cluster, entries, fields, target);
+      SelfCopies.checkParts(request, cluster, entries, fields, target);
       objects.setExpirationHeader(request, target.key());
       String type = request.header("x-amz-checksum-type").orElse("");
       // The last of these checksums is stored and returned: the one in the request's headers, or
