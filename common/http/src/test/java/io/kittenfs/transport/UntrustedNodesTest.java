@@ -61,7 +61,7 @@ class UntrustedNodesTest {
     return HttpService.start(
         LoopbackSettings.anyPort().withTls(new TlsFiles(Optional.of(identity), Optional.empty())),
         () -> NodeIdentity.ofMaster(Optional.empty()),
-        routes -> routes.get("/gets", exchange -> Json.write(exchange, 200, "all")));
+        routes -> routes.get("/gets", exchange -> Json.write(exchange, 200, "all"), "limit"));
   }
 
   private byte[] ask(NodeAddress node) {
