@@ -144,13 +144,13 @@ class VersionCommandsTest {
                   .path("token")
                   .asText());
       machine.send("PUT", "/kv:public?prefix=box/&list=true", "");
-      machine.put("box/a", "secret");
+      machine.put("box/a", "salaries");
       machine.client().send("DELETE", "/kv/box/a", app);
 
       JsonNode kept = machine.send("GET", "/kv:versions/box/a", "").json().at("/versions/0");
       String target = "/kv:versions/box/a?version=" + kept.path("version").asText();
       assertThat(kept.path("ended_by").asText()).startsWith("app");
-      assertThat(machine.send("GET", target, "").text()).isEqualTo("secret");
+      assertThat(machine.send("GET", target, "").text()).isEqualTo("salaries");
       assertThat(machine.client().send("GET", "/kv:versions/box/a", app).text())
           .contains("\"undo\"")
           .doesNotContain("_by");
@@ -163,7 +163,7 @@ class VersionCommandsTest {
           .isEqualTo(403);
 
       machine.send("PUT", "/kv:buckets/box/versions?versioning=enabled", "");
-      machine.put("box/b", "secret");
+      machine.put("box/b", "salaries");
       machine.put("box/b", "public");
       String old =
           machine.send("GET", "/kv:versions/box/b", "").json().at("/versions/1/version").asText();
@@ -175,7 +175,7 @@ class VersionCommandsTest {
               "/box?versions&x=")) {
         assertThat(machine.client().send("GET", open + old).text())
             .as(open)
-            .doesNotContain("secret", "<Version>");
+            .doesNotContain("salaries", "<Version>");
       }
     }
   }

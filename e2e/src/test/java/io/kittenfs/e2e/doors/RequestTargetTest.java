@@ -46,8 +46,8 @@ class RequestTargetTest extends ThroughEveryDoor {
                 .has("expires_at"))
         .isTrue();
     assertThat(client.send("DELETE", door.delete(key) + "?force").status()).isEqualTo(400);
-    assertThat(client.send("GET", door.get(key) + "?v=3&v=4&ttl=1&ttl=2").body())
-        .isEqualTo(door.body('x'));
+    assertThat(client.send("GET", door.get(key) + "?ttl=1").status()).isEqualTo(400);
+    assertThat(client.send("GET", door.get(key) + "?v=3&v=4").body()).isEqualTo(door.body('x'));
     assertThat(client.send("DELETE", door.delete(key)).status()).isEqualTo(204);
   }
 
