@@ -28,4 +28,4 @@ with_jdk() ( # MAJOR_VERSION|newest COMMAND...
 )
 
 # Compiles the product and its tests with warnings as errors. Error Prone is left out, since a new JDK may not run it.
-compile_strictly() { mvn -B -q -P '!error-prone' -Dmaven.compiler.failOnWarning=true test-compile; }
+compile_strictly() { mvn -B -P '!error-prone' -Dmaven.compiler.failOnWarning=true test-compile; }
