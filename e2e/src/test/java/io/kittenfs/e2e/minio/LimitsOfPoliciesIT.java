@@ -95,11 +95,14 @@ class LimitsOfPoliciesIT {
                 reader.basic("GET", "/kv/box/a?wait=1ms", "", "If-None-Match: \"other\""),
                 reader.basic("GET", "/kv:versions/box/a?version=" + version, ""),
                 reader.basic("GET", "/kv:versions?prefix=box/&details=true", ""),
-                server.client().send("GET", sign(reader, "box/a").json().path("url").asText()),
                 reader.s3("GET", "/box?list-type=2&metadata=true", ""),
                 reader.s3("GET", "/box?versions&metadata=true", "")))
         .allMatch(reply -> reply.status() == 200)
         .allMatch(reply -> (reply.headers() + reply.text()).contains(TAG) == hasAction);
+    // The holder of a signed URL is a visitor, and sees no tags.
+    assertThat(
+            List.of(server.client().send("GET", sign(reader, "box/a").json().path("url").asText())))
+        .allMatch(reply -> reply.status() == 200 && !reply.headers().toString().contains(TAG));
   }
 
   @Test
