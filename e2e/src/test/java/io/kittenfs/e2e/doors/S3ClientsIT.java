@@ -22,6 +22,7 @@ class S3ClientsIT {
             "aws",
             """
         s3() { aws --endpoint-url $URL s3 "$@"; }
+        s3 mb s3://aws-test
         s3 sync --only-show-errors files s3://aws-test/files
         s3 cp --only-show-errors --recursive s3://aws-test/files back
         diff -r files back
@@ -64,6 +65,7 @@ class S3ClientsIT {
         host_bucket = ${URL#http://}
         use_https = False
         END
+        s3cmd -c config mb s3://s3cmd-test
         s3cmd -c config --no-progress sync files s3://s3cmd-test/
         mkdir back
         s3cmd -c config --no-progress --signature-v2 sync s3://s3cmd-test/files/ back/
