@@ -7,12 +7,14 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Streams;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.app.TestServer;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.http.Reply;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -39,6 +41,9 @@ class GeneratedEventsIT {
           "s3:ObjectRemoved:Delete",
           "s3:ObjectRemoved:DeleteMarkerCreated");
 
+  /** Otherwise MinIO sends events on several threads, and a later one may arrive first. */
+  private static final Map<String, String> IN_ORDER = Map.of("MINIO_API_SYNC_EVENTS", "on");
+
   @TempDir private Path directory;
 
   @Test
@@ -48,7 +53,10 @@ class GeneratedEventsIT {
       try (EventReceiver receiver = new EventReceiver("A");
           ServerProcess server =
               isMinio
-                  ? ServerProcess.minio("minio", directory.resolve("minio"), receiver.variables())
+                  ? ServerProcess.minio(
+                      "minio",
+                      directory.resolve("minio"),
+                      TestServer.merged(receiver.variables(), IN_ORDER))
                   : ServerProcess.kittenfs(directory.resolve("data"), receiver.variables())) {
         Run run = new Run(server, receiver, new Random(Effort.seed()));
         for (int step = 0; step < Effort.times(300); step++) {
