@@ -760,7 +760,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For scripts/release.sh. -->
+      <!-- For .github/release.sh. -->
       <id>release</id>
       <build>
         <plugins>

@@ -3,7 +3,7 @@
 #
 # The file of a suite has these kinds of lines. Each line "tests" or "run" is a phase.
 #   tests 2: AIT BIT         classes, and how many run at a time
-#   run: scripts/test.sh     a command
+#   run: tests/scripts.sh     a command
 #   paths: raft common/log   what the suite is about: --since runs it if one of these, or of its classes, has changed.
 #                            Its inputs are these and all code of the product
 #   inputs: docker           the same, for a slow suite whose only inputs these are
@@ -45,7 +45,7 @@ has_changed() { # SUITE COMMIT
 # shellcheck disable=SC2086 # lists of paths and of classes
 hash_of_inputs() { # SUITE LINE
   local paths sources
-  paths="pom.xml scripts/lib.sh .ci/run .ci/phases.sh $(values "$1" paths && values "$1" inputs)"
+  paths="pom.xml scripts/lib.sh tests/lib.sh .ci/run .ci/phases.sh $(values "$1" paths && values "$1" inputs)"
   case $2 in
     run:*) hash_of_files $paths ;;
     *)

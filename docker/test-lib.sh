@@ -4,14 +4,14 @@
 # starts what an earlier one may have left stopped.
 
 KITTEN_PATIENCE=${KITTEN_PATIENCE:-120}
-# shellcheck source=scripts/lib.sh disable=SC2154
-. "${self%/*}/../../scripts/lib.sh"
-# shellcheck source=scripts/test-ports.sh
-. "$ROOT/scripts/test-ports.sh"
+# shellcheck source=tests/lib.sh disable=SC2154
+. "${self%/*}/../../tests/lib.sh"
+# shellcheck source=tests/ports.sh
+. "$ROOT/tests/ports.sh"
 # shellcheck source=docker/engine.sh
 . "$ROOT/docker/engine.sh"
-# shellcheck source=scripts/test-checks.sh
-. "$ROOT/scripts/test-checks.sh"
+# shellcheck source=tests/checks.sh
+. "$ROOT/tests/checks.sh"
 
 test_name=${self##*/}
 test_name=${test_name%.sh}

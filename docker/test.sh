@@ -6,12 +6,12 @@
 # NAME is a file in docker/tests, such as compose; all of them by default. They are independent of each other.
 set -euo pipefail
 self=$(readlink -f "${BASH_SOURCE[0]}")
-# shellcheck source=scripts/lib.sh
-. "${self%/*}/../scripts/lib.sh"
+# shellcheck source=tests/lib.sh
+. "${self%/*}/../tests/lib.sh"
 # shellcheck source=docker/engine.sh
 . "$ROOT/docker/engine.sh"
-# shellcheck source=scripts/test-checks.sh
-. "$ROOT/scripts/test-checks.sh"
+# shellcheck source=tests/checks.sh
+. "$ROOT/tests/checks.sh"
 
 help_if_asked "$@"
 tests=$ROOT/docker/tests

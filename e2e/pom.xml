@@ -140,7 +140,7 @@
       <artifactId>okhttp-tls</artifactId>
     </dependency>
     <dependency>
-      <!-- For scripts/test-planted.sh. -->
+      <!-- For tests/planted.sh. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-console</artifactId>
       <scope>test</scope>
@@ -158,7 +158,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For scripts/torture.sh and simulate.sh, which run programs that are among the tests. -->
+            <!-- For tests/torture.sh and simulate.sh, which run programs that are among the tests. -->
             <id>class-path-of-tests</id>
             <phase>package</phase>
             <goals>

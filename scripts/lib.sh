@@ -133,10 +133,6 @@ check_number() { # NAME VALUE MAXIMUM
   [ "$2" -le "$3" ] || usage_error "$1 is a number from 0 to $3, not $2"
 }
 
-check_seed() {
-  case $1 in '' | *[!0-9]* | ???????????????????*) usage_error "a seed is a whole number, not \"$1\"" ;; esac
-}
-
 check_port() {
   check_number "a port" "$1" 65535
   [ "$1" -gt 0 ] || usage_error "port 0 is not allowed; choose a fixed port"
@@ -186,34 +182,6 @@ build_modules() { # JAVA LOG TREE MODULES [ARGUMENT OF MAVEN]...
   [ -z "${SUDO_UID:-}" ] || chown -R "$SUDO_UID" "$3"/{,common/}*/target
 }
 
-# Builds the programs that are among the tests, if they are missing or old.
-build_tests_if_needed() { # JAVA LOG
-  local built=$ROOT/e2e/target/classpath
-  if [ ! -f "$built" ] || is_stale "$(jar_of app)" ||
-    [ -n "$(find "$ROOT"/{,common/}*/src/test -type f -newer "$built" 2>/dev/null)" ]; then
-    say "building KittenFS and its tests, which takes some minutes the first time ..."
-    build_modules "$1" "$2" "$ROOT" e2e
-    touch "$built" "$(jar_of app)" "$(jar_of worker)" "$(jar_of master)"
-  fi
-}
-
-classpath_of_tests() {
-  echo "$ROOT/e2e/target/test-classes:$(cat "$ROOT/e2e/target/classpath")"
-}
-
-# Compiles only the files that a patch changes, into DIRECTORY/classes. In a subshell, for its cd.
-compile_patch() ( # JAVA PATCH DIRECTORY CLASSPATH
-  need git
-  need_build_tools "$1"
-  mkdir "$3/patched"
-  sed -n 's|^--- a/||p' "$2" | tr -d '\r' >"$3/files"
-  tar -C "$ROOT" -cf - -T "$3/files" | tar -xf - -C "$3/patched"
-  cd "$3/patched" || exit
-  GIT_CEILING_DIRECTORIES=$3 git apply "$2" || fail "the patch does not fit these sources"
-  find . -name '*.java' -exec "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none \
-    -d "$3/classes" -cp "$4" {} + || fail "the patched sources do not compile"
-)
-
 # Builds kittenfs.jar if it is missing or old, and prepares fast starts. The jars of a master and a worker alone are
 # kept current if they exist.
 build_if_needed() { # JAVA
@@ -247,15 +215,6 @@ write_archive() { # JAVA JAR
   find "${archive%/*}" -name 'kittenfs-*.aot' ! -newer "$2" -exec rm -f {} +
   "$ROOT/scripts/archive.sh" "$archive" "$1" "@$ROOT/scripts/java.options" -jar "$2" serve \
     >"${archive%/*}/archive.log" 2>&1 || : >"$archive"
-}
-
-fail_with_log() { # WHAT LOG
-  {
-    printf 'error: %s\n' "$1"
-    printf 'The last lines of %s:\n' "$2"
-    tail -n 20 "$2" 2>/dev/null | sed 's/^/  | /'
-  } >&2
-  exit 1
 }
 
 # Maven names the cause first, and ends with the same advice for every failure. Java's warnings and Maven's list of

@@ -21,7 +21,7 @@ jobs:
       - name: Make setup-java download its own JDK
         run: sudo rm -rf "$RUNNER_TOOL_CACHE"/Java_Temurin-Hotspot_jdk/25*
       - uses: ./.github/actions/java
-      - run: scripts/release.sh release
+      - run: .github/release.sh release
       - uses: actions/upload-artifact@330a01c490aca151604b8cf639adc76d48f6c5d4 # v5.0.0
         with:
           name: ${{ runner.arch }}

@@ -87,7 +87,7 @@ jobs:
           for fault in blob-before-majority no-fsync no-wait own-before-release ratis-reads sent-twice; do
             patch=simulation/src/test/planted/$fault.patch
             status=0
-            sudo --preserve-env=KITTEN_HOME,JAVA_HOME env "PATH=$PATH" scripts/torture.sh --patch "$patch" --minutes 15 || status=$?
+            sudo --preserve-env=KITTEN_HOME,JAVA_HOME env "PATH=$PATH" tests/torture.sh --patch "$patch" --minutes 15 || status=$?
             [ "$status" -eq 3 ] || { echo "error: $patch was not found" >&2; exit 1; }
           done
       - uses: actions/upload-artifact@330a01c490aca151604b8cf639adc76d48f6c5d4 # v5.0.0

@@ -62,5 +62,5 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/java
-      - run: ${{ matrix.shell }} -NoProfile -ExecutionPolicy Bypass -File scripts/test.ps1
+      - run: ${{ matrix.shell }} -NoProfile -ExecutionPolicy Bypass -File tests/scripts.ps1
         shell: cmd

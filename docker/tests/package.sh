@@ -12,7 +12,7 @@ release=$scratch/release
 remove_cluster() { docker rm -f -v "$debian" "$cluster"-{image,archive,published,minio}; }
 
 builds() {
-  quietly "$ROOT/scripts/release.sh" "$release"
+  quietly "$ROOT/.github/release.sh" "$release"
   cd "$release"
   sha256sum -c SHA256SUMS
   contains "$(cat THIRD-PARTY.txt)" io.javalin:javalin

@@ -60,13 +60,13 @@ class ManualTest {
     }
   }
 
-  /** {@code scripts/test-guides.sh} runs each page that has a file of steps. */
+  /** {@code tests/guides.sh} runs each page that has a file of steps. */
   @Test
   void eachPageWithCommandsRunsAsATest() throws IOException {
     for (Path page : pages()) {
       String name = MoreFiles.getNameWithoutExtension(page);
       if (Files.readString(page).contains("```sh") && !TESTED_ELSEWHERE.contains(name)) {
-        assertThat(ROOT.resolve("scripts/guide-steps/" + name + ".sh")).exists();
+        assertThat(ROOT.resolve("tests/guide-steps/" + name + ".sh")).exists();
       }
     }
   }

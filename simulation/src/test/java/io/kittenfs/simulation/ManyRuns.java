@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** Runs many seeds, on all cores, until one fails. This is {@code scripts/simulate.sh}. */
+/** Runs many seeds, on all cores, until one fails. This is {@code tests/simulate.sh}. */
 public final class ManyRuns {
   private static final int FOUND_AN_ERROR = 3;
 

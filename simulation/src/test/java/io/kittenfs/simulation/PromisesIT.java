@@ -9,9 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The promises hold across all features. {@code scripts/simulate.sh --promises} runs more seeds.
- */
+/** The promises hold across all features. {@code tests/simulate.sh --promises} runs more seeds. */
 class PromisesIT {
   static LongStream seeds() {
     return LongStream.range(Effort.seed(), Effort.seed() + Effort.times(4));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomRunsTest {
   @TempDir private Path directory;
 
-  /** {@code scripts/simulate.sh} runs more seeds, and each of them faster. */
+  /** {@code tests/simulate.sh} runs more seeds, and each of them faster. */
   @Test
   void nothingIsLostOrStale() throws IOException {
     int seeds = Effort.times(1);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each change under a rule reaches its webhook, or is inside a reported loss. {@code
- * scripts/simulate.sh --events} runs more seeds.
+ * tests/simulate.sh --events} runs more seeds.
  */
 class WeeksOfEventsIT {
   /** One for each layout of the cluster. */

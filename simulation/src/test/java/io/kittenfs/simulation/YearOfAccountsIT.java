@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Accounts change while machines are away, and what was revoked stays so. {@code
- * scripts/simulate.sh --accounts} runs more seeds.
+ * Accounts change while machines are away, and what was revoked stays so. {@code tests/simulate.sh
+ * --accounts} runs more seeds.
  */
 class YearOfAccountsIT {
   /** One for each layout of the cluster. */

@@ -48,7 +48,7 @@
  *
  * <h2>Limits</h2>
  *
- * <p>{@code scripts/torture.sh} covers most of what the simulation cannot:
+ * <p>{@code tests/torture.sh} covers most of what the simulation cannot:
  *
  * <ul>
  *   <li>Ratis, LevelDB, Jetty, TLS and the shortcut for repeated reads do not run.
@@ -58,7 +58,7 @@
  *   <li>Files outside the databases lose nothing with the power. Only large values take space. On a
  *       bad disk, the databases and the worker's checks fail, but other files only when it is
  *       unmounted. Each process has one worker, so overlays are tested by {@code
- *       scripts/test-bad-disks.sh}.
+ *       tests/bad-disks.sh}.
  *   <li>Clocks differ by less than half a second. Only at the end of a random run, without other
  *       faults, that of one machine is wrong by days ({@code WrongClocks}).
  *   <li>A disk is lost or damaged only while all copies are complete, and no worker joins a single

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /**
  * Runs one round after the other until the time is over, and writes a report. Started by {@code
- * scripts/torture.sh}, which explains the options.
+ * tests/torture.sh}, which explains the options.
  */
 @Command(name = "torture.sh")
 public final class Torture implements Callable<Integer> {

@@ -76,6 +76,6 @@
  * cut off then.
  *
  * <p>Tests: {@code TakeoverIT}, {@code NoActingMasterIT}, {@code FoundingIT}, {@code
- * scripts/test-machines.sh}.
+ * tests/machines.sh}.
  */
 package io.kittenfs.master.standby;

@@ -1,4 +1,0 @@
-# shellcheck shell=bash
-# shellcheck disable=SC2034  # the page and test-guides.sh use the variables
-
-before_README() { ln -s "$ROOT/kittenfs" .; }

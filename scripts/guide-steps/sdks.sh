@@ -1,4 +1,0 @@
-# shellcheck shell=bash
-# shellcheck disable=SC2034  # the page and test-guides.sh use the variables
-
-before_sdks() { ln -s "$ROOT/node_modules" . && serve "kittenfs serve --plain-http"; }

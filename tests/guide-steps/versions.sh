@@ -1,0 +1,4 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2034  # the page and guides.sh use the variables
+
+before_versions() { serve "kittenfs serve"; }
