@@ -6,9 +6,7 @@ import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.model.VersionId;
 import io.kittenfs.model.cluster.NodeUrl;
-import io.kittenfs.model.history.Removal;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
@@ -149,22 +147,11 @@ class LockedBucketTest {
       owner.run("bucket create vault --lock 30d");
       String admin = owner.token("thief", "admin");
       owner.send(admin, "PUT", "/kv/vault/a", "x");
-      String purge =
-          Removal.purging(VersionId.of(owner.history("vault/a").at("/0/version").asText())).text();
       RawClient worker =
           new RawClient(
               NodeUrl.parse(owner.machine.send("GET", "/workers/0", "").json().path("url").asText())
                   .port());
 
-      assertThat(
-              worker
-                  .send(
-                      "DELETE",
-                      "/local/kv?key=vault/a",
-                      GuardedRoutes.bearer(admin),
-                      KvProtocol.REMOVAL_HEADER + ": " + purge)
-                  .status())
-          .isEqualTo(403);
       assertThat(
               worker
                   .sendText("POST", KvProtocol.MANY_VALUES_ROUTE, "[]", GuardedRoutes.bearer(admin))

@@ -156,8 +156,6 @@ final class FailingOwner implements AutoCloseable {
             this::answer,
             KvProtocol.TTL_PARAMETER,
             KvProtocol.JOIN_PARTS_PARAMETER)
-        .patchKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.UNDO_PARAMETER)
-        .deleteKey(KvProtocol.VALUES_ROUTE, this::answer, KvProtocol.DELETE_FOREVER_PARAMETER)
         .post(KvProtocol.MANY_VALUES_ROUTE, this::runAll, "key")
         .getList(
             KvProtocol.VALUES_ROUTE, exchange -> list(exchange, ListQuery.of(exchange).scope()))
@@ -203,8 +201,6 @@ final class FailingOwner implements AutoCloseable {
     String operation =
         switch (exchange.method()) {
           case "PUT" -> exchange.query().flag(KvProtocol.JOIN_PARTS_PARAMETER) ? "join" : "put";
-          case "PATCH" -> "undo";
-          case "DELETE" -> "delete";
           default -> "get";
         };
     check(operation);
@@ -212,8 +208,6 @@ final class FailingOwner implements AutoCloseable {
     switch (operation) {
       case "put" -> values.put(exchange, key);
       case "join" -> new ForwardedPuts(values.keys(), values.keys()).put(exchange, key);
-      case "undo" -> values.undo(exchange, key);
-      case "delete" -> values.delete(exchange, key);
       default -> values.get(exchange, key);
     }
   }

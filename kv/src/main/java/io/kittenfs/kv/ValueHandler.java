@@ -145,15 +145,12 @@ public record ValueHandler(
     remove(
         exchange,
         key,
+        WriteHeaders.ofChange(exchange),
         TimeParameters.removal(
             isForever, false, exchange.query().get(PrefixOperations.SINCE_PARAMETER)));
   }
 
   /** Runs any kind of deletion: 204, or 404 when there is nothing to remove. */
-  public void remove(Exchange exchange, Key key, Removal removal) {
-    remove(exchange, key, WriteHeaders.ofChange(exchange), removal);
-  }
-
   void remove(Exchange exchange, Key key, ChangeOptions options, Removal removal) {
     keys.remove(key, options, removal)
         .orElseThrow(KvResponses::noSuchKeyError)
@@ -174,38 +171,20 @@ public record ValueHandler(
    */
   public void touch(Exchange exchange, Key key) throws IOException {
     Optional<Duration> ttl = TimeToLive.newTtlOfExistingKey(exchange);
-    change(exchange, new KeyCall.Touch(key, WriteHeaders.ofChange(exchange), ttl));
-  }
-
-  /**
-   * Runs a change that is no deletion: 200 with the metadata of the value, 204 with the version
-   * whose tags or lock were changed, or 404 when there is none.
-   */
-  public void change(Exchange exchange, KeyCall.Change call) throws IOException {
-    KeyOutcome outcome = keys.run(call);
-    if (outcome instanceof KeyOutcome.Amended amended) {
-      ValueHeaders.write(amended.version(), exchange::header);
-      exchange.status(204);
-    } else {
-      KvResponses.sendWriteResult(
-          exchange, call.key(), outcome.written().orElseThrow(KvResponses::noSuchKeyError));
-    }
+    KeyOutcome outcome = keys.run(new KeyCall.Touch(key, WriteHeaders.ofChange(exchange), ttl));
+    KvResponses.sendWriteResult(
+        exchange, key, outcome.written().orElseThrow(KvResponses::noSuchKeyError));
   }
 
   /**
    * Brings back the value that a key had before it was last deleted or replaced, or the one with an
-   * id: 200 with its metadata, or 404 when none is kept.
-   */
-  public void undo(Exchange exchange, Key key) throws IOException {
-    KvResponses.sendWriteResult(exchange, key, restore(exchange, key));
-  }
-
-  /**
-   * Restores a former value like {@link #undo}, and also reports in a header whether the key still
-   * has an older held value.
+   * id: 200 with its metadata, or 404 when none is kept. A header reports whether the key still has
+   * an older held value.
    */
   void undoForClient(Exchange exchange, Key key) throws IOException {
-    WriteResult restored = restore(exchange, key);
+    WriteResult restored =
+        keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange))
+            .orElseThrow(KvResponses::noKeptValueError);
     try {
       if (version(exchange).isEmpty()
           && keys.head(key, ReadOptions.NONE.withSource(ReadSource.HELD)).isPresent()) {
@@ -217,10 +196,5 @@ public record ValueHandler(
       exchange.header(KvProtocol.OLDER_HELD_HEADER, "unknown");
     }
     KvResponses.sendWriteResult(exchange, key, restored);
-  }
-
-  private WriteResult restore(Exchange exchange, Key key) {
-    return keys.restore(key, WriteHeaders.ofPut(exchange), version(exchange))
-        .orElseThrow(KvResponses::noKeptValueError);
   }
 }

@@ -531,8 +531,7 @@ paths:
     get:
       tags: [node-local keys]
       x-node: worker
-      deprecated: true
-      summary: The same as POST, for old scripts
+      summary: The same as POST
       responses:
         "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}
@@ -638,8 +637,7 @@ paths:
     get:
       tags: [cluster]
       x-node: master
-      deprecated: true
-      summary: The same as POST, for old scripts
+      summary: The same as POST
       responses:
         "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1082,8 +1080,7 @@ paths:
   /close:
     get:
       tags: [node]
-      deprecated: true
-      summary: The same as POST, for old scripts
+      summary: The same as POST
       responses:
         "200": {$ref: "#/components/responses/Document"}
         default: {$ref: "#/components/responses/Problem"}

@@ -10,6 +10,7 @@ import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.model.cluster.PeerId;
 import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
@@ -47,6 +48,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A worker as its master sees it: a real HTTP server with a few keys and an identity, which sends
@@ -222,13 +224,11 @@ final class FakeWorker implements AutoCloseable {
             version,
             disk,
             traffic,
-            true,
-            certificateEndsAt,
             null,
             format,
             null,
             null,
-            null);
+            Stream.ofNullable(certificateEndsAt).map(CertificateEnd::ofOwnCertificate).toList());
 
     return client.heartbeat(
         NodeAddress.ofMaster(NodeUrl.parse(master.url())),

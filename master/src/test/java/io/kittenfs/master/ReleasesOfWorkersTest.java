@@ -37,14 +37,14 @@ class ReleasesOfWorkersTest {
 
   @ParameterizedTest
   @NullSource
-  @ValueSource(ints = {2, 3, 4, 5})
+  @ValueSource(ints = {2, 3, 4, 5, 6})
   void anOlderOneIsRefusedWithBothWaysToUpgrade(Integer format) {
     FakeWorker old = cluster.workers.get(0);
     old.format = format;
     old.incarnation++;
 
     assertThatThrownBy(() -> old.register(master.server()))
-        .hasMessageContainingAll(old.url(), "Stop all machines", "one at a time to 1.2.0");
+        .hasMessageContainingAll(old.url(), "Stop all machines", "one at a time to 1.3.0");
 
     // The master has not counted that start.
     old.incarnation--;
@@ -68,7 +68,7 @@ class ReleasesOfWorkersTest {
   void thePreviousReleaseIsRefusedOnceAllWorkersAreUpgraded() {
     cluster.heartbeat();
     FakeWorker old = cluster.workers.get(0);
-    old.format = Releases.OLDEST_PEER_FORMAT;
+    old.format = Releases.PREVIOUS_FORMAT;
 
     assertThatThrownBy(() -> old.register(master.server())).hasMessageContaining("Upgrade it");
   }

@@ -164,7 +164,7 @@ class ClockJumpsTest {
 
   @Test
   void aStoreThatThePreviousReleaseLeftInTheFutureRecovers() throws IOException {
-    format.set(Releases.OLDEST_PEER_FORMAT);
+    format.set(Releases.PREVIOUS_FORMAT - 1);
     open();
     Instant before = put("docs/a", "x");
     put("other/last", "x");

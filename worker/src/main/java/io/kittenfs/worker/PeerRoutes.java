@@ -140,7 +140,6 @@ final class PeerRoutes {
         .serve(Endpoints.EVENTS, exchange -> answer(exchange, this::events))
         .getAsync("/local/hints", this::changeHints)
         .serve(Endpoints.SLOTS, exchange -> answer(exchange, this::slots));
-    new RoutesOfFormat5(keys, routes.control()).addTo(routes, this::withPeerErrorHandling);
   }
 
   private ValueHandler valueHandler(Key key) {

@@ -4,25 +4,64 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.cluster.Member;
+import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The releases that can run in one cluster. Stored data opens from every release. */
 public final class Releases {
   /** The format of data directories and commands that this release writes. */
   public static final int FORMAT = 8;
 
-  /** The format of the previous release. */
+  /** The format of the previous release, which is the oldest that may run beside this one. */
   public static final int PREVIOUS_FORMAT = 7;
 
-  /** The format of the oldest release that may run beside this one. */
-  public static final int OLDEST_PEER_FORMAT = 6;
-
-  private static final String OLDEST_PEER_VERSION = "1.2.0";
-  private static final Pattern TOO_OLD_VERSION_PATTERN = Pattern.compile("(0|1\\.[01])\\..*");
+  private static final String OLDEST_PEER_VERSION = "1.3.0";
+  private static final Pattern TOO_OLD_VERSION_PATTERN = Pattern.compile("(0|1\\.[012])\\..*");
 
   private Releases() {}
+
+  /** The format that this node names in its heartbeats, replies and data directory. */
+  public static int reportedFormat() {
+    return FORMAT;
+  }
+
+  /** Whether a format is that of this release or a later one; null stands for an unknown one. */
+  public static boolean isUpgraded(Integer format) {
+    return format != null && format >= FORMAT;
+  }
+
+  /** Whether nodes of a format may run beside this one; null stands for an unknown one. */
+  public static boolean isSupported(Integer format) {
+    return format != null && format >= PREVIOUS_FORMAT;
+  }
+
+  /** The format that workers of these formats all read; null while any is too old or unknown. */
+  public static Integer commonFormat(IntStream workerFormats) {
+    int lowest = workerFormats.reduce(FORMAT, Math::min);
+    return isSupported(lowest) ? lowest : null;
+  }
+
+  /** Throws unless this release reads a data directory of this format. */
+  public static void requireReadable(int format) throws IOException {
+    if (format < 1 || format > FORMAT) {
+      throw new IOException(
+          "The data directory has format %d, but this version of KittenFS reads only formats 1 to %d. Use the version that wrote it."
+              .formatted(format, FORMAT));
+    }
+  }
+
+  /** Throws CONFLICT if the cluster already writes what the worker at this URL cannot read. */
+  public static void requireReadsCluster(String url, Integer workerFormat, int clusterFormat) {
+    if (workerFormat != null && workerFormat < clusterFormat) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "The disk at %s reads only format %d, but this store writes a newer one. Upgrade it. Nothing was changed."
+              .formatted(url, workerFormat));
+    }
+  }
 
   /**
    * Whether a node of this version is too old to run beside this one.

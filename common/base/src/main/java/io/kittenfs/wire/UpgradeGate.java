@@ -16,7 +16,7 @@ public interface UpgradeGate {
    * @param clusterFormat the newest format that all workers read; 0 while it is unknown
    */
   static UpgradeGate of(IntSupplier clusterFormat) {
-    return () -> clusterFormat.getAsInt() >= Releases.FORMAT;
+    return () -> Releases.isUpgraded(clusterFormat.getAsInt());
   }
 
   /** Whether all workers run this release. */

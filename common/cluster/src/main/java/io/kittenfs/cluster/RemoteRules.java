@@ -10,11 +10,10 @@ import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.Endpoint;
 import io.kittenfs.transport.NodeHttp;
 import io.kittenfs.transport.NodeUnreachableException;
-import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.UpgradeGate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.eclipse.jetty.client.Request;
 
@@ -22,9 +21,6 @@ import org.eclipse.jetty.client.Request;
 public final class RemoteRules implements RuleChanges {
   /** The path at which masters accept changes of bucket settings. */
   public static final String PATH = "/local/rules/buckets";
-
-  /** An alias of {@link #PATH}, to which nodes of 1.2.0 send some changes. */
-  public static final String PATH_OF_FORMAT_6 = "/local/rules/6";
 
   private static final int MAX_BODY_BYTES = 200_000;
 
@@ -46,15 +42,14 @@ public final class RemoteRules implements RuleChanges {
 
   private final NodeHttp http;
   private final Supplier<Optional<NodeUrl>> master;
-  private final IntSupplier commonFormat;
+  private final UpgradeGate upgrade;
   private final BiConsumer<Request, Duration> sender;
 
   /**
    * @param master supplies the master to ask now; empty if there is none
-   * @param commonFormat supplies the data format that the whole cluster has reached
    */
-  public RemoteRules(NodeHttp http, Supplier<Optional<NodeUrl>> master, IntSupplier commonFormat) {
-    this(http, master, commonFormat, http::call);
+  public RemoteRules(NodeHttp http, Supplier<Optional<NodeUrl>> master, UpgradeGate upgrade) {
+    this(http, master, upgrade, http::call);
   }
 
   /**
@@ -63,9 +58,9 @@ public final class RemoteRules implements RuleChanges {
   public RemoteRules(
       NodeHttp http,
       Supplier<Optional<NodeUrl>> master,
-      IntSupplier commonFormat,
+      UpgradeGate upgrade,
       BiConsumer<Request, Duration> sender) {
-    this.commonFormat = commonFormat;
+    this.upgrade = upgrade;
     this.sender = sender;
     this.http = http;
     this.master = master;
@@ -77,10 +72,8 @@ public final class RemoteRules implements RuleChanges {
   }
 
   @Override
-  public void requireNewestFormat() {
-    if (commonFormat.getAsInt() < Releases.FORMAT) {
-      throw Releases.notUpgraded();
-    }
+  public UpgradeGate upgrade() {
+    return upgrade;
   }
 
   @Override

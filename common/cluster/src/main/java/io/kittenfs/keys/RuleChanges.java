@@ -2,6 +2,7 @@ package io.kittenfs.keys;
 
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.model.bucket.SettingsChange;
+import io.kittenfs.wire.UpgradeGate;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,11 +15,10 @@ public interface RuleChanges {
    */
   void apply(SettingsChange change);
 
-  /**
-   * Throws CONFLICT while a node of the previous release may be in the cluster. Call this before
-   * you create what such a node would misread. A store on one node has no such nodes.
-   */
-  default void requireNewestFormat() {}
+  /** The gate of this node's cluster. It is open for a store on one node. */
+  default UpgradeGate upgrade() {
+    return UpgradeGate.OPEN;
+  }
 
   /**
    * Applies changes of users and policies, as {@link #apply} does for settings. Present only on

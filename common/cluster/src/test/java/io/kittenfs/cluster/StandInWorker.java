@@ -56,7 +56,6 @@ public final class StandInWorker implements AutoCloseable {
                     .getList("/local/kv", exchange -> answer(exchange))
                     .getKey("/local/explain", (exchange, key) -> answer(exchange))
                     .putKey("/local/kv", (exchange, key) -> answer(exchange))
-                    .deleteKey("/local/kv", (exchange, key) -> answer(exchange))
                     .get("/health", this::health)
                     .get("/map", this::map));
   }

@@ -16,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Programs that were written for an earlier release get the responses that they know. Each file in
- * {@code resources/requests} has requests for a master and three workers, in order, with the
- * responses of the release whose commit names the file: status, type, text, or the fields of the
- * JSON. A line that no longer holds gets the new response and the reason as {@code changed}.
+ * The routes for node-local keys, and those that add and clone workers, keep their responses. Each
+ * file in {@code resources/requests} has requests for a master and three workers, in order, with
+ * the responses of the release whose commit names the file: status, type, text, or the fields of
+ * the JSON. A line that no longer holds gets the new response and the reason as {@code changed}.
  */
 class RequestsOfThePastIT {
   private static final ObjectMapper JSON = new ObjectMapper();

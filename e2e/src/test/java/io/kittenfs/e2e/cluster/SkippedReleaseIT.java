@@ -19,15 +19,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of 1.1.0 is upgraded with all its nodes stopped. Any other way is refused. */
+/** A cluster of 1.2.0 is upgraded with all its nodes stopped. Any other way is refused. */
 class SkippedReleaseIT {
   private static final String BOTH_WAYS =
-      "Stop all machines and upgrade them together, or first upgrade one at a time to 1.2.0.";
+      "Stop all machines and upgrade them together, or first upgrade one at a time to 1.3.0.";
   private static final int KEYS = 20;
 
   @Test
   void releasesThatAreTooFarApartRefuseEachOther(@TempDir Path directory) throws Exception {
-    Upgrade upgrade = new Upgrade("21462f2e", directory);
+    Upgrade upgrade = new Upgrade("882c5f2f", directory);
     try (Cluster cluster =
         Cluster.start(directory, 3, List.of("--replicas", "3"), List.of(), upgrade::earlier)) {
       Node master = cluster.master();

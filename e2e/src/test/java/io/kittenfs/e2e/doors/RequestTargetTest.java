@@ -98,7 +98,6 @@ class RequestTargetTest extends ThroughEveryDoor {
     "worker, GET, /explain/k",
     "worker, GET, /local/kv",
     "worker, PUT, /local/kv/k",
-    "worker, DELETE, /local/kv/k",
     "worker, GET, /local/explain/k",
     "worker, GET, /local/slots",
     "worker, POST, /local/slots/1/import",

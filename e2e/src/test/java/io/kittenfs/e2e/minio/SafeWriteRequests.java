@@ -90,7 +90,6 @@ final class SafeWriteRequests {
         () -> send("DELETE", "/kv:buckets/" + choices.of("vault", "empty")));
     all.put("DELETE /kv:versions", () -> send("DELETE", "/kv:versions?prefix=vault/"));
     all.put("DELETE /kv:versions/{key}", () -> send("DELETE", "/kv:versions/" + key));
-    all.put("DELETE /local/kv/{key}", () -> send("DELETE", "/local/kv/" + key));
   }
 
   private void addOperations() {

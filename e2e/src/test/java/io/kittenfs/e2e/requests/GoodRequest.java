@@ -98,7 +98,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       worker POST /local/slots/import-empty?from={number} unless group=none with [{"slot": 1, "epoch": 2, "move": 3}]
       worker POST /local/slots/own?version={number} unless group=none with [{"slot": 1, "epoch": 2, "move": 3}]
       worker PUT /local/groups/{number}/blobs/00112233445566778899aabbccddeeff?size={number}&sha256=00 with hello
-      worker POST /local/groups/{number}/blobs/00112233445566778899aabbccddeeff?size={number}&sha256=00 with []
+      worker POST /local/groups/{number}/blobs/00112233445566778899aabbccddeeff/joined?size={number}&sha256=00 with {"parts":[]}
       worker GET /local/groups/{number}/blobs/00112233445566778899aabbccddeeff
       worker DELETE /local/groups/{number}/blobs/00112233445566778899aabbccddeeff
       worker DELETE /local/groups/{number}/kept?up_to={number}

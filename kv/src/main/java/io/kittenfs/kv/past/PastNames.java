@@ -13,6 +13,7 @@ import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.model.history.PastBucket;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.UpgradeGate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -123,8 +124,8 @@ public final class PastNames {
       }
 
       @Override
-      public void requireNewestFormat() {
-        changes.requireNewestFormat();
+      public UpgradeGate upgrade() {
+        return changes.upgrade();
       }
 
       @Override

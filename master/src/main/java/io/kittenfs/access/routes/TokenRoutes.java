@@ -23,7 +23,6 @@ import io.kittenfs.master.registry.settings.CreateToken;
 import io.kittenfs.master.registry.settings.DeleteToken;
 import io.kittenfs.master.registry.settings.EndSession;
 import io.kittenfs.text.DurationText;
-import io.kittenfs.wire.Releases;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -96,7 +95,6 @@ public final class TokenRoutes {
     NewTokens.CreatedToken made = newTokens.createFromRequest(exchange, node.now());
     requireUsable(made.known(), settings);
     Credential known = made.known();
-    requireFormatFor(known);
     String parent = known.account().parent();
     if (parent != null
         && current.get().resolved(parent).filter(it -> !it.standsForLink()).isEmpty()) {
@@ -112,16 +110,6 @@ public final class TokenRoutes {
       applyAccountChange(known);
     }
     sendNewToken(exchange, made);
-  }
-
-  /**
-   * If the token has a hashed password, requires that the cluster uses data format 7, because a
-   * node of version 1.2.0 would drop the password's hash.
-   */
-  private void requireFormatFor(Credential token) {
-    if (token.hasHashedPassword()) {
-      node.requireFormat(Releases.PREVIOUS_FORMAT);
-    }
   }
 
   private static Credential owner(Exchange exchange, AccessControl control) {
@@ -166,8 +154,8 @@ public final class TokenRoutes {
             .filter(it -> it.session() != null)
             .orElseThrow(() ->
                 KittenException.invalid("Only a session can log out. To end a token, delete it."));
-    // A node of 1.3.0 would go on accepting the session.
-    node.requireFormat(Releases.FORMAT);
+    // A node that is not upgraded would go on accepting the session.
+    node.upgrade().require();
     propagation.change(node, new EndSession(session.tombstoneOfSession(node.now())));
     exchange.status(204);
   }
@@ -270,7 +258,6 @@ public final class TokenRoutes {
               : "This token has no password. Give it new keys with `kittenfs token rotate`.");
     }
     Credential changed = newTokens.withPassword(user, exchange);
-    requireFormatFor(changed);
     exchange.notes().markAsAdministrative();
     applyAccountChange(changed);
     exchange.status(204);

@@ -18,9 +18,8 @@ import java.util.TreeSet;
  * The settings that must be the same on all masters, in the form in which masters compare them.
  * Immutable.
  *
- * @param flags the flags as one text, such as {@code --one=1 --other=2}. A master of version 1.2.0
- *     compares this text with its own, so no flag may be added to it
- * @param others the other settings, by name; a master of 1.2.0 reports none
+ * @param flags the flags as one text, such as {@code --one=1 --other=2}
+ * @param others the other settings, by name
  */
 public record SharedSettings(String flags, Map<String, String> others) {
   private static final String WEBHOOK_FLAG = "--webhook";
@@ -77,7 +76,7 @@ public record SharedSettings(String flags, Map<String, String> others) {
 
   /**
    * How the settings of another master differ from these, human-readable and without secrets. A
-   * setting that only one of them reports is no difference: the other may have another release.
+   * setting that only one of them reports is no difference: the other may not be upgraded yet.
    */
   public List<String> differencesOf(SharedSettings other) {
     Map<String, String> theirs = other.all();

@@ -12,7 +12,6 @@ import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
-import io.kittenfs.wire.Releases;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -92,7 +91,7 @@ public final class ExpirySweep implements Closeable {
    * all versions come first, because they leave a key alone that another rule has deleted.
    */
   private List<LifecycleRule> rules() {
-    return node.isActing() && !job.isClosed() && node.commonFormat() >= Releases.FORMAT
+    return node.isActing() && !job.isClosed() && node.upgrade().isOpen()
         ? node.view().settings().allLifecycleRules().stream()
             .sorted(Comparator.comparing(rule -> !rule.allVersions()))
             .toList()

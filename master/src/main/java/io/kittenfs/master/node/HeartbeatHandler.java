@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -108,7 +107,7 @@ final class HeartbeatHandler {
   }
 
   private static void requireSupportedRelease(Heartbeat heartbeat) {
-    if (Objects.requireNonNullElse(heartbeat.format(), 1) < Releases.OLDEST_PEER_FORMAT) {
+    if (!Releases.isSupported(heartbeat.format())) {
       throw Releases.tooOldError("The disk at " + heartbeat.url());
     }
   }
@@ -150,7 +149,7 @@ final class HeartbeatHandler {
             null,
             List.of(),
             false,
-            Releases.FORMAT));
+            Releases.reportedFormat()));
   }
 
   private HeartbeatReply.Clock clock(Clocks clocks) {
@@ -187,7 +186,7 @@ final class HeartbeatHandler {
         now.view().format(),
         groupsWithoutDiskSpace(now, fullHeartbeat),
         !isActing,
-        Releases.FORMAT);
+        Releases.reportedFormat());
   }
 
   private List<Integer> groupsWithoutDiskSpace(RegistrySnapshot snapshot, Heartbeat heartbeat) {

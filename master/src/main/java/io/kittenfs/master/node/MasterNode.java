@@ -10,16 +10,14 @@ import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.master.standby.Election;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.PublicPrefixes;
-import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.tasks.Openable;
-import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.UpgradeGate;
 import io.kittenfs.wire.cluster.ClusterView;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -193,24 +191,8 @@ public final class MasterNode implements Closeable {
     store.close();
   }
 
-  /**
-   * Throws unless the cluster has reached a data format. The error is CONFLICT and names the
-   * workers that are not upgraded yet, or UNAVAILABLE if no such worker is known.
-   */
-  public void requireFormat(int format) {
-    RegistrySnapshot now = withStore(store -> store.registry().snapshot());
-    if (commonFormat() < format) {
-      List<Member> behind = now.workersWithoutFormat(format);
-      throw behind.isEmpty()
-          ? new KittenException(
-              ErrorCode.UNAVAILABLE,
-              "This server waits for a disk to report. Start one, and try again. Nothing was changed.")
-          : Releases.notUpgraded(behind);
-    }
-  }
-
-  /** The version of the data format that the whole cluster has reached; 0 while it is unknown. */
-  public int commonFormat() {
-    return Objects.requireNonNullElse(view().format(), 0);
+  /** The gate of this master's cluster. */
+  public UpgradeGate upgrade() {
+    return new MasterGate(this);
   }
 }

@@ -3,7 +3,6 @@ package io.kittenfs.master.node;
 import com.google.common.collect.Sets;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.wire.Releases;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,16 +12,11 @@ import java.util.stream.Stream;
 final class NewerSettings {
   private NewerSettings() {}
 
-  /** The data format that a change of the registry needs; 0 if any will do. */
-  static int formatFor(RegistrySnapshot before, RegistrySnapshot after) {
-    if ((!before.rules().needFormat8() && after.rules().needFormat8())
+  /** Whether a change of the registry must wait for the end of a rolling upgrade. */
+  static boolean areAdded(RegistrySnapshot before, RegistrySnapshot after) {
+    return (!before.rules().needFormat8() && after.rules().needFormat8())
         || Sets.difference(policiesOf(after), policiesOf(before)).stream()
-            .anyMatch(UserPolicy::needsFormat8)) {
-      return Releases.FORMAT;
-    }
-    return !before.rules().needFormat7() && after.rules().needFormat7()
-        ? Releases.PREVIOUS_FORMAT
-        : 0;
+            .anyMatch(UserPolicy::needsFormat8);
   }
 
   private static Set<String> policiesOf(RegistrySnapshot snapshot) {

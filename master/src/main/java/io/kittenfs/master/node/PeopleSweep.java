@@ -7,7 +7,6 @@ import io.kittenfs.master.registry.settings.ChangeAccounts;
 import io.kittenfs.tasks.Job;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
-import io.kittenfs.wire.Releases;
 import java.io.Closeable;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,8 +60,8 @@ public final class PeopleSweep implements Closeable {
         isAdmitted.negate(),
         person -> withoutRights(person.withNewTokenText(random)),
         "The settings for single sign-on have changed. People whose sessions have ended, and whose keys have no rights until they log in again: {}");
-    // Nodes of earlier releases do not record sign-ons.
-    if (node.commonFormat() >= Releases.FORMAT) {
+    // Only upgraded nodes record sign-ons.
+    if (node.upgrade().isOpen()) {
       Instant now = node.now();
       change(
           person -> LastSignOn.of(person.account()).filter(it -> it.hasLapsed(now)).isPresent(),

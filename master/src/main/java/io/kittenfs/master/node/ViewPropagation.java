@@ -12,7 +12,6 @@ import io.kittenfs.master.standby.MasterPeers;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.Releases;
 import java.time.Duration;
 import java.util.List;
 
@@ -52,9 +51,11 @@ public final class ViewPropagation {
   public <R> R change(MasterNode node, RegistryCommand<R> command) {
     record ChangeResult<T>(T answer, ClusterFacts facts) {}
     awaitNewestState(node);
-    if (node.commonFormat() < Releases.FORMAT) {
+    if (!node.upgrade().isOpen()) {
       RegistrySnapshot now = node.withStore(store -> store.registry().snapshot());
-      node.requireFormat(NewerSettings.formatFor(now, command.applyTo(now).state()));
+      if (NewerSettings.areAdded(now, command.applyTo(now).state())) {
+        node.upgrade().require();
+      }
     }
     MasterPeers standbys = node.withStore(MasterStore::election).peers();
     List<Credential> before = node.tokens();

@@ -21,7 +21,6 @@ import io.kittenfs.tasks.Mutex;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tasks.TaskQueue;
 import io.kittenfs.transport.Webhook;
-import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.feed.ChangeHints;
 import io.kittenfs.wire.feed.DroppedEvents;
 import java.io.Closeable;
@@ -120,10 +119,6 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     return node.view().settings();
   }
 
-  private boolean storesQueueEvents() {
-    return node.commonFormat() >= Releases.PREVIOUS_FORMAT;
-  }
-
   private static SortedSet<EventQueue> queuesOf(ClusterSettings rules) {
     SortedSet<EventQueue> all = new TreeSet<>();
     rules
@@ -161,7 +156,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   @Override
   public boolean isWaiting() {
     return node.isActing()
-        && rules().writeRulesVersionForStores(true) > 0
+        && rules().writeRulesVersionForStores() > 0
         && (rules().haveEvents()
             || !hasLoaded
             || !cursors.isEmpty()
@@ -173,9 +168,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     if (isSurveyDue || !lastSurvey.isComplete()) {
       isSurveyDue = false;
       cursors.values().removeIf(CursorOfFormat6::hasEnded);
-      if (storesQueueEvents()) {
-        survey();
-      }
+      survey();
       cursors.forEach((pair, cursor) -> wake(pair, CURSOR_SOURCE_ID, cursor));
     }
     // Last, because it needs all groups, and those that answer must not wait for the others.
@@ -209,7 +202,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   }
 
   private void survey() {
-    lastSurvey = backlog.surveyWaitingEvents(rules().writeRulesVersionForStores(true));
+    lastSurvey = backlog.surveyWaitingEvents(rules().writeRulesVersionForStores());
     if (lastSurvey.isComplete()) {
       load();
     }
@@ -263,7 +256,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     if (!Objects.equals(logIndexByGroup.put(group, hints.index()), hints.index()) || hints.gap()) {
       isSurveyDue = true;
     }
-    if (node.isActing() && storesQueueEvents() && hasLoaded) {
+    if (node.isActing() && hasLoaded) {
       ClusterSettings now = rules();
       hints.keys().stream()
           .map(key -> key.substring(0, Math.max(0, key.indexOf('/'))))
@@ -305,7 +298,6 @@ public final class Notifier implements Closeable, HintPolls.Listener {
             "There is no webhook %1$s. Start the store with --webhook %1$s=URL. Nothing was changed."
                 .formatted(added.target()));
       }
-      node.requireFormat(Releases.PREVIOUS_FORMAT);
     }
     try {
       return submitCommand.get();
@@ -337,7 +329,6 @@ public final class Notifier implements Closeable, HintPolls.Listener {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "No server is in charge now. Nothing was changed; try again.");
     }
-    node.requireFormat(Releases.PREVIOUS_FORMAT);
     Predicate<EventQueue> isMeant =
         pair -> pair.bucket().equals(bucket) && webhookName.map(pair.target()::equals).orElse(true);
     return surveyLock.call(() -> {

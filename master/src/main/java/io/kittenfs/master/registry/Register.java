@@ -1,7 +1,5 @@
 package io.kittenfs.master.registry;
 
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.Refusal;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.wire.RejectionReason;
@@ -9,7 +7,6 @@ import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.Heartbeat;
-import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -50,7 +47,8 @@ public record Register(
     RegistrySnapshot told = ViewAdoption.adopt(snapshot, heartbeat.view());
     // The worker's view may have shown only now that it was removed.
     checkNotRemoved(told);
-    checkFormat(told.cluster());
+    Releases.requireReadsCluster(
+        heartbeat.url(), heartbeat.format(), told.cluster().reachedFormat());
     int index = indexFor(told);
     RegistrySnapshot after =
         raiseFormat(
@@ -78,24 +76,11 @@ public record Register(
    * The cluster reaches a format once each of its workers has reported that format to any master.
    */
   private static RegistrySnapshot raiseFormat(RegistrySnapshot snapshot) {
-    RegistrySnapshot after = snapshot;
-    for (int format :
-        List.of(Releases.OLDEST_PEER_FORMAT, Releases.PREVIOUS_FORMAT, Releases.FORMAT)) {
-      if (format > snapshot.cluster().reachedFormat()
-          && snapshot.workersWithoutFormat(format).isEmpty()) {
-        after = snapshot.with(snapshot.cluster().withFormatAtLeast(format));
-      }
-    }
-    return after;
-  }
-
-  private void checkFormat(ClusterRow cluster) {
-    if (heartbeat.format() != null && heartbeat.format() < cluster.reachedFormat()) {
-      throw new Refusal(
-          ErrorCode.CONFLICT,
-          "The disk at %s reads only format %d, but this store writes a newer one. Upgrade it. Nothing was changed."
-              .formatted(heartbeat.url(), heartbeat.format()));
-    }
+    Integer common =
+        Releases.commonFormat(
+            snapshot.workers().stream()
+                .mapToInt(it -> snapshot.members().get(it.index()).format()));
+    return snapshot.with(snapshot.cluster().withFormatAtLeast(common));
   }
 
   /**

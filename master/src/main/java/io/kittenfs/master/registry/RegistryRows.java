@@ -12,7 +12,6 @@ import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -22,9 +21,8 @@ import java.util.TreeMap;
  * The registry's rows in a database: JSON under keys that start with one byte for the family.
  * {@code C} the cluster, {@code S} index = member, {@code T} the slots, {@code R} the rebalance,
  * {@code G} id = replicated group, {@code K} the tokens, {@code M} the masters, {@code P} the rules
- * for prefixes, {@code F} index = last known figures. Earlier releases also read {@code U} uuid =
- * index of a worker, and {@code A} url = index reserved for that address. Safe for use by many
- * threads.
+ * for prefixes, {@code F} index = last known figures. A database may also have rows of the families
+ * {@code U} and {@code A}, which nothing reads. Safe for use by many threads.
  */
 public final class RegistryRows {
   /** The families that make up a {@link RegistrySnapshot}. The database keeps them in memory. */
@@ -115,11 +113,6 @@ public final class RegistryRows {
       int index = member.index();
       if (!member.equals(other.members().get(index))) {
         rows.put(ByteBuffer.wrap(memberKey(index)), member);
-        if (member.isReservation()) {
-          rows.put(textKey('A', member.url()), index);
-        } else if (!member.removed()) {
-          rows.put(textKey('U', member.uuid().toString()), index);
-        }
       }
     }
     return rows;
@@ -170,9 +163,5 @@ public final class RegistryRows {
       key[i + 1] = (byte) idBytes[i];
     }
     return key;
-  }
-
-  private static ByteBuffer textKey(char family, String text) {
-    return ByteBuffer.wrap((family + text).getBytes(StandardCharsets.UTF_8));
   }
 }

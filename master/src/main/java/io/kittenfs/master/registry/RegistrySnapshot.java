@@ -12,6 +12,7 @@ import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.model.cluster.PeerId;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.Heartbeat;
@@ -369,9 +370,11 @@ public final class RegistrySnapshot {
         .toList();
   }
 
-  /** The workers that are not known to read this format, by rising index. */
-  public List<Member> workersWithoutFormat(int format) {
-    return workers().stream().filter(it -> members.get(it.index()).format() < format).toList();
+  /** The workers that are not known to be upgraded, by rising index. */
+  public List<Member> workersNotUpgraded() {
+    return workers().stream()
+        .filter(it -> !Releases.isUpgraded(members.get(it.index()).format()))
+        .toList();
   }
 
   /**

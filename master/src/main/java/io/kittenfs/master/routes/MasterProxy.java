@@ -252,7 +252,7 @@ public final class MasterProxy implements Closeable {
     return new RemoteRules(
         http,
         () -> Optional.of(NodeUrl.parse(masterUrl)),
-        node::commonFormat,
+        node.upgrade(),
         (request, deadline) -> {
           forwardedRequests.add(request);
           try {

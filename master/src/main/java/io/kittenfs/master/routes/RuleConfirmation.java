@@ -5,7 +5,6 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.master.node.MasterNode;
 import io.kittenfs.tasks.Scheduler;
-import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsagePage;
 import java.time.Duration;
 
@@ -25,10 +24,7 @@ public record RuleConfirmation(MasterNode node, ClusterKeys keys, Scheduler sche
    * @throws KittenException OUTCOME_UNKNOWN if that takes long; the groups still get the rules
    */
   void await(boolean needsBucketUsage) {
-    long version =
-        node.view()
-            .settings()
-            .writeRulesVersionForStores(node.commonFormat() >= Releases.PREVIOUS_FORMAT);
+    long version = node.view().settings().writeRulesVersionForStores();
     if (version <= 0) {
       return;
     }

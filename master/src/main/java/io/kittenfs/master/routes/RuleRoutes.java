@@ -16,7 +16,7 @@ import io.kittenfs.master.registry.settings.ChangeRules;
 import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.SettingsChange;
-import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,9 +55,7 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   public void addTo(Routes forwardedRoutes) {
-    forwardedRoutes
-        .serve(RemoteRules.SETTINGS, this::answer)
-        .post(RemoteRules.PATH_OF_FORMAT_6, this::answer);
+    forwardedRoutes.serve(RemoteRules.SETTINGS, this::answer);
     forwardedRoutes.serve(
         RemoteRules.ACCOUNTS,
         exchange -> {
@@ -102,8 +100,8 @@ public final class RuleRoutes implements RuleChanges {
   }
 
   @Override
-  public void requireNewestFormat() {
-    node.requireFormat(Releases.FORMAT);
+  public UpgradeGate upgrade() {
+    return node.upgrade();
   }
 
   @Override

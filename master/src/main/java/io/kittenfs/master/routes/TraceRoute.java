@@ -174,7 +174,7 @@ public final class TraceRoute {
 
   private static String explain(Throwable failure) {
     if (failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_FOUND) {
-      return "It runs an earlier version of KittenFS. Upgrade it.";
+      return "It runs a version of KittenFS without traces. Upgrade it.";
     }
     if (!(failure instanceof KittenException)) {
       Throwables.throwIfUnchecked(failure);

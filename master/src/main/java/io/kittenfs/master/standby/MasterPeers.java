@@ -179,7 +179,7 @@ public final class MasterPeers implements AutoCloseable {
       contact.failure = null;
     } else if (failure instanceof NodeRefusedException refusal
         && refusal.code() == ErrorCode.NOT_FOUND) {
-      contact.failure = "It is a worker, or a master of a build before 1.0.0.";
+      contact.failure = "It is not a master.";
     } else {
       contact.failure = String.valueOf(failure.getMessage());
     }

@@ -42,11 +42,11 @@ public record MasterReport(
   /**
    * The part of a report that elections do not use.
    *
-   * @param flags the settings that must be the same on all masters, as far as 1.2.0 compares them
-   * @param settings the remaining shared settings, by name; none from 1.2.0
+   * @param flags the settings that must be the same on all masters, as one text
+   * @param settings the remaining shared settings, by name
    * @param down the workers that are down, if the master gets their heartbeats
    * @param traffic the requests for keys that it has answered
-   * @param endingCertificates its certificates that end soon; none from 1.2.0
+   * @param endingCertificates its certificates that end soon
    */
   public record Details(
       String flags,
@@ -54,7 +54,7 @@ public record MasterReport(
       Map<Integer, Instant> down,
       Traffic traffic,
       List<CertificateEnd> endingCertificates) {
-    /** Fills in empty values for the fields that a master of version 1.2.0 does not send. */
+    /** Copies the collections; null stands for an empty one. */
     public Details {
       flags = Objects.requireNonNullElse(flags, "");
       settings = settings == null ? Map.of() : ImmutableMap.copyOf(settings);

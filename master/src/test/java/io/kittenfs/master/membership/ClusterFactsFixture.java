@@ -265,8 +265,6 @@ public final class ClusterFactsFixture {
         null,
         null,
         null,
-        null,
-        null,
         null);
   }
 }

@@ -22,14 +22,14 @@ class NewerSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Deny, *-prod, 8",
-    "Deny, docs/?/*, 8",
-    "Allow, docs/??, 8",
-    "Allow, *-logs, 0",
-    "Deny, prod-*, 0",
-    "Deny, *-prod/*, 0"
+    "Deny, *-prod, true",
+    "Deny, docs/?/*, true",
+    "Allow, docs/??, true",
+    "Allow, *-logs, false",
+    "Deny, prod-*, false",
+    "Deny, *-prod/*, false"
   })
-  void ofAUser(String effect, String resource, int format) {
+  void ofAUser(String effect, String resource, boolean waits) {
     String document =
         """
         {"Statement": {"Effect": "%s", "Action": "s3:*", "Resource": "arn:aws:s3:::%s"}}\
@@ -38,20 +38,20 @@ class NewerSettingsTest {
     RegistrySnapshot after =
         EMPTY.with(EMPTY.rules().withPolicies(Map.of("p", document), Instant.EPOCH));
 
-    assertThat(NewerSettings.formatFor(EMPTY, after)).isEqualTo(format);
-    assertThat(NewerSettings.formatFor(after, after)).isZero();
+    assertThat(NewerSettings.areAdded(EMPTY, after)).isEqualTo(waits);
+    assertThat(NewerSettings.areAdded(after, after)).isFalse();
   }
 
   @ParameterizedTest
-  @CsvSource({"NOBODY, 0", "VISITORS, 8", "EVERYBODY, 8"})
-  void ofABucket(PublicPolicy.Denial denial, int format) {
+  @CsvSource({"NOBODY, false", "VISITORS, true", "EVERYBODY, true"})
+  void ofABucket(PublicPolicy.Denial denial, boolean waits) {
     SettingsChange change =
         SettingsChange.of("box")
             .set(Setting.POLICY, new PublicPolicy("{\"Statement\": []}", denial, false));
 
     assertThat(
-            NewerSettings.formatFor(
+            NewerSettings.areAdded(
                 EMPTY, EMPTY.with(EMPTY.rules().with(change, Instant.EPOCH, Duration.ZERO))))
-        .isEqualTo(format);
+        .isEqualTo(waits);
   }
 }

@@ -89,8 +89,6 @@ public final class FakeMember {
         null,
         null,
         null,
-        null,
-        null,
         format,
         null,
         null,

@@ -20,7 +20,7 @@ class FormatOfAClusterTest {
   @BeforeEach
   void startWithThePreviousRelease() {
     for (FakeMember worker : List.of(first, second)) {
-      worker.format = Releases.OLDEST_PEER_FORMAT;
+      worker.format = Releases.PREVIOUS_FORMAT;
       worker.register(master);
     }
   }
@@ -35,8 +35,8 @@ class FormatOfAClusterTest {
   void theRefusalNamesOnlyTheWorkersThatAreNotUpgraded() {
     upgrade(first);
 
-    assertThat(master.view().format()).isEqualTo(Releases.OLDEST_PEER_FORMAT);
-    assertThat(Releases.notUpgraded(master.snapshot().workersWithoutFormat(Releases.FORMAT)))
+    assertThat(master.view().format()).isEqualTo(Releases.PREVIOUS_FORMAT);
+    assertThat(Releases.notUpgraded(master.snapshot().workersNotUpgraded()))
         .hasMessageContainingAll("disk 1 at http://b:2", "kittenfs cluster rm")
         .hasMessageNotContaining("http://a:1");
   }
@@ -78,7 +78,7 @@ class FormatOfAClusterTest {
     master.loseDisk();
     first.register(master);
 
-    assertThat(master.view().format()).isEqualTo(Releases.OLDEST_PEER_FORMAT);
+    assertThat(master.view().format()).isEqualTo(Releases.PREVIOUS_FORMAT);
   }
 
   @Test
@@ -87,7 +87,7 @@ class FormatOfAClusterTest {
     upgrade(second);
     master.apply(new Clear());
     FakeMember old = new FakeMember("http://c:3");
-    old.format = Releases.OLDEST_PEER_FORMAT;
+    old.format = Releases.PREVIOUS_FORMAT;
 
     assertThatThrownBy(() -> old.register(master)).hasMessageContaining("Upgrade it");
   }

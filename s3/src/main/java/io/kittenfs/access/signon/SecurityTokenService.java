@@ -216,7 +216,7 @@ public final class SecurityTokenService {
       throw new S3Error(400, "MalformedPolicyDocument", e.getMessage());
     }
     if (UserPolicy.needsFormat8(compact)) {
-      changes.requireNewestFormat();
+      changes.upgrade().require();
     }
     return compact;
   }

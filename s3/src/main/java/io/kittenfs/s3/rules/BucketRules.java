@@ -74,7 +74,7 @@ public final class BucketRules {
           "a Deny in a store without tokens. Start it with --minio or --plain-http");
     }
     if (next.dependsOnPolicy()) {
-      changes.requireNewestFormat();
+      changes.upgrade().require();
     }
     change(
         request,

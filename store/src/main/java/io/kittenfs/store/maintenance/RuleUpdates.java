@@ -10,7 +10,6 @@ import io.kittenfs.store.command.WriteRulesCommand;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.wire.Releases;
 
 /**
  * Submits new {@link WriteRules} to the log of a store, on its leader. The rules come from the
@@ -34,9 +33,8 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
   @CanIgnoreReturnValue
   public long catchUp() {
     ClusterSettings known = options.buckets().rules().get();
-    boolean queuesEvents = options.commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT;
-    if (known.writeRulesVersionForStores(queuesEvents) > version()) {
-      applyRules(known.writeRulesForStores(queuesEvents));
+    if (known.writeRulesVersionForStores() > version()) {
+      applyRules(known.writeRulesForStores());
     }
     return version();
   }

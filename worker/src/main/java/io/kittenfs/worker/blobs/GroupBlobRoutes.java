@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /**
  * The routes by which the other members of a replicated group read this worker's copy: files of
@@ -59,7 +58,6 @@ public final class GroupBlobRoutes {
   public void addTo(Routes routes) {
     routes
         .put("/local/groups/{group}/blobs/{id}", this::receive, "size", "sha256")
-        .post("/local/groups/{group}/blobs/{id}", this::joinPartsForOldLeader, "size", "sha256")
         .put(
             "/local/groups/{group}/blobs/{id}/growing",
             this::receiveWhileBeingWritten,
@@ -178,18 +176,6 @@ public final class GroupBlobRoutes {
           ErrorCode.CONFLICT, "This disk cannot make this file. Send the whole value.");
     }
     exchange.status(204);
-  }
-
-  /**
-   * Joins parts into one file for a leader of version 1.0, whose request lists only the names of
-   * the parts.
-   */
-  private void joinPartsForOldLeader(Exchange exchange) throws IOException {
-    createFromLocalSource(
-        exchange,
-        String[].class,
-        (blobs, blob, names) ->
-            blobs.incoming().join(blob, Stream.of(names).map(GroupBlobRoutes::id).toList()));
   }
 
   private static BlobContent content(Exchange exchange) {

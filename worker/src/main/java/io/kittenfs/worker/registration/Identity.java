@@ -16,9 +16,8 @@ import java.util.UUID;
 /**
  * The contents of {@code identity.json} in a data directory. Immutable.
  *
- * @param formatVersion the version of the directory's layout. It rises whenever earlier releases
- *     would misread something. A format only adds fields, commands and kinds of files, so a start
- *     migrates by writing the number, before any store opens
+ * @param formatVersion the version of the directory's layout. A format only adds fields, commands
+ *     and kinds of files, so a start migrates by writing the number, before any store opens
  * @param uuid the worker's permanent id
  * @param incarnation rises with each start, and with each of the {@link ProgressMarks}
  * @param index the worker's index; null while it has none
@@ -54,18 +53,28 @@ record Identity(
 
   static Identity fresh(UUID uuid, Instant now) {
     return new Identity(
-        Releases.FORMAT, uuid, 0, null, null, now, ClusterView.EMPTY, null, null, null, null);
+        Releases.reportedFormat(),
+        uuid,
+        0,
+        null,
+        null,
+        now,
+        ClusterView.EMPTY,
+        null,
+        null,
+        null,
+        null);
   }
 
-  /** Whether a master has reported that no worker runs a release older than the previous one. */
+  /** Whether a master has reported that no worker is too old to run beside this one. */
   boolean hasOnlySupportedPeers() {
-    return commonFormat != null && commonFormat >= Releases.OLDEST_PEER_FORMAT;
+    return Releases.isSupported(commonFormat);
   }
 
   Identity afterStart(String engineName, String processId) {
     StartHistory before = starts == null ? StartHistory.acceptedUpTo(incarnation) : starts;
     return with()
-        .formatVersion(Releases.FORMAT)
+        .formatVersion(Releases.reportedFormat())
         .incarnation(incarnation + 1)
         .engine(engineName)
         .starts(before.withStart(processId))

@@ -53,14 +53,7 @@ final class IdentityFile {
               + " in the data directory is damaged. Restore it from a backup of the directory.",
           e);
     }
-    if (identity.formatVersion() < 1 || identity.formatVersion() > Releases.FORMAT) {
-      throw new IOException(
-          "The data directory has format "
-              + identity.formatVersion()
-              + ", but this version of KittenFS reads only formats 1 to "
-              + Releases.FORMAT
-              + ". Use the version that wrote it.");
-    }
+    Releases.requireReadable(identity.formatVersion());
     return Optional.of(identity);
   }
 

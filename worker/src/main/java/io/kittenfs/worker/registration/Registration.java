@@ -44,7 +44,6 @@ public final class Registration implements Closeable {
 
   private final WorkerIdentity identity;
   private final NodeClient client;
-  private final ReleaseCheck releases;
   private final MasterChoice masters;
   private final RegistrationHooks hooks;
   private final HeartbeatTiming pace;
@@ -104,7 +103,6 @@ public final class Registration implements Closeable {
     this.clock = clock;
     this.identity = identity;
     this.client = client;
-    this.releases = new ReleaseCheck(client);
     this.masters = masters;
     this.hooks = hooks;
     this.pace = pace;
@@ -197,7 +195,7 @@ public final class Registration implements Closeable {
         // after a reply from this master.
         heartbeatSoon();
       }
-      Optional<String> tooOld = releases.objection(reply, master, identity);
+      Optional<String> tooOld = ReleaseCheck.objection(reply, master);
       if (tooOld.isPresent()) {
         masters.onRequestFailed(master);
         identity.forgetSession();

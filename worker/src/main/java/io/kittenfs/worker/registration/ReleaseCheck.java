@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Keeps a worker out of a cluster in which a node is {@linkplain Releases too old}. A node that
  * does not answer passes, since such a cluster is upgraded while all its machines are stopped; if
- * it starts later with its old release, the masters refuse it. Thread-safe.
+ * it starts later without an upgrade, the masters refuse it. Thread-safe.
  */
 public final class ReleaseCheck {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
@@ -37,7 +37,7 @@ public final class ReleaseCheck {
 
   /**
    * The last view in a data directory, if its cluster may have a node that is too old. Reads only,
-   * so that the old release can still start with the directory after a refusal.
+   * so that a refused upgrade can be taken back.
    */
   public static Optional<ClusterView> viewToCheck(Path directory) throws IOException {
     return new IdentityFile(directory)
@@ -67,23 +67,19 @@ public final class ReleaseCheck {
   }
 
   /** Why a worker must not follow this reply to its heartbeat; empty if it may. */
-  Optional<String> objection(HeartbeatReply reply, NodeUrl master, WorkerIdentity identity) {
-    if (reply.commonFormat() != null && reply.commonFormat() < Releases.OLDEST_PEER_FORMAT) {
-      return Optional.of(Releases.tooOldError("A worker of the master at " + master).getMessage());
+  static Optional<String> objection(HeartbeatReply reply, NodeUrl master) {
+    if (!Releases.isSupported(reply.format())) {
+      return Optional.of(Releases.tooOldError("The master at " + master).getMessage());
     }
-    // A reply without a format may come from 1.1.0, which is supported, or from an older master.
-    // To tell them apart, the nodes are asked for their versions.
-    return reply.format() == null
-            && identity.isFromNewSession(reply)
-            && !identity.hasOnlySupportedPeers()
-        ? refusal(reply.viewAfter(identity.view()), List.of(master)).map(Throwable::getMessage)
-        : Optional.empty();
+    // An upgraded master refuses the workers that are too old, so none of them can be running.
+    return reply.index() == null
+            || Releases.isUpgraded(reply.format())
+            || Releases.isSupported(reply.commonFormat())
+        ? Optional.empty()
+        : Optional.of(Releases.tooOldError("A worker of the master at " + master).getMessage());
   }
 
-  /**
-   * Whether a node is too old, by its answer. The masters of the first builds lack the route for
-   * the version.
-   */
+  /** Whether a node is too old, by its answer. A node that lacks the route for the version is. */
   private static boolean isTooOld(Version answer, Throwable failure) {
     return failure == null
         ? Releases.isTooOld(answer.version())

@@ -98,8 +98,7 @@ public final class WorkerClock implements InstantSource {
   void learn(HeartbeatReply.Clock clockInReply, long sentAtSteadyMillis) {
     long roundTrip = steadyMillis() - sentAtSteadyMillis;
     if (clockInReply == null) {
-      // The reply is from a master of an old release, which compares no clocks, so there is
-      // nothing to wait for.
+      // No comparison will come, so there is nothing to wait for.
       stopWaitingForComparison();
       return;
     }

@@ -10,7 +10,6 @@ import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.model.cluster.NodeUrl;
-import io.kittenfs.tls.CertificateEnd;
 import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.ClusterView;
@@ -206,14 +205,6 @@ public final class WorkerIdentity {
   }
 
   /**
-   * Whether a master has reported that no worker runs a release older than the previous one ({@link
-   * Identity#hasOnlySupportedPeers}).
-   */
-  boolean hasOnlySupportedPeers() {
-    return identity.hasOnlySupportedPeers();
-  }
-
-  /**
    * Whether this worker took part in replicated groups before, and now waits until a master accepts
    * this start before it takes part again.
    */
@@ -336,13 +327,8 @@ public final class WorkerIdentity {
         report.version(),
         report.disk(),
         report.traffic(),
-        true,
-        report.endingCertificates().stream()
-            .map(CertificateEnd::endsAt)
-            .min(Instant::compareTo)
-            .orElse(null),
         now.starts(),
-        Releases.FORMAT,
+        Releases.reportedFormat(),
         report.zone(),
         report.reach(),
         report.endingCertificates());

@@ -14,7 +14,6 @@ import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.transport.NodeClient;
 import io.kittenfs.transport.TestClients;
-import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsageStats;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.DiskReport;
@@ -323,36 +322,32 @@ class RegistrationTest {
     await().until(() -> registration.status().state() == State.REGISTERED);
   }
 
-  @Test
-  void followsNoMasterThatHasAWorkerWhichIsTooOld() {
-    master.answer(heartbeat -> ofEarlierMaster(heartbeat, Releases.OLDEST_PEER_FORMAT - 1));
+  @ParameterizedTest
+  @CsvSource({
+    " ,  , REFUSED",
+    "6, 6, REFUSED",
+    "7,  , REFUSED",
+    "7, 6, REFUSED",
+    "7, 7, REGISTERED",
+    "8,  , REGISTERED",
+    "8, 6, REGISTERED"
+  })
+  void followsNoMasterThatIsTooOldOrAcceptsSuchWorkers(
+      Integer format, Integer commonFormat, State expected) {
+    master.answer(heartbeat -> {
+      Map<String, Object> reply =
+          new HashMap<>(Map.of("index", 4, "view", reply(heartbeat, 4).view()));
+      reply.put("format", format);
+      reply.put("common_format", commonFormat);
+      return reply;
+    });
 
     RegistrationStatus status = registration.registerNow();
 
-    assertThat(status.state()).isEqualTo(State.REFUSED);
-    assertThat(status.detail()).contains("Stop all machines", "one at a time to 1.2.0");
-    assertThat(identity.index()).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "0.1.0-SNAPSHOT+61637424, REFUSED",
-    "1.0.0+d9ff3631, REFUSED",
-    "1.1.0+21462f2e, REFUSED",
-    "1.2.0+882c5f2f, REGISTERED"
-  })
-  void asksAMasterThatNamesNoFormatForItsVersion(String version, State expected) {
-    master.version = version;
-    master.answer(heartbeat -> ofEarlierMaster(heartbeat, null));
-
-    assertThat(registration.registerNow().state()).isEqualTo(expected);
+    assertThat(status.state()).isEqualTo(expected);
     assertThat(identity.index().isPresent()).isEqualTo(expected == State.REGISTERED);
-  }
-
-  private static Map<String, Object> ofEarlierMaster(Heartbeat heartbeat, Integer commonFormat) {
-    Map<String, Object> reply =
-        new HashMap<>(Map.of("index", 4, "view", reply(heartbeat, 4).view()));
-    reply.put("common_format", commonFormat);
-    return reply;
+    if (expected == State.REFUSED) {
+      assertThat(status.detail()).contains("Stop all machines", "one at a time to 1.3.0");
+    }
   }
 }

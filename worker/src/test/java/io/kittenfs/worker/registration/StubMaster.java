@@ -20,7 +20,6 @@ import java.util.function.Function;
  */
 final class StubMaster implements AutoCloseable {
   final BlockingQueue<Heartbeat> heard = new LinkedBlockingQueue<>();
-  volatile String version = "development";
   private volatile Function<Heartbeat, Object> answers;
   private final int port = LeasedPorts.next();
   private HttpServer server;
@@ -36,7 +35,6 @@ final class StubMaster implements AutoCloseable {
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext("/heartbeat", this::heartbeat);
-    server.createContext("/whoami", exchange -> send(exchange, 200, Map.of("version", version)));
     server.start();
   }
 

@@ -264,38 +264,24 @@ public record ClusterSettings(
             it -> it.events().stream().map(EventRule::filter).toList()));
   }
 
-  /**
-   * The {@link #writeRules} as stores get them.
-   *
-   * @param queuesEvents whether the cluster has format 7. Before that, stores get no filters
-   */
-  public WriteRules writeRulesForStores(boolean queuesEvents) {
+  /** The {@link #writeRules} as stores get them. */
+  public WriteRules writeRulesForStores() {
     WriteRules all = writeRules();
-    return all.withEvents(
-        writeRulesVersionForStores(queuesEvents), queuesEvents ? all.events() : new TreeMap<>());
+    return all.withEvents(writeRulesVersionForStores(), all.events());
   }
 
   /**
-   * The version of the rules that {@link #writeRulesForStores} returns. If there are or were any
-   * such rules, it rises by one when the cluster reaches data format 7, so that the stores see a
-   * change and add the event filters.
+   * The version of the rules that {@link #writeRulesForStores} returns; 0 if there never were any.
+   * It is one above {@link #writeVersion}, because a store may hold the rules under that version
+   * without their event filters.
    */
-  public long writeRulesVersionForStores(boolean queuesEvents) {
-    return queuesEvents && (writeVersion > 0 || haveEvents()) ? writeVersion + 1 : writeVersion;
+  public long writeRulesVersionForStores() {
+    return writeVersion > 0 || haveEvents() ? writeVersion + 1 : 0;
   }
 
   /** Whether any bucket has a rule for events. */
   public boolean haveEvents() {
     return buckets.values().stream().anyMatch(it -> !it.events().isEmpty());
-  }
-
-  /**
-   * Whether these settings need data format 7, because they have a user group or a lifecycle rule
-   * that release 1.2.0 would not obey.
-   */
-  public boolean needFormat7() {
-    return !groups.isEmpty()
-        || allLifecycleRules().stream().anyMatch(rule -> rule.refinement() != null);
   }
 
   /** Whether these settings need data format 8, because release 1.3.0 would not obey one. */

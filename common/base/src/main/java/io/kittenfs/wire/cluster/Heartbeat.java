@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The report that a worker sends to its master when it starts, and every second after that. It
@@ -48,13 +47,10 @@ import java.util.stream.Stream;
  *     report it
  * @param traffic the requests for keys that the process has answered; null, and not written, from
  *     workers that do not report it
- * @param keepsDeleted always true: a master of 1.1.0 turns undo on only if all workers send it
- * @param certificateEndsAt the first of {@code endingCertificates}, as 1.2.0 reads and sends it;
- *     null, and not written, without any
  * @param starts the last starts of the data directory; null, and not written, once this one was
  *     accepted, and from workers that do not report them
- * @param format the newest format of data and commands that the worker reads; null, and not
- *     written, for format 1
+ * @param format the newest format of data and commands that the worker reads; null if it reports
+ *     none, and so is too old
  * @param zone the name of what fails together with the worker; null, and not written, for its host
  * @param reach which other members of its groups the worker can call; null, and not written,
  *     without such members, and from workers that do not report it
@@ -79,8 +75,6 @@ public record Heartbeat(
     @JsonInclude(JsonInclude.Include.NON_NULL) String version,
     @JsonInclude(JsonInclude.Include.NON_NULL) DiskReport disk,
     @JsonInclude(JsonInclude.Include.NON_NULL) Traffic traffic,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean keepsDeleted,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Instant certificateEndsAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) StartHistory starts,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer format,
     @JsonInclude(JsonInclude.Include.NON_NULL) String zone,
@@ -127,10 +121,7 @@ public record Heartbeat(
     }
     url = NodeUrl.parse(url).toString();
     groups = groups == null ? List.of() : List.copyOf(groups);
-    endingCertificates =
-        endingCertificates == null
-            ? Stream.ofNullable(certificateEndsAt).map(CertificateEnd::ofOwnCertificate).toList()
-            : List.copyOf(endingCertificates);
+    endingCertificates = endingCertificates == null ? List.of() : List.copyOf(endingCertificates);
     // An offset is relative to the steady clock of one master. A heartbeat without a session may
     // be accepted by any master, whose steady clock may differ by days, so the offset is dropped.
     clockOffsetMs = heard == null ? null : clockOffsetMs;

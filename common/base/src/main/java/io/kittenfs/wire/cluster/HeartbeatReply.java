@@ -32,13 +32,13 @@ import java.util.Map;
  *     from masters that do not compare clocks
  * @param keepDeletedMs how long stores keep deleted and replaced values, in milliseconds; null, and
  *     not written, without an index. A worker keeps the last time that it received
- * @param commonFormat the data format that all workers read. It repeats {@link ClusterView#format}
- *     for release 1.2.0, which does not know that field; null, and not written, while it is unknown
+ * @param commonFormat the data format that all workers read. Unlike the view, it is in every reply
+ *     with an index; null, and not written, while it is unknown
  * @param fullGroups the worker's replicated groups in which no majority has room; not written when
  *     there are none
  * @param interim whether no master acts, so that the reply has no orders and confirms no claims;
  *     not written if false
- * @param format the newest format that the master knows; null from 1.1.0 and earlier
+ * @param format the newest format that the master knows; null if it reports none, and so is too old
  */
 public record HeartbeatReply(
     Integer index,

@@ -11,8 +11,8 @@ import java.util.Objects;
  *
  * @param slot the slot
  * @param to the id of the group that will own it
- * @param url the URL of the worker that leads that group; 1.2.0 requires it. Not parsed, because a
- *     reply has hundreds of orders
+ * @param url the URL of the worker that leads that group. Not parsed, because a reply has hundreds
+ *     of orders
  * @param from the id of the replicated group that owns the slot; null, and not written, for the
  *     solo group of the worker that receives the order
  */

@@ -22,7 +22,6 @@ import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.StoreCodec;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.Releases;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -198,7 +197,7 @@ public final class ReplicaStorage {
     Optional<GapsCommand.Recovered> command =
         GapsCommand.Recovered.of(
             new StoreView(database::get), group.recoveries(), stores.time().forDating());
-    if (command.isPresent() && stores.commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT) {
+    if (command.isPresent()) {
       BatchApplier applier = new BatchApplier(database, machine);
       try {
         applier.write(applier.apply(List.of(command.get())), true);
