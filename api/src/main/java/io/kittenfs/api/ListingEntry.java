@@ -19,7 +19,7 @@ import java.time.Instant;
  * @param modifiedAt when its value was stored
  * @param expiresAt when the key expires; null for never
  * @param deletedAt when the key was deleted; null if it exists
- * @param held whether this former value is held; null for a present one, and from earlier releases
+ * @param held whether this former value is held; null for a present one
  * @param version its id in the history of its key; null unless its bucket has versions
  * @param nullVersion true if S3 calls that version {@code null}; otherwise null
  */

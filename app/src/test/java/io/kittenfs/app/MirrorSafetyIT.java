@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import okhttp3.Response;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -412,18 +411,5 @@ class MirrorSafetyIT {
         Files.copy(path, to.resolve(from.relativize(path)));
       }
     }
-  }
-
-  @Test
-  void aClusterWithoutTheFeedIsCalledOld() {
-    command.network =
-        chain -> {
-          Response answer = chain.proceed(chain.request());
-          return chain.request().url().encodedPath().endsWith("changes")
-              ? answer.newBuilder().code(404).build()
-              : answer;
-        };
-    assertThat(mirror()).isOne();
-    assertThat(command.messages).contains("earlier release");
   }
 }

@@ -76,7 +76,7 @@ class BehindAProxyTest {
   void aRedirectIsNamedAndNotFollowed() {
     assertThatThrownBy(() -> client("", "").send("DELETE", "moved"))
         .hasMessageContaining("redirects to /elsewhere");
-    assertThat(requests).hasSize(1);
+    assertThat(requests).noneMatch(request -> request.startsWith("/elsewhere"));
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.kittenfs.client;
 
 import io.kittenfs.client.internal.Addresses;
+import io.kittenfs.client.internal.NodeCheck;
 import io.kittenfs.client.internal.RetryPolicy;
 import io.kittenfs.client.internal.SettingNames;
 import io.kittenfs.client.internal.TimeLimit;
@@ -99,7 +100,8 @@ public final class ClientBuilder {
             http.build(),
             (failed, closed) -> awaitNextAttempt(failed < max, closed),
             new TimeLimit(timeout, System::nanoTime),
-            SETTING_NAMES));
+            SETTING_NAMES,
+            NodeCheck.NONE));
   }
 
   private static boolean awaitNextAttempt(boolean hasNext, CountDownLatch closed)

@@ -2,6 +2,7 @@ package io.kittenfs.commands;
 
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.client.internal.Addresses;
+import io.kittenfs.client.internal.NodeCheck;
 import io.kittenfs.client.internal.SettingNames;
 import io.kittenfs.client.internal.TimeLimit;
 import io.kittenfs.client.internal.Transport;
@@ -51,7 +52,8 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
     }
   }
 
-  Transport connect(CommandContext context, CommandRetries retries) throws IOException {
+  Transport connect(CommandContext context, CommandRetries retries, NodeCheck check)
+      throws IOException {
     OkHttpClient.Builder http =
         new OkHttpClient.Builder()
             .addInterceptor(retries.watchingAnswers())
@@ -76,7 +78,8 @@ record ClusterVariables(Addresses addresses, Optional<Path> authorities) {
         http.build(),
         retries,
         new TimeLimit(Optional.empty(), System::nanoTime),
-        SETTING_NAMES);
+        SETTING_NAMES,
+        check);
   }
 
   /**

@@ -27,7 +27,7 @@ public final class CommandFailure extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  /** How every release begins its 404 for a path that it lacks. */
+  /** How a node begins its 404 for a path that it lacks. */
   private static final String UNKNOWN_ROUTE = "There is no such route.";
 
   private static final int NO_STATUS = 0;
@@ -53,8 +53,8 @@ public final class CommandFailure extends IOException {
   private static CommandFailure ofRequest(KittenClientException failure) {
     if (failure.getMessage().startsWith(UNKNOWN_ROUTE)) {
       return new CommandFailure(
-          "The store does not know this request. If it runs an earlier release than this command,"
-              + " upgrade all its machines. Otherwise check the address in KITTEN_URL.",
+          "The store does not know this request. Check that KITTEN_URL names its main port, and"
+              + " that it runs the same version as this command.",
           FAILED,
           failure.code());
     }
@@ -152,6 +152,7 @@ public final class CommandFailure extends IOException {
   public boolean concernsAllKeys() {
     return httpStatus == UNREACHABLE
         || httpStatus / 100 == 3
+        || httpStatus == ServerVersionCheck.UPGRADE_REQUIRED
         || hasStatusOf(ErrorCode.UNAUTHENTICATED);
   }
 

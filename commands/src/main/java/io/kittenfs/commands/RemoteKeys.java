@@ -11,6 +11,7 @@ import io.kittenfs.client.KittenClientException;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.CheckedStream;
+import io.kittenfs.client.internal.NodeCheck;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.Metadata;
@@ -46,22 +47,29 @@ public final class RemoteKeys {
 
   /**
    * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
-   * name.
+   * name, whatever version it runs.
    */
   public RemoteKeys(Map<String, String> environment) throws IOException {
-    this(CommandContext.ofProcess(environment), false, message -> {});
+    this(CommandContext.ofProcess(environment), false, message -> {}, NodeCheck.NONE);
   }
 
   /**
-   * Connects to the cluster that the variables of a command's context name.
+   * Connects to the cluster that the variables of a command's context name, and refuses a server
+   * that is too old.
    *
    * @param isPatient see {@link CommandRetries}
    */
   RemoteKeys(CommandContext context, boolean isPatient, Consumer<String> messages)
       throws IOException {
+    this(context, isPatient, messages, new ServerVersionCheck());
+  }
+
+  private RemoteKeys(
+      CommandContext context, boolean isPatient, Consumer<String> messages, NodeCheck check)
+      throws IOException {
     retries = new CommandRetries(context.pause(), isPatient, messages);
     variables = ClusterVariables.read(context.environment());
-    nodeTransport = variables.connect(context, retries);
+    nodeTransport = variables.connect(context, retries, check);
     client = new KittenClient(nodeTransport);
     hasPartialLists = false;
   }

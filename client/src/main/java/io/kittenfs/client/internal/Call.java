@@ -122,7 +122,7 @@ public record Call(
     return Collections.unmodifiableMap(both);
   }
 
-  boolean isRead() {
+  public boolean isRead() {
     return method.equals("GET") || method.equals("HEAD");
   }
 

@@ -45,6 +45,7 @@ public final class Transport implements AutoCloseable {
   private final RetryPolicy retries;
   private final TimeLimit limit;
   private final SettingNames names;
+  private final NodeCheck check;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** The position of the node that is asked first. */
@@ -57,7 +58,8 @@ public final class Transport implements AutoCloseable {
       OkHttpClient http,
       RetryPolicy retries,
       TimeLimit limit,
-      SettingNames names) {
+      SettingNames names,
+      NodeCheck check) {
     this.addresses = addresses;
     this.nodes = addresses.nodes();
     this.http = http;
@@ -65,11 +67,12 @@ public final class Transport implements AutoCloseable {
     this.retries = retries;
     this.limit = limit;
     this.names = names;
+    this.check = check;
   }
 
   /** A transport with the same settings and its own connections, which is closed separately. */
   public Transport fork() {
-    Transport fork = new Transport(addresses, http, retries, limit, names);
+    Transport fork = new Transport(addresses, http, retries, limit, names, check);
     fork.firstNodeIndex.set(firstNodeIndex.get());
     return fork;
   }
@@ -214,6 +217,26 @@ public final class Transport implements AutoCloseable {
     return new Attempts<>(call, policy, reader).run();
   }
 
+  private final class NodeReader implements NodeCheck.Reader {
+    private final HttpUrl node;
+    private final CallTimer timer;
+
+    NodeReader(HttpUrl node, CallTimer timer) {
+      this.node = node;
+      this.timer = timer;
+    }
+
+    @Override
+    public <T> T get(String path, Class<T> type) {
+      Call call = Call.of("GET", path);
+      try {
+        return parse(call, calls.send(node, call, timer), type);
+      } catch (IOException e) {
+        throw calls.failure(node, call, true, e);
+      }
+    }
+  }
+
   /** The attempts of one call. Used by one thread. */
   private final class Attempts<T> {
     private final Call call;
@@ -305,6 +328,7 @@ public final class Transport implements AutoCloseable {
     }
 
     private T tryNode(HttpUrl node) {
+      check.require(node, call, new NodeReader(node, timer));
       Response answer = calls.send(node, call, timer);
       if (call.isWrite()) {
         hasWritten = true;

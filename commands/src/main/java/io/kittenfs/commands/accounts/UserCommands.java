@@ -108,10 +108,7 @@ public final class UserCommands {
 
   /** Joins the phrases of {@link TokenInfo#may}, so that they continue "ann may". */
   static String sentenceOf(List<String> phrases) {
-    // Release 1.2.0 does not describe rights.
-    return phrases == null
-        ? "do what kittenfs token ls shows"
-        : ClientCommand.printable(String.join("; ", phrases));
+    return ClientCommand.printable(String.join("; ", phrases));
   }
 
   /**

@@ -130,17 +130,15 @@ record KeyLine(
    * Returns this line with the details from the store's version listing: which tokens stored and
    * ended the version, and its current header fields.
    */
-  KeyLine with(VersionEntry entry, Optional<VersionDetails> details) throws CommandFailure {
-    StoredFields.requireNothingWithheld(details.map(VersionDetails::fields).orElse(Map.of())::get);
+  KeyLine with(VersionEntry entry, VersionDetails details) throws CommandFailure {
+    StoredFields.requireNothingWithheld(details.fields()::get);
     GivenOrigin origin =
-        details
-            .map(VersionDetails::origin)
-            .orElse(GivenOrigin.NONE)
+        Objects.requireNonNullElse(details.origin(), GivenOrigin.NONE)
             .withTokenNames(entry.storedBy(), entry.endedBy())
             .withHeld(entry.held() && is(GivenVersion.Kind.VERSION));
     return with()
         .times(times.with(times.version().orElseThrow().with(origin)))
-        .fields(details.map(VersionDetails::fields))
+        .fields(Optional.of(details.fields()))
         .build();
   }
 

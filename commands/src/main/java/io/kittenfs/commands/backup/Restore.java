@@ -400,22 +400,13 @@ public final class Restore extends ClientCommand {
     if (target.hasLostIds()) {
       omissions.add("the ids of present versions (their objects have other versions here)");
     }
-    if (target.hasLostOrigins()) {
-      omissions.add("who stored each version (all machines must be upgraded)");
-    }
     if (target.hasLostAuthors()) {
-      omissions.add("who stored each object (it needs the admin right, and all machines upgraded)");
-    }
-    if (target.hasLostHolds()) {
-      omissions.add("the holds of old versions (all machines must be upgraded)");
+      omissions.add("who stored each object (it needs the admin right)");
     }
     if (held.contains(Outcome.LEFT_OUT)) {
       reportHeldLeftOut(held.count(Outcome.LEFT_OUT), failures);
     }
-    return !isWithoutVersions
-        && failures.count() == 0
-        && !target.hasLostIds()
-        && !target.hasLostOrigins();
+    return !isWithoutVersions && failures.count() == 0 && !target.hasLostIds();
   }
 
   private synchronized ProgressBar beginProgress(Chain.Contents contents) {

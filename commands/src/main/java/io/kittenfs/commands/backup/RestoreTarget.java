@@ -11,7 +11,6 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
-import io.kittenfs.model.Span;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -54,9 +53,7 @@ final class RestoreTarget {
 
   private volatile boolean hasLostIds;
   private volatile boolean hasLostAuthors;
-  private volatile boolean hasLostHolds;
   private volatile boolean clusterAcceptsAuthors = true;
-  private Optional<Boolean> clusterAcceptsOrigins = Optional.empty();
 
   /** Empty until a node has reported whether undo is off. */
   private Optional<Boolean> isUndoOff = Optional.empty();
@@ -109,7 +106,7 @@ final class RestoreTarget {
       try {
         return put(value.asNewVersionWithAuthor(), KvProtocol.VERSIONS_ROUTE, condition);
       } catch (CommandFailure e) {
-        if (!mayNeedUpgrade(e) && (e.concernsAllKeys() || !Settings.isNotOffered(e))) {
+        if (e.concernsAllKeys() || !Settings.isNotOffered(e)) {
           throw e;
         }
         isRefused = true;
@@ -126,28 +123,11 @@ final class RestoreTarget {
   }
 
   /**
-   * Whether this may be the refusal of a cluster that is not upgraded yet (data format 6), and so
-   * cannot store some of the saved metadata.
-   */
-  private static boolean mayNeedUpgrade(CommandFailure refusal) {
-    return refusal.hasStatusOf(ErrorCode.CONFLICT)
-        || refusal.hasStatusOf(ErrorCode.INVALID_REQUEST);
-  }
-
-  /**
    * Whether any restored value records the restoring token as its author, instead of the token that
    * originally stored it.
    */
   boolean hasLostAuthors() {
     return hasLostAuthors;
-  }
-
-  /**
-   * Whether any old version that was held in the backup was restored as an ordinary version,
-   * because the cluster is not upgraded.
-   */
-  boolean hasLostHolds() {
-    return hasLostHolds;
   }
 
   /**
@@ -204,37 +184,9 @@ final class RestoreTarget {
       return false;
     }
     if (!isDryRun && !there.atLeast(value.lock()).equals(there)) {
-      var _ =
-          put(
-              withoutUnsupportedOrigin(value.withoutFormat7Metadata()),
-              KvProtocol.VERSIONS_ROUTE,
-              Map.of());
+      var _ = put(value, KvProtocol.VERSIONS_ROUTE, Map.of());
     }
     return true;
-  }
-
-  /**
-   * Returns the value in a form that the cluster accepts. A cluster that is not upgraded does not
-   * accept the origin of a version (who stored it), so that is removed. Such a cluster is
-   * recognized by its version listing, which reports a gap without an end.
-   */
-  private synchronized SavedValue withoutUnsupportedOrigin(SavedValue value) throws IOException {
-    if (value.times().equals(value.times().withoutOrigin())) {
-      return value;
-    }
-    if (clusterAcceptsOrigins.isEmpty()) {
-      clusterAcceptsOrigins =
-          Optional.of(
-              versions.firstPage(value.key(), Map.of("details", "true")).stream()
-                  .flatMap(page -> page.gapsBelow(value.key()).stream())
-                  .noneMatch(gap -> gap.span().to() == Span.OPEN_END_MILLIS));
-    }
-    return clusterAcceptsOrigins.get() ? value : value.withoutOrigin();
-  }
-
-  /** Whether versions were stored without their authors, because the cluster is not upgraded. */
-  synchronized boolean hasLostOrigins() {
-    return !clusterAcceptsOrigins.orElse(true);
   }
 
   /**
@@ -250,17 +202,8 @@ final class RestoreTarget {
             .isPresent();
     try {
       return put(
-          withoutUnsupportedOrigin(value),
-          KvProtocol.VERSIONS_ROUTE,
-          isPresent ? Map.of("If-None-Match", "*") : Map.of());
+          value, KvProtocol.VERSIONS_ROUTE, isPresent ? Map.of("If-None-Match", "*") : Map.of());
     } catch (CommandFailure e) {
-      if (!value.times().equals(value.times().withoutFormat7()) && mayNeedUpgrade(e)) {
-        Outcome outcome = addVersion(value.withoutFormat7Metadata());
-        if (outcome == Outcome.RESTORED && value.times().isHeldVersion()) {
-          hasLostHolds = true;
-        }
-        return outcome;
-      }
       if (!e.concernsAllKeys()
           && (Settings.isNotOffered(e)
               || e.hasStatusOf(ErrorCode.CONFLICT)

@@ -56,7 +56,7 @@ final class SavedHistory {
 
   private final Map<String, List<Gap>> gaps = new TreeMap<>();
 
-  private record DetailedEntry(VersionEntry entry, Optional<VersionDetails> details) {}
+  private record DetailedEntry(VersionEntry entry, VersionDetails details) {}
 
   /**
    * @param earlierBackup an earlier backup, whose values are left out
@@ -118,11 +118,7 @@ final class SavedHistory {
             .forEach(page -> {
               gapsOfPage.accept(page.gapsBelow(prefix));
               for (int i = 0; i < page.versions().size(); i++) {
-                visitor.visit(
-                    new DetailedEntry(
-                        page.versions().get(i),
-                        Optional.ofNullable(
-                            page.details() == null ? null : page.details().get(i))));
+                visitor.visit(new DetailedEntry(page.versions().get(i), page.details().get(i)));
               }
             });
   }
@@ -202,14 +198,15 @@ final class SavedHistory {
   }
 
   private KeyLine withAuthorAndTags(KeyLine line, DetailedEntry listed) {
-    Optional<Map<String, String>> fields = listed.details().map(VersionDetails::fields);
+    Map<String, String> fields = listed.details().fields();
     try {
-      StoredFields.requireNothingWithheld(fields.orElse(Map.of())::get);
+      StoredFields.requireNothingWithheld(fields::get);
     } catch (CommandFailure e) {
       failures.add("kv:" + line.key().text(), e);
       return KeyLine.ofUnsaved(line.key());
     }
-    return line.withStoredBy(Strings.nullToEmpty(listed.entry().storedBy())).withFields(fields);
+    return line.withStoredBy(Strings.nullToEmpty(listed.entry().storedBy()))
+        .withFields(Optional.of(fields));
   }
 
   private void copyBucketWithVersionDetails(String bucket, KeyList.Reader lines, KeyList outputList)
@@ -248,13 +245,11 @@ final class SavedHistory {
   private static List<Span> unsavedSpans(DetailedEntry listed) {
     List<Span> spans = new ArrayList<>();
     VersionEntry entry = listed.entry();
-    listed.details().map(VersionDetails::lost).ifPresent(spans::add);
+    Optional.ofNullable(listed.details().lost()).ifPresent(spans::add);
     if (entry.kind() == VersionEntry.Kind.UNDO
         && (!entry.held() || entry.value().expiresAt() != null)) {
       spans.addAll(
-          listed
-              .details()
-              .map(VersionDetails::origin)
+          Optional.ofNullable(listed.details().origin())
               .map(GivenOrigin::spans)
               .filter(own -> !own.isEmpty())
               .orElse(

@@ -103,25 +103,9 @@ record SavedValue(
     return withTimes(times.with(GivenVersion.ofObject(storedBy)));
   }
 
-  /**
-   * Returns this value without the metadata that data format 7 introduced, which a cluster that
-   * still uses format 6 would refuse.
-   */
-  SavedValue withoutFormat7Metadata() {
-    return withTimes(times.withoutFormat7());
-  }
-
   /** Leaves out the lock, for a restore without versions. */
   SavedValue unlocked() {
     return withFields(Maps.filterKeys(fields, name -> !name.equals(RepresentationFields.LOCK)));
-  }
-
-  /**
-   * Returns this value without the origin of its version (who stored it), which a cluster that
-   * still uses data format 5 would refuse.
-   */
-  SavedValue withoutOrigin() {
-    return withTimes(times.withoutOrigin());
   }
 
   ObjectLock lock() {

@@ -31,8 +31,8 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   static final String NAME = "tokens and bucket settings";
 
   /**
-   * Whether a request was refused because the token lacks the right, or because the node lacks the
-   * route: a worker, or an earlier release.
+   * Whether a request was refused because the token lacks the right, or because the node is a
+   * worker, which lacks the route.
    */
   static boolean isNotOffered(CommandFailure refusal) {
     return Stream.of(
@@ -51,7 +51,7 @@ record Settings(RemoteKeys keys, FailureLog failures, List<String> omissions) {
   private static String remedy(CommandFailure refusal) {
     return lacksRight(refusal)
         ? "they need a token with the admin right"
-        : "KITTEN_URL must name the main port of a server of this release";
+        : "KITTEN_URL must name the main port of the store";
   }
 
   Optional<SettingsDocument> save() throws IOException {

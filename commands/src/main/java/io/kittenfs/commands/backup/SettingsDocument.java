@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * {@link SavedSettings} as the master has sent them, also with members that this release does not
+ * {@link SavedSettings} as the master has sent them, also with members that this program does not
  * know.
  */
 record SettingsDocument(@JsonValue Map<String, Object> members) {
@@ -25,7 +25,7 @@ record SettingsDocument(@JsonValue Map<String, Object> members) {
   SettingsDocument {}
 
   /**
-   * The parsed settings; empty if this release cannot read them, in which case the master reports
+   * The parsed settings; empty if this program cannot read them, in which case the master reports
    * why.
    */
   private Optional<SavedSettings> parsed() {

@@ -303,10 +303,7 @@ public final class BucketCommands {
                 + " with "
                 + Display.count(due.versionBytes(), "byte");
       } catch (CommandFailure e) {
-        if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
-          // If the bucket exists, the store runs a release that cannot count the old versions.
-          keys.ask(Call.of("GET", path()));
-        } else if (needsCount || e.concernsAllKeys()) {
+        if (needsCount || e.concernsAllKeys() || e.hasStatusOf(ErrorCode.NOT_FOUND)) {
           throw e;
         }
       }

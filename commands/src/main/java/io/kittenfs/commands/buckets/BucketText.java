@@ -72,7 +72,7 @@ final class BucketText {
     lines.put(
         "history",
         bucket.historyCompleteFrom() == null
-            ? "may be incomplete until all machines are upgraded"
+            ? "may be incomplete"
             : "complete since " + bucket.historyCompleteFrom());
     if (settings.lock().enabled()) {
       lines.put("lock", lock(settings.lock()));

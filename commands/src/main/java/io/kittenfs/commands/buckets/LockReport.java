@@ -52,9 +52,8 @@ record LockReport(RemoteKeys keys, BucketInfo bucket, Instant now) {
             .formatted(read, bucket.name());
       }
       HistoryPage page = keys.askWithRetries(first.withAll(place.get()), HistoryPage.class);
-      if (page.details() != null
-          && page.details().stream()
-              .anyMatch(it -> it.fields().containsKey(KvProtocol.LOCK_WITHHELD_HEADER))) {
+      if (page.details().stream()
+          .anyMatch(it -> it.fields().containsKey(KvProtocol.LOCK_WITHHELD_HEADER))) {
         return "This token may not read the locks of objects.";
       }
       if (page.versions().stream()

@@ -91,7 +91,7 @@ final class FolderWork implements Closeable {
     if (selection.isDryRun()) {
       return print();
     }
-    KeyChanges changes = new KeyChanges(keys, command.messages());
+    KeyChanges changes = new KeyChanges(keys);
     steps.filter(FolderStep::changesKey).forEach(step -> changes.add(step, isConfirmed));
     return changes.finish();
   }
@@ -104,7 +104,7 @@ final class FolderWork implements Closeable {
    */
   Result runUnlessGrown(RemoteKeys keys, Iterator<FolderStep> secondPlan) throws IOException {
     PeekingIterator<FolderStep> fresh = Iterators.peekingIterator(secondPlan);
-    KeyChanges changes = new KeyChanges(keys, command.messages());
+    KeyChanges changes = new KeyChanges(keys);
     LongAdder grown = new LongAdder();
     steps.forEach(counted -> {
       while (fresh.hasNext() && KeyLookup.ORDER.compare(fresh.peek().key(), counted.key()) < 0) {

@@ -19,7 +19,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,14 +49,10 @@ final class KeyChanges {
   private final RemoteKeys keys;
   private final List<Change> pendingChanges = new ArrayList<>();
   private int pendingBytes;
-  private final PrintWriter messages;
   private long restoredCount;
   private long deletedCount;
   private long changedByOthersCount;
   private long lockedOrHeldCount;
-
-  /** False once a node of an earlier release has refused to hold a value. */
-  private boolean storeCanHoldValues = true;
 
   /** A step, and its line of a batch. */
   private record Change(FolderStep step, Map<String, Object> members, byte[] line) {
@@ -68,9 +63,8 @@ final class KeyChanges {
 
   private record Answer(String key, int status, String detail, String etag) {}
 
-  KeyChanges(RemoteKeys keys, PrintWriter messages) {
+  KeyChanges(RemoteKeys keys) {
     this.keys = keys;
-    this.messages = messages;
   }
 
   /**
@@ -81,9 +75,6 @@ final class KeyChanges {
    */
   void add(FolderStep step, boolean isConfirmed) throws IOException {
     Map<String, Object> members = step.toBatchLine(isConfirmed);
-    if (!storeCanHoldValues) {
-      members.remove(KvProtocol.HOLD_PARAMETER);
-    }
     Change change = new Change(step, members, WireJson.write(members));
     pendingChanges.add(change);
     pendingBytes += change.line().length;
@@ -129,37 +120,13 @@ final class KeyChanges {
     }
   }
 
-  /**
-   * Sends one change as a single request, and returns whether something has changed. Releases
-   * before 1.3 refuse some of the parameters.
-   */
+  /** Sends one change as a single request, and returns whether something has changed. */
   private boolean sendAlone(Change change) throws IOException {
-    Action action = change.step().action();
-    try {
-      if (action == Action.DESTROY_VERSION) {
-        return keys.changeMany(request(change)).deleted() > 0;
-      }
-      keys.send(request(change)).close();
-      return true;
-    } catch (CommandFailure e) {
-      if (!e.hasStatusOf(ErrorCode.INVALID_REQUEST)) {
-        throw e;
-      }
-      if (action == Action.DESTROY_VERSION || action == Action.DESTROY_HELD) {
-        throw new CommandFailure(
-            "This store cannot limit the removal to what was counted. Upgrade it, or add --yes. It"
-                + " answered: "
-                + e.getMessage());
-      }
-      if (action != Action.DELETE_AND_HOLD || !storeCanHoldValues) {
-        throw e;
-      }
-      storeCanHoldValues = false;
-      messages.println(
-          "This store runs an earlier release, so a full disk can remove the deleted objects from"
-              + " undo.");
-      return sendAlone(change);
+    if (change.step().action() == Action.DESTROY_VERSION) {
+      return keys.changeMany(request(change)).deleted() > 0;
     }
+    keys.send(request(change)).close();
+    return true;
   }
 
   /** The single request that does the same as a line of a batch. */
@@ -178,8 +145,6 @@ final class KeyChanges {
             case "undo", "delete" -> call;
             case "if_match" -> call.withHeaders(Map.of("If-Match", text));
             case "if_none_match" -> call.withHeaders(Map.of("If-None-Match", text));
-            case KvProtocol.HOLD_PARAMETER ->
-                storeCanHoldValues ? call.with(KvProtocol.HOLD_PARAMETER, text) : call;
             default -> call.with(member.getKey(), text);
           };
     }

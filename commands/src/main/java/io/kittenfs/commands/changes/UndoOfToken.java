@@ -147,10 +147,6 @@ final class UndoOfToken {
     new KeyVersions(keys)
         .pages(folder, Map.of("details", "true"))
         .forEach(page -> {
-          if (page.details() == null) {
-            throw new CommandFailure(
-                "--by needs this release on all machines. Nothing was changed.");
-          }
           gaps.addAll(page.gapsBelow(folder));
           for (int i = 0; i < page.versions().size(); i++) {
             VersionEntry entry = page.versions().get(i);

@@ -2,9 +2,7 @@ package io.kittenfs.commands.mirror;
 
 import io.kittenfs.api.Change;
 import io.kittenfs.api.ChangePage;
-import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.PartKey;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,17 +40,9 @@ record Feed(RemoteKeys keys, String prefix) {
 
   /** The page after a cursor. Optionally waits up to twenty seconds for a change. */
   Page next(String afterCursor, boolean waitsForChange) throws IOException {
-    ChangePage page;
-    try {
-      page =
-          keys.withClient(client ->
-              client.changes(prefix, afterCursor, Duration.ofSeconds(waitsForChange ? 20 : 0)));
-    } catch (CommandFailure e) {
-      throw e.hasStatusOf(ErrorCode.NOT_FOUND)
-          ? new CommandFailure(
-              "The store of KITTEN_URL has no feed of changes. If it runs an earlier release, upgrade it; kittenfs cp works without the feed.")
-          : e;
-    }
+    ChangePage page =
+        keys.withClient(client ->
+            client.changes(prefix, afterCursor, Duration.ofSeconds(waitsForChange ? 20 : 0)));
     return new Page(
         page.changes(),
         page.cursor(),

@@ -81,7 +81,7 @@ public record KeyVersions(RemoteKeys keys) {
         });
   }
 
-  /** Fails for a cluster that cannot list histories, before any work is done for it. */
+  /** Fails if the histories cannot be listed now, as while a disk does not answer. */
   public void requireHistories(String prefix) throws IOException {
     var _ =
         read(
@@ -92,14 +92,7 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   HistoryPage read(Call call) throws IOException {
-    try {
-      return keys.askForPage(call, HistoryPage.class);
-    } catch (CommandFailure e) {
-      throw e.hasStatusOf(ErrorCode.NOT_FOUND)
-          ? new CommandFailure(
-              "The store of KITTEN_URL has no list of versions. If it runs a release before 1.1.0, upgrade it, or use the kittenfs of that release.")
-          : e;
-    }
+    return keys.askForPage(call, HistoryPage.class);
   }
 
   /** Whether any key with a prefix has a value or a history. */

@@ -97,7 +97,7 @@ public final class PastKeys {
           + ". Choose a later time.";
     }
     return "objects of that time may be missing, because the history is incomplete until "
-        + (last.span().to() == Span.OPEN_END_MILLIS ? "all machines are upgraded" : last.to());
+        + (last.span().to() == Span.OPEN_END_MILLIS ? "now" : last.to());
   }
 
   private CommandFailure unknownStateFailure(String key) {

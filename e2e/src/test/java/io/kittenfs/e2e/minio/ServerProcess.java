@@ -32,6 +32,9 @@ final class ServerProcess implements AutoCloseable {
   private final Process process;
   private final Path log;
 
+  /** The words that run the command {@code kittenfs} that came with this server. */
+  private List<String> ownCommand = AppJar.command(Map.of()).command();
+
   private ServerProcess(ProcessBuilder command, int port, Path data, Predicate<ServerProcess> ready)
       throws IOException {
     this.log = data.resolveSibling(data.getFileName() + ".log");
@@ -77,7 +80,9 @@ final class ServerProcess implements AutoCloseable {
                 Stream.of(words.get(0), "-jar", jar.toString()),
                 words.stream().skip(words.indexOf("serve")))
             .toList());
-    return new ServerProcess(command, port, data, ServerProcess::isHealthy);
+    ServerProcess server = new ServerProcess(command, port, data, ServerProcess::isHealthy);
+    server.ownCommand = List.of(words.get(0), "-jar", jar.toString());
+    return server;
   }
 
   /** KittenFS in a new directory, after it has imported these drives of MinIO. */
@@ -206,7 +211,7 @@ final class ServerProcess implements AutoCloseable {
 
   /**
    * As {@link Programs#run}, with the keys of the root user in the variables of all clients, and
-   * with a command {@code kittenfs}.
+   * with the server's own command {@code kittenfs}.
    */
   void run(Path directory, String programs, String commands)
       throws IOException, InterruptedException {
@@ -226,13 +231,7 @@ final class ServerProcess implements AutoCloseable {
         export KITTEN_URL=$URL KITTEN_TOKEN=$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY
         kittenfs() { '%s' "$@"; }
         """
-                .formatted(
-                    directory,
-                    url(),
-                    port,
-                    USER,
-                    PASSWORD,
-                    String.join("' '", AppJar.command(Map.of()).command()))
+                .formatted(directory, url(), port, USER, PASSWORD, String.join("' '", ownCommand))
             + commands,
         timeout);
   }
