@@ -42,7 +42,7 @@ class LayersTest {
               api
               client
               error tasks text access files model.cluster model model.history model.event
-                model.bucket tls wire wire.feed wire.cluster access.policy wire.backup
+                model.bucket legacy tls wire wire.feed wire.cluster access.policy wire.backup
               leveldb log
               http metrics http.request transport access.http http.settings http.body http.jetty
                 http.server

@@ -131,6 +131,7 @@ class ViewChangesTest {
 
   private static Credential token(int choice) {
     return new Credential(
+        Credential.Kind.DELETED,
         "a",
         "b" + choice,
         null,

@@ -96,13 +96,14 @@ final class MinioUsers {
    */
   private Credential token(JsonNode credentials) {
     Credential made =
-        Credential.ofKeys(
+        Credential.ofUser(
             ChosenKeys.forToken(
                 credentials.path("accessKey").asText(), credentials.path("secretKey").asText()),
             now,
             random);
     Instant end = Instant.parse(credentials.path("expiration").asText(Instant.EPOCH.toString()));
     return new Credential(
+            made.kind(),
             Credential.hashOf(deploymentId + made.accessKey())
                 .toString()
                 .substring(0, made.id().length()),
@@ -179,11 +180,12 @@ final class MinioUsers {
     if (policy != null) {
       policies.requireSupported(credentials.path("accessKey").asText(), policy);
     }
-    Credential token = token(credentials);
+    Credential token =
+        token(credentials)
+            .asKeyOf(users.containsKey(parent) ? users.get(parent).id() : Credential.ROOT_ID);
     return token.with(
         token
             .account()
-            .withParent(users.containsKey(parent) ? users.get(parent).id() : Credential.ROOT_ID)
             .withPolicy(policy)
             .withNotes(
                 Maps.toMap(

@@ -1,23 +1,20 @@
 package io.kittenfs.access;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.google.common.collect.ImmutableMap;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Sets;
-import com.google.common.primitives.Ints;
 import io.kittenfs.text.WireName;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * The parts of a {@link Credential} beyond its rights and prefixes: its parent, grants, policies,
- * flags and notes. They are stored since data format 6. Immutable.
+ * The parts of a {@link Credential} beyond its rights and prefixes. Immutable.
  *
  * @param revision rises with each change; also the time of that change in milliseconds. 0 if there
  *     was no change
@@ -25,9 +22,15 @@ import java.util.TreeMap;
  *     null for none
  * @param policies the names of the attached policies
  * @param policy the document of an inline policy; null for none
- * @param notes what {@code mc} calls the name and the description of the token, the fields of a
- *     {@link Person}, and the method of a shared link
- * @param groups the names of the token's groups; since format 7
+ * @param notes what {@code mc} calls the name, the description and the comment of the token
+ * @param groups the names of the token's groups
+ * @param suspensions how often the token has been disabled
+ * @param disabledByOwner whether its owner has disabled the token, and so may enable it again
+ * @param linkMethod the method that the URL of a shared link is signed for; null for other kinds
+ * @param person the single sign-on user of this token or tombstone; null for none
+ * @param claims the provider's claims about that user, by the names of their policy variables
+ * @param hasUnverifiedEmail whether anybody could have entered that user's address
+ * @param signedOnAt see {@link LastSignOn}; null while none is recorded
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -39,22 +42,20 @@ public record Account(
     String policy,
     Set<Flag> flags,
     Map<String, String> notes,
-    List<String> groups)
+    List<String> groups,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        int suspensions,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean disabledByOwner,
+    String linkMethod,
+    Person person,
+    Map<String, String> claims,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean hasUnverifiedEmail,
+    Instant signedOnAt)
     implements AccountBuilder.With {
-  /**
-   * The name of the note that marks an access key as disabled by its owner, not by an admin. The
-   * owner may enable such a key again.
-   */
-  private static final String DISABLED_BY_OWNER_NOTE = "disabledByOwner";
-
-  /** The name of the note that counts how often a token has been disabled. */
-  private static final String SUSPENSIONS_NOTE = "suspensions";
-
-  /** The name of the note that makes a token a shared link. Its value is the signed method. */
-  static final String LINK_NOTE = "link";
-
   /** The account of a token that has only rights and prefixes. */
-  public static final Account NONE = new Account(0, null, null, null, null, null, null, null);
+  public static final Account NONE = AccountBuilder.builder().build();
 
   /** A property of a token. */
   public enum Flag implements WireName {
@@ -78,6 +79,7 @@ public record Account(
     groups = groups == null ? List.of() : groups.stream().distinct().sorted().toList();
     flags = flags == null ? Set.of() : Sets.immutableEnumSet(flags);
     notes = notes == null ? Map.of() : ImmutableSortedMap.copyOf(notes);
+    claims = claims == null ? Map.of() : ImmutableSortedMap.copyOf(claims);
   }
 
   public boolean is(Flag flag) {
@@ -106,36 +108,15 @@ public record Account(
    * sessions for good.
    */
   public Account withStatus(boolean isDisabled, boolean byAdmin) {
-    Map<String, String> all = new TreeMap<>(notes);
-    all.compute(DISABLED_BY_OWNER_NOTE, (name, old) -> isDisabled && !byAdmin ? "true" : null);
-    // A token that an earlier release has disabled has no count yet.
-    if (is(Flag.DISABLED) ? suspensions() == 0 : isDisabled) {
-      all.put(SUSPENSIONS_NOTE, Integer.toString(suspensions() + 1));
-    }
-    return with(Flag.DISABLED, isDisabled).withNotes(all);
-  }
-
-  /** How often the token has been disabled. */
-  public int suspensions() {
-    return Objects.requireNonNullElse(Ints.tryParse(notes.getOrDefault(SUSPENSIONS_NOTE, "")), 0);
+    return with(Flag.DISABLED, isDisabled)
+        .with()
+        .disabledByOwner(isDisabled && !byAdmin)
+        .suspensions(isDisabled && !is(Flag.DISABLED) ? suspensions + 1 : suspensions)
+        .build();
   }
 
   /** Whether only an admin may enable, change or delete the token. */
   public boolean wasDisabledByAdmin() {
-    return is(Flag.DISABLED) && !notes.containsKey(DISABLED_BY_OWNER_NOTE);
-  }
-
-  /** The single sign-on user that this token represents; empty for any other token. */
-  public Optional<Person> person() {
-    return Person.fromNotes(notes);
-  }
-
-  /** A copy of this account that makes its token represent this single sign-on user. */
-  public Account withPerson(Person person) {
-    return withNotes(
-        ImmutableMap.<String, String>builder()
-            .putAll(notes)
-            .putAll(person.notes())
-            .buildKeepingLast());
+    return is(Flag.DISABLED) && !disabledByOwner;
   }
 }

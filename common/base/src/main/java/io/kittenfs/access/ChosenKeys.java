@@ -8,8 +8,8 @@ import java.util.random.RandomGenerator;
 /**
  * An access key and a secret key that an operator has chosen.
  *
- * @param login the hash of a password, since format 7. S3 cannot check a signature with it, so the
- *     secret key is then random. Null, and not written, if the secret key is the password
+ * @param login the hash of a password. S3 cannot check a signature with it, so the secret key is
+ *     then random. Null, and not written, if the secret key is the password
  */
 public record ChosenKeys(
     String accessKey,
@@ -22,7 +22,7 @@ public record ChosenKeys(
 
   /**
    * Creates the keys of a stored token. Unlike the root user's access key, this access key must not
-   * contain a slash, because earlier releases could not read such a token.
+   * contain a slash.
    */
   public static ChosenKeys forToken(String accessKey, String secretKey) {
     requireAccessKey(accessKey);

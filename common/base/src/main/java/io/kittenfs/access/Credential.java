@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  */
 @RecordBuilder
 public record Credential(
+    Kind kind,
     String id,
     String name,
     @JsonInclude(JsonInclude.Include.NON_NULL) String sha256,
@@ -48,8 +49,7 @@ public record Credential(
     Instant createdAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) ChosenKeys keys,
-    @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = EmptyAccountFilter.class)
-        Account account,
+    Account account,
     @JsonIgnore Grants grants,
     @JsonIgnore Session.Keys session)
     implements CredentialBuilder.With {
@@ -58,24 +58,9 @@ public record Credential(
   /** The id of the root user. */
   public static final String ROOT_ID = "0".repeat(ID_DIGITS);
 
-  /**
-   * A Jackson filter that omits an empty account, so that the JSON of such a token stays as it is
-   * in data format 5.
-   */
-  static final class EmptyAccountFilter {
-    @Override
-    public boolean equals(Object account) {
-      return Account.NONE.equals(account);
-    }
-
-    @Override
-    public int hashCode() {
-      return 0;
-    }
-  }
-
   /** A token without an account. */
   public Credential(
+      Kind kind,
       String id,
       String name,
       String sha256,
@@ -84,7 +69,25 @@ public record Credential(
       Instant createdAt,
       Instant expiresAt,
       ChosenKeys keys) {
-    this(id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, null, null, null);
+    this(kind, id, name, sha256, rights, prefixes, createdAt, expiresAt, keys, null, null, null);
+  }
+
+  /** What a credential stands for. */
+  public enum Kind implements WireName {
+    /** The token of a program, or an access key of its parent. */
+    TOKEN,
+    /** A user, who has a name and a password, and no parent. */
+    USER,
+    /** A {@link Person}, who signs on through the OpenID provider. */
+    PERSON,
+    /** A shared link, which signs only one URL. */
+    LINK,
+    /** The root user of a node, who is not stored. */
+    ROOT,
+    /** The tombstone of a deleted credential. */
+    DELETED,
+    /** The tombstone of a session whose holder has logged out. */
+    ENDED_SESSION
   }
 
   /** A permission of a token. */
@@ -101,6 +104,7 @@ public record Credential(
 
   /** Copies the lists, and checks what arrives from other nodes. */
   public Credential {
+    Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(createdAt, "created_at");
@@ -125,6 +129,7 @@ public record Credential(
       Optional<Instant> expiresAt) {
     String hex = sha256.toString();
     return new Credential(
+        Kind.TOKEN,
         hex.substring(0, ID_DIGITS),
         name,
         hex,
@@ -142,11 +147,26 @@ public record Credential(
   }
 
   /**
-   * Creates a token without any rights that is used only through the given S3 keys. Its random text
-   * is never shown.
+   * Creates a user without any rights, who has only the given S3 keys. The token's random text is
+   * never shown.
    */
-  public static Credential ofKeys(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
-    return withoutRights(toValidTokenName(keys.accessKey()), createdAt, random).with(keys);
+  public static Credential ofUser(ChosenKeys keys, Instant createdAt, RandomGenerator random) {
+    return withoutRights(toValidTokenName(keys.accessKey()), createdAt, random)
+        .with(keys)
+        .withKind(Kind.USER);
+  }
+
+  /** Creates the token of a person, without any rights. */
+  public static Credential ofPerson(
+      String name, Person person, Instant createdAt, RandomGenerator random) {
+    return withoutRights(name, createdAt, random)
+        .with(Account.NONE.withPerson(person))
+        .withKind(Kind.PERSON);
+  }
+
+  /** A copy of this new user or token as an access key, with all rights of its parent. */
+  public Credential asKeyOf(String parentId) {
+    return with(account.withParent(parentId).withPolicy(null)).withKind(Kind.TOKEN);
   }
 
   /**
@@ -171,19 +191,8 @@ public record Credential(
             createdAt,
             Optional.of(expiresAt))
         .with(
-            Account.NONE
-                .withParent(owner.map(Credential::id).orElse(null))
-                .withNotes(Map.of(Account.LINK_NOTE, method)));
-  }
-
-  /** Whether this token is a shared link. */
-  public boolean standsForLink() {
-    return linkMethod() != null;
-  }
-
-  /** The method that the URL of a shared link is signed for; null for any other token. */
-  public String linkMethod() {
-    return account.notes().get(Account.LINK_NOTE);
+            Account.NONE.withParent(owner.map(Credential::id).orElse(null)).withLinkMethod(method))
+        .withKind(Kind.LINK);
   }
 
   /**
@@ -193,8 +202,8 @@ public record Credential(
    */
   public Credential tombstone(Instant keepUntil) {
     Instant end = isExpired(keepUntil) ? expiresAt : keepUntil;
-    return new Credential(id, name, null, List.of(), List.of(), createdAt, end, null)
-        .with(account.person().map(Account.NONE::withPerson).orElse(Account.NONE));
+    return new Credential(Kind.DELETED, id, name, null, List.of(), List.of(), createdAt, end, null)
+        .with(Account.NONE.withPerson(account.person()));
   }
 
   /**
@@ -203,16 +212,24 @@ public record Credential(
    */
   public Credential tombstoneOfSession(Instant now) {
     return new Credential(
-        session.accessKey(), name, null, List.of(), List.of(), now, expiresAt, null);
+        Kind.ENDED_SESSION,
+        session.accessKey(),
+        name,
+        null,
+        List.of(),
+        List.of(),
+        now,
+        expiresAt,
+        null);
   }
 
-  /** Whether this is a {@link #tombstoneOfSession}. */
-  public boolean endsSession() {
-    return id.startsWith(Session.ACCESS_KEY_PREFIX);
+  public boolean is(Kind wanted) {
+    return kind == wanted;
   }
 
+  /** Whether this is a tombstone. */
   public boolean wasDeleted() {
-    return sha256 == null;
+    return kind == Kind.DELETED || kind == Kind.ENDED_SESSION;
   }
 
   /** Whether it has expired at this time. */
@@ -296,7 +313,7 @@ public record Credential(
 
   /** Whether the request may create keys and links that outlast its session, if it has one. */
   public boolean mayOutlastSession() {
-    return session == null || (!session.hasPolicy() && account.person().isPresent());
+    return session == null || (!session.hasPolicy() && kind == Kind.PERSON);
   }
 
   /** Refuses to let anybody but an admin touch a key that an admin has disabled. */
@@ -350,20 +367,15 @@ public record Credential(
     return "kfs_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /** Whether this token is a user, which has a name and a password, and no parent. */
-  public boolean belongsToUser() {
-    return keys != null && account.parent() == null && !id.equals(ROOT_ID);
-  }
-
   /**
    * Whether this token is a user with a password, or a single sign-on user. Both can create their
    * own access keys.
    */
   public boolean canOwnAccessKeys() {
-    return belongsToUser() || account.person().isPresent();
+    return kind == Kind.USER || kind == Kind.PERSON;
   }
 
-  /** The grants of this token, expressed as the rights that clients of earlier releases know. */
+  /** The grants of this token, summed up as rights. */
   public List<Right> shownRights() {
     return grants.withOfBuckets(Map.of()).equals(Grants.of(rights, prefixes))
         ? rights
@@ -387,6 +399,7 @@ public record Credential(
   /** The token of a node's root user. Its id tells nothing of the password. */
   public static Credential ofRoot(ChosenKeys root) {
     return new Credential(
+        Kind.ROOT,
         ROOT_ID,
         root.accessKey(),
         root.hash().toString(),

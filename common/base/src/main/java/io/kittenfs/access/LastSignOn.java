@@ -1,9 +1,8 @@
 package io.kittenfs.access;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.primitives.Longs;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -20,13 +19,9 @@ public record LastSignOn(Instant time) {
   /** Sign-ons are recorded this rarely, so that most need no master. */
   private static final Duration PRECISION = Duration.ofDays(1);
 
-  private static final String NOTE = "signedOnAt";
-
-  /** Empty for a person whom an earlier release has stored, and for any other token. */
+  /** Empty while no sign-on is recorded. */
   public static Optional<LastSignOn> of(Account account) {
-    return Optional.ofNullable(account.notes().get(NOTE))
-        .map(Longs::tryParse)
-        .map(seconds -> new LastSignOn(Instant.ofEpochSecond(seconds)));
+    return Optional.ofNullable(account.signedOnAt()).map(LastSignOn::new);
   }
 
   /** Whether the person's rights have ended, until the next sign-on. */
@@ -41,12 +36,6 @@ public record LastSignOn(Instant time) {
 
   /** A copy of a person's token with this record. */
   public Credential addTo(Credential person) {
-    Account account = person.account();
-    return person.with(
-        account.withNotes(
-            ImmutableMap.<String, String>builder()
-                .putAll(account.notes())
-                .put(NOTE, Long.toString(time.getEpochSecond()))
-                .buildKeepingLast()));
+    return person.with(person.account().withSignedOnAt(time.truncatedTo(ChronoUnit.SECONDS)));
   }
 }

@@ -29,7 +29,8 @@ public record Session(Owner owner, String policy, long start, long end, Integer 
     TOKEN,
     SECRET,
     /**
-     * Only 1.2.0 created sessions of this kind. They are refused, because no admin could end them.
+     * How a person's session is shown. It is issued as {@link #TOKEN}; a session that has this kind
+     * itself is refused, because no admin could end it.
      */
     PERSON
   }

@@ -12,8 +12,7 @@ import java.util.List;
  * A token as {@code /tokens} shows it.
  *
  * @param account null, and not written, for a token with only rights and prefixes
- * @param may all that the token may do, in phrases such as "read photos/"; null from release 1.2.0,
- *     as {@code ownRights} is
+ * @param may all that the token may do, in phrases such as "read photos/"
  */
 public record TokenInfo(
     @JsonUnwrapped Token token,
@@ -35,7 +34,7 @@ public record TokenInfo(
 
   /** Whether this token represents a single sign-on user. */
   public boolean belongsToPerson() {
-    return account != null && account.person().isPresent();
+    return account != null && account.person() != null;
   }
 
   /** Whether a policy's Deny takes something from what the rights and prefixes show. */

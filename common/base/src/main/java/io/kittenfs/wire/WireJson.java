@@ -17,6 +17,7 @@ import com.google.common.base.Utf8;
 import io.kittenfs.api.internal.ApiJson;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.legacy.OldJson;
 import io.kittenfs.model.Key;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,6 +35,7 @@ public final class WireJson {
       ApiJson.builder()
           // A generator writes many records to one stream.
           .disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
+          .addModule(OldJson.module())
           .addModule(new SimpleModule().addDeserializer(ListedKey.class, new ListedKeyReader()))
           .build();
 

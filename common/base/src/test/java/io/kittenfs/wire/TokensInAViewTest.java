@@ -21,14 +21,16 @@ class TokensInAViewTest {
       "{'cluster':'00000000-0000-0000-0000-000000000001','version':5,'next_index':0,'members':[],"
           + "'slots':[]";
   private static final String TOKENS =
-      ",'tokens':[{'id':'0123','name':'ci','sha256':'012345','rights':['read','write'],"
+      ",'tokens':[{'kind':'token','id':'0123','name':'ci','sha256':'012345','rights':['read','write'],"
           + "'prefixes':['photos/'],'created_at':'1970-01-01T00:00:00Z',"
-          + "'expires_at':'1970-01-01T00:00:09Z'},"
-          + "{'id':'4567','name':'gone','rights':[],'created_at':'1970-01-01T00:00:00Z'}]";
+          + "'expires_at':'1970-01-01T00:00:09Z','account':{'revision':0}},"
+          + "{'kind':'deleted','id':'4567','name':'gone','rights':[],'created_at':'1970-01-01T00:00:00Z',"
+          + "'account':{'revision':0}}]";
 
   private static Credential token(
       String id, String name, String sha256, List<Right> rights, String prefix, Instant expiry) {
     return new Credential(
+        sha256 == null ? Credential.Kind.DELETED : Credential.Kind.TOKEN,
         id,
         name,
         sha256,

@@ -59,6 +59,26 @@ class OwnKeysIT {
   }
 
   @Test
+  void theNotesOfAKeyCannotMakeItAnythingElse() {
+    store.addUser("ann", Map.of("rights", List.of("read")));
+    AdminClient ann = new AdminClient(new SigningClient(store.master(), "ann", "a-password"));
+    ann.sendEncrypted(
+        "PUT",
+        "add-service-account",
+        """
+        {"accessKey": "key", "secretKey": "its-secret", "name": "subject", "subject": "x",
+         "link": "GET", "jwt:sub": "x", "kind": "user", "notes": {"disabledByOwner": "true"}}
+        """);
+    String key = GuardedRoutes.bearer("key:its-secret");
+    assertThat(store.rights(key)).isEqualTo("read");
+
+    AdminClient asKey = new AdminClient(new SigningClient(store.master(), "key", "its-secret"));
+    assertThat(asKey.sendEncrypted("PUT", "add-service-account", "{}").status()).isEqualTo(403);
+    assertThat(setStatus(store.admin(), "off")).isEqualTo(204);
+    assertThat(setStatus(ann, "on")).isEqualTo(403);
+  }
+
+  @Test
   void aUserSeesAndDeletesOnlyTheirOwnKeys() {
     String ann = store.addUser("ann", Map.of("rights", List.of("read")));
     String bob = store.addUser("bob", Map.of("rights", List.of("read")));

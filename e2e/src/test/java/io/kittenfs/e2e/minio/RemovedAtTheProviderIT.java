@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSetMultimap;
-import io.kittenfs.access.Account;
 import io.kittenfs.access.AccountChange;
 import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.access.Credential;
@@ -127,15 +126,15 @@ class RemovedAtTheProviderIT {
             Optional.empty(),
             ImmutableSetMultimap.of(),
             List.of());
-    Credential ann =
-        Credential.withoutRights("sso:ann", clock.instant(), new SecureRandom())
-            .with(
-                Account.NONE
-                    .withPerson(new Person(settings.id(), "ann", "policy", List.of("readonly"), 1))
-                    .withPolicies(List.of("readonly")));
+    Credential signedOn =
+        Credential.ofPerson(
+            "sso:ann",
+            new Person(settings.id(), "ann", "policy", List.of("readonly"), 1),
+            clock.instant(),
+            new SecureRandom());
+    Credential ann = signedOn.with(signedOn.account().withPolicies(List.of("readonly")));
     Credential ofAnn =
-        Credential.ofKeys(keys, clock.instant(), new SecureRandom())
-            .with(Account.NONE.withParent(ann.id()).withPolicy(null));
+        Credential.ofUser(keys, clock.instant(), new SecureRandom()).asKeyOf(ann.id());
     JsonNode key =
         JsonNodeFactory.instance
             .objectNode()

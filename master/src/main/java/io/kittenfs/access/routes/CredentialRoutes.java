@@ -113,11 +113,11 @@ public final class CredentialRoutes {
                     .filter(it -> token.isAllowedForAllKeys(Action.LIST_BUCKET, it + "/"))
                     .toList(),
                 NodeVersion.text(),
-                token.belongsToUser() ? token.accessKey() : null,
+                token.is(Credential.Kind.USER) ? token.accessKey() : null,
                 token.session() == null
                     ? null
                     : new Login(
-                        token.account().person().isPresent()
+                        token.is(Credential.Kind.PERSON)
                             ? Session.Kind.PERSON
                             : token.session().kind(),
                         token.accessKey(),

@@ -43,11 +43,11 @@ final class CurrentTokens {
 
   /** The stored tokens that are no links. */
   Stream<Credential> tokens() {
-    return stored().filter(token -> !token.standsForLink());
+    return stored().filter(token -> !token.is(Credential.Kind.LINK));
   }
 
   Stream<Credential> links() {
-    return stored().filter(Credential::standsForLink);
+    return stored().filter(it -> it.is(Credential.Kind.LINK));
   }
 
   /** The root user and the stored tokens that are no links, by id. */

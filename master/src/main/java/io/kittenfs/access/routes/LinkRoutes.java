@@ -142,7 +142,7 @@ record LinkRoutes(
       CurrentTokens tokens,
       Map<String, Credential> parents,
       Optional<Credential> sender) {
-    String method = link.linkMethod();
+    String method = link.account().linkMethod();
     String key = link.prefixes().get(0);
     Optional<Credential> effective = tokens.resolved(link.id());
     Credential owner = parentOf(link, parents);

@@ -91,7 +91,12 @@ public final class NewTokens {
     }
 
     Account account() {
-      return new Account(0, parent, grants, policies, null, null, null, null)
+      return Account.NONE
+          .with()
+          .parent(parent)
+          .grants(grants)
+          .policies(policies)
+          .build()
           .with(Account.Flag.HOLDS, hasGrants() && rights != null)
           .with(Account.Flag.INHERITS, parent != null && !hasGrants() && rights == null);
     }
@@ -148,6 +153,7 @@ public final class NewTokens {
 
   private CreatedToken make(Wanted wanted, Instant now) {
     validateRequest(wanted);
+    ChosenKeys keys = keysOf(wanted);
     String token = Credential.newTokenText(random);
     return new CreatedToken(
         token,
@@ -158,8 +164,12 @@ public final class NewTokens {
                 Optional.ofNullable(wanted.prefixes()).orElse(List.of()),
                 now,
                 Optional.ofNullable(wanted.ttl()).map(ttl -> now.plus(parseTtl(ttl))))
-            .with(keysOf(wanted))
-            .with(wanted.account()));
+            .with(keys)
+            .with(wanted.account())
+            .withKind(
+                keys != null && wanted.parent() == null
+                    ? Credential.Kind.USER
+                    : Credential.Kind.TOKEN));
   }
 
   /** The token of a shared link; see {@link Credential#ofLink}. */

@@ -97,7 +97,7 @@ public final class TokenRoutes {
     Credential known = made.known();
     String parent = known.account().parent();
     if (parent != null
-        && current.get().resolved(parent).filter(it -> !it.standsForLink()).isEmpty()) {
+        && current.get().resolved(parent).filter(it -> !it.is(Credential.Kind.LINK)).isEmpty()) {
       throw KittenException.invalid("The parent is the id of a token. GET /tokens lists all.");
     }
     // If the access key is taken, CreateToken refuses with the name of the token that has the key.
@@ -211,15 +211,17 @@ public final class TokenRoutes {
                 .orElseThrow(() ->
                     KittenException.invalid(
                         "Say for how long the old keys work, such as ?overlap=1h or 0s; at most a year.")));
-    if (old.account().person().isPresent()) {
+    if (old.is(Credential.Kind.PERSON)) {
       throw new KittenException(
           ErrorCode.CONFLICT,
           "This token is a person who has signed on. Rotate one of their keys instead.");
     }
-    if (old.belongsToUser() || old.account().is(Account.Flag.ROTATED) || old.isExpired(now)) {
+    if (old.is(Credential.Kind.USER)
+        || old.account().is(Account.Flag.ROTATED)
+        || old.isExpired(now)) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          old.belongsToUser()
+          old.is(Credential.Kind.USER)
               ? "This token is a user. Give it another password with `kittenfs user passwd`."
               : "This token has expired, or was rotated already. Nothing was changed.");
     }
@@ -237,7 +239,7 @@ public final class TokenRoutes {
         Stream.concat(
                 Stream.of(made.known(), ending),
                 node.tokens().stream()
-                    .filter(isChildOf(old).and(it -> !it.standsForLink()))
+                    .filter(isChildOf(old).and(it -> !it.is(Credential.Kind.LINK)))
                     .map(child -> child.with(child.account().withParent(id))))
             .toArray(Credential[]::new));
     sendNewToken(exchange, made);
@@ -250,10 +252,10 @@ public final class TokenRoutes {
         .filter(it -> !it.id().equals(exchange.pathParameter("id")))
         .ifPresent(it -> control.require(it, Credential.Right.ADMIN));
     Credential user = requestedToken(exchange);
-    if (!user.belongsToUser()) {
+    if (!user.is(Credential.Kind.USER)) {
       throw new KittenException(
           ErrorCode.CONFLICT,
-          user.account().person().isPresent()
+          user.is(Credential.Kind.PERSON)
               ? "The password of this person is at the provider."
               : "This token has no password. Give it new keys with `kittenfs token rotate`.");
     }

@@ -102,9 +102,9 @@ record UserRoutes(
 
   private static Credential withChangedRights(
       Credential user, UserChange change, ClusterSettings rules) {
-    if (!user.belongsToUser()) {
+    if (!user.is(Credential.Kind.USER)) {
       throw conflict(
-          user.account().person().isPresent()
+          user.is(Credential.Kind.PERSON)
               ? "The rights of "
                   + user.name()
                   + " come from the groups at the provider. Change them there."

@@ -87,7 +87,7 @@ public final class PeopleSweep implements Closeable {
   private void change(Predicate<Credential> isDue, UnaryOperator<Credential> edit, String message) {
     List<Credential> changed =
         node.view().tokens().stream()
-            .filter(it -> !it.account().policies().isEmpty() && it.account().person().isPresent())
+            .filter(it -> !it.account().policies().isEmpty() && it.is(Credential.Kind.PERSON))
             .filter(isDue)
             .map(edit)
             .toList();

@@ -89,7 +89,7 @@ public record TokenRow(
    */
   public TokenRow with(Credential token) {
     Map<String, Credential> all = byIdPurgedFor(token);
-    if (token.standsForLink()) {
+    if (token.is(Credential.Kind.LINK)) {
       requireRoomForLink(all.values(), token.createdAt());
     } else {
       requireRoomForToken(all.values(), token.createdAt());
@@ -115,8 +115,9 @@ public record TokenRow(
   public TokenRow withEndedSession(Credential tombstone) {
     Map<String, Credential> all = byIdPurgedFor(tombstone);
     Instant horizon = tombstone.createdAt().minus(ENDED_SESSION_RETENTION);
-    all.values().removeIf(old -> old.endsSession() && old.isExpired(horizon));
-    if (all.values().stream().filter(Credential::endsSession).count() >= MAX_ENDED_SESSIONS) {
+    all.values().removeIf(old -> old.is(Credential.Kind.ENDED_SESSION) && old.isExpired(horizon));
+    if (all.values().stream().filter(it -> it.is(Credential.Kind.ENDED_SESSION)).count()
+        >= MAX_ENDED_SESSIONS) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "There were too many logouts lately, so this login goes on until it expires. A new password ends it at once.");
@@ -164,7 +165,7 @@ public record TokenRow(
           ErrorCode.CONFLICT,
           "Too many links and tokens have ended lately, and the store remembers each for a month or more. Try again in some days.");
     }
-    if (valid(all, now).filter(Credential::standsForLink).count() >= MAX_LINKS) {
+    if (valid(all, now).filter(it -> it.is(Credential.Kind.LINK)).count() >= MAX_LINKS) {
       throw new Refusal(
           ErrorCode.CONFLICT,
           "The store has " + MAX_LINKS + " shared links, which is the limit. Withdraw one first.");
@@ -172,7 +173,7 @@ public record TokenRow(
   }
 
   private static long countValidTokens(Collection<Credential> tokens, Instant now) {
-    return valid(tokens, now).filter(token -> !token.standsForLink()).count();
+    return valid(tokens, now).filter(token -> !token.is(Credential.Kind.LINK)).count();
   }
 
   private static Stream<Credential> valid(Collection<Credential> tokens, Instant now) {
@@ -205,11 +206,9 @@ public record TokenRow(
     all.computeIfPresent(
         id,
         (same, token) ->
-            token
-                .account()
-                .person()
-                .map(person -> token.with(token.account().withPerson(person.removedAt(now))))
-                .orElse(token));
+            token.is(Credential.Kind.PERSON)
+                ? token.with(token.account().withPerson(token.account().person().removedAt(now)))
+                : token);
     return of(all).without(id, now);
   }
 
@@ -232,7 +231,7 @@ public record TokenRow(
 
   private Stream<Credential> linksOf(String id) {
     return childrenOf(id).stream()
-        .flatMap(it -> it.standsForLink() ? Stream.of(it) : linksOf(it.id()));
+        .flatMap(it -> it.is(Credential.Kind.LINK) ? Stream.of(it) : linksOf(it.id()));
   }
 
   /** Returns any token that matches the predicate and is not deleted. */

@@ -27,10 +27,11 @@ class RoomForPeopleTest {
   private RegistrySnapshot registry = new RegistryFixture().snapshot();
 
   private Credential person(String name, Instant time) {
-    return Credential.withoutRights(name, time, random)
-        .with(
-            Account.NONE.withPerson(
-                new Person("provider", name, "policy", List.of(), time.getEpochSecond())));
+    return Credential.ofPerson(
+        name,
+        new Person("provider", name, "policy", List.of(), time.getEpochSecond()),
+        time,
+        random);
   }
 
   private void signOn(String name, Instant time) {

@@ -31,7 +31,7 @@ final class AdminGroups {
             .distinct()
             .map(call::user)
             .toList();
-    if (users.stream().anyMatch(user -> !user.belongsToUser())) {
+    if (users.stream().anyMatch(user -> !user.is(Credential.Kind.USER))) {
       throw AdminCall.invalid("A person who signs on has only the groups of the provider.");
     }
     UserGroup before = removes ? call.group(name) : call.groups().get(name);

@@ -167,7 +167,7 @@ final class AdminPolicies {
     return new PolicyHolder(
         account.policies(),
         next -> {
-          if (account.person().isPresent() && !account.policies().containsAll(next)) {
+          if (account.person() != null && !account.policies().containsAll(next)) {
             throw AdminCall.invalid(
                 "A person who signs on gets policies only from the provider's groups or claim.");
           }

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 
 /** Answers {@code mc admin user}. Thread-safe. */
 record AdminUsers(InstantSource clock, RandomGenerator random) {
-  /** Creates a token without any rights. Clients only ever see its access key and secret key. */
-  Credential newToken(ChosenKeys keys) {
-    return Credential.ofKeys(keys, clock.instant(), random);
+  /** Creates a user without any rights. Clients only ever see its access key and secret key. */
+  Credential newUser(ChosenKeys keys) {
+    return Credential.ofUser(keys, clock.instant(), random);
   }
 
   /** Creates a user, or sets its password and enables it. */
@@ -26,8 +26,8 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
     String name = call.parameter("accessKey");
     call.requireAdminOrUser(name);
     ChosenKeys keys = keys(name, call.sealedBodyField("secretKey").orElse(""));
-    Credential user = call.token(name).orElseGet(() -> newToken(keys));
-    if (!user.belongsToUser() || call.sealedBodyField("policy").isPresent()) {
+    Credential user = call.token(name).orElseGet(() -> newUser(keys));
+    if (!user.is(Credential.Kind.USER) || call.sealedBodyField("policy").isPresent()) {
       throw new S3Error(
           403,
           "XMinioInvalidIAMCredentials",
@@ -78,7 +78,7 @@ record AdminUsers(InstantSource clock, RandomGenerator random) {
   void list(AdminCall call) throws IOException {
     call.answerSealed(
         call.tokens()
-            .filter(Credential::belongsToUser)
+            .filter(it -> it.is(Credential.Kind.USER))
             .collect(Collectors.toMap(Credential::accessKey, AdminUsers::describe)));
   }
 

@@ -48,13 +48,11 @@ record ServiceAccounts(AdminUsers users) {
     }
     Credential made =
         withRequestedEdits(
-            call,
-            users.newToken(keys).with(Account.NONE.withParent(parent.id()).withPolicy(null)),
-            UnaryOperator.identity());
+            call, users.newUser(keys).asKeyOf(parent.id()), UnaryOperator.identity());
     call.applyToKey(
         made,
         AccountChange.of(
-            parent.account().person().isPresent() || !call.sender().has(Credential.Right.ADMIN)
+            parent.is(Credential.Kind.PERSON) || !call.sender().has(Credential.Right.ADMIN)
                 ? made.named(parent.nameOfKey(made.name()))
                 : made));
     call.answerSealed(
@@ -226,7 +224,7 @@ record ServiceAccounts(AdminUsers users) {
       }
       names =
           call.tokens()
-              .filter(it -> it.canOwnAccessKeys() || it.id().equals(Credential.ROOT_ID))
+              .filter(it -> it.canOwnAccessKeys() || it.is(Credential.Kind.ROOT))
               .map(Credential::accessKey)
               .toList();
     }
@@ -252,7 +250,7 @@ record ServiceAccounts(AdminUsers users) {
   private static Map<String, Object> describe(Credential token, String parent) {
     Account account = token.account();
     return ImmutableMap.<String, Object>builder()
-        .putAll(Maps.filterKeys(account.notes(), NOTE_FIELDS::contains))
+        .putAll(account.notes())
         .put("accessKey", token.accessKey())
         .put("parentUser", parent)
         .put("accountStatus", account.is(Account.Flag.DISABLED) ? "off" : "on")

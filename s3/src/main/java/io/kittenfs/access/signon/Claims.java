@@ -1,6 +1,7 @@
 package io.kittenfs.access.signon;
 
 import com.google.common.base.Splitter;
+import io.kittenfs.access.Account;
 import io.kittenfs.access.http.OpenIdSettings;
 import io.kittenfs.access.policy.PolicyVariables;
 import java.time.Instant;
@@ -17,9 +18,6 @@ record Claims(Map<String, Object> all, Instant issuedAt) {
 
   private static final String EMAIL = "jwt:email";
 
-  /** The name of the note that says that anybody could have entered the person's address. */
-  private static final String UNVERIFIED_EMAIL_NOTE = "unverifiedEmail";
-
   String subject() {
     return String.valueOf(all.get("sub"));
   }
@@ -27,41 +25,40 @@ record Claims(Map<String, Object> all, Instant issuedAt) {
   /**
    * The person's name, without its prefix. Empty if no token so far has had a claim for it.
    *
-   * @param notes as {@link #appliedTo} returns them
+   * @param account as {@link #appliedTo} returns it
    */
-  static Optional<String> nameIn(Map<String, String> notes) {
+  static Optional<String> nameIn(Account account) {
     return Stream.of("jwt:preferred_username", EMAIL)
-        .map(notes::get)
+        .map(account.claims()::get)
         .filter(it -> it != null && !it.isBlank())
         .findFirst();
   }
 
   /**
-   * The notes of a person's account, with the values that these claims have for {@link
+   * A person's account, with the values that these claims have for {@link
    * PolicyVariables#OPENID_CLAIM_NAMES}. An absent claim keeps its stored value, because a provider
    * sends only the claims of the scopes that a program has asked for.
    */
-  Map<String, String> appliedTo(Map<String, String> storedNotes) {
-    Map<String, String> notes = new TreeMap<>(storedNotes);
+  Account appliedTo(Account stored) {
+    Map<String, String> claims = new TreeMap<>(stored.claims());
     for (String variable : PolicyVariables.OPENID_CLAIM_NAMES) {
       Object claim = all.get(variable.substring("jwt:".length()));
       if (claim instanceof String text && !text.isEmpty() && text.length() <= MAX_LENGTH) {
-        notes.put(variable, text);
+        claims.put(variable, text);
       } else if (claim != null) {
-        notes.remove(variable);
+        claims.remove(variable);
       }
     }
     // Some providers send this claim as a text, and some never send it.
     Object isVerified = all.get("email_verified");
-    if (isVerified != null) {
-      notes.compute(
-          UNVERIFIED_EMAIL_NOTE,
-          (name, old) -> Boolean.parseBoolean(isVerified.toString()) ? null : "true");
+    boolean isUnverified =
+        isVerified == null
+            ? stored.hasUnverifiedEmail()
+            : !Boolean.parseBoolean(isVerified.toString());
+    if (isUnverified) {
+      claims.remove(EMAIL);
     }
-    if (notes.containsKey(UNVERIFIED_EMAIL_NOTE)) {
-      notes.remove(EMAIL);
-    }
-    return notes;
+    return stored.with().claims(claims).hasUnverifiedEmail(isUnverified).build();
   }
 
   /**

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -53,7 +52,7 @@ record SignOns(
    * rights of earlier logins.
    */
   Session.Owner signOn(Claims claims, OpenIdSettings settings) {
-    String name = nameOf(claims, claims.appliedTo(Map.of()));
+    String name = nameOf(claims, claims.appliedTo(Account.NONE));
     List<String> values = claims.groupClaimValues(settings);
     Set<String> known = UserPolicy.documentsByName(control.rules()).keySet();
     List<String> groups =
@@ -159,24 +158,23 @@ record SignOns(
       if (stored.isEmpty() && policies.isEmpty()) {
         return stored;
       }
-      Map<String, String> notes =
-          claims.appliedTo(stored.map(it -> it.account().notes()).orElse(Map.of()));
+      Account account = claims.appliedTo(stored.map(Credential::account).orElse(Account.NONE));
       // A person keeps their name, so that an admin who knows it still finds them.
       String name =
           stored
-              .filter(any -> Claims.nameIn(notes).isEmpty())
+              .filter(any -> Claims.nameIn(account).isEmpty())
               .map(Credential::name)
-              .orElseGet(() -> nameOf(claims, notes));
+              .orElseGet(() -> nameOf(claims, account));
       Credential before =
-          stored.orElseGet(() -> Credential.withoutRights(name, clock.instant(), random));
-      Optional<Person> earlier = before.account().person();
+          stored.orElseGet(() -> Credential.ofPerson(name, person, clock.instant(), random));
+      Person earlier = before.account().person();
       boolean hasSameRights = Set.copyOf(before.account().policies()).equals(policies);
-      boolean isOutdated = earlier.filter(it -> it.since() > person.since()).isPresent();
+      boolean isOutdated = earlier.since() > person.since();
       if (hasSameRights
           && (isOutdated
               || (before.name().equals(name)
-                  && before.account().notes().equals(notes)
-                  && earlier.orElseThrow().groups().equals(person.groups())))) {
+                  && before.account().equals(account)
+                  && earlier.groups().equals(person.groups())))) {
         return stored;
       }
       if (isOutdated) {
@@ -196,19 +194,14 @@ record SignOns(
               .addTo(
                   (keepsSecret ? before : before.withNewTokenText(random))
                       .named(name)
-                      .with(
-                          before
-                              .account()
-                              .withNotes(notes)
-                              .withPerson(person)
-                              .withPolicies(policies))));
+                      .with(account.withPerson(person).withPolicies(policies))));
     }
     throw new KittenException(
         ErrorCode.UNAVAILABLE, "This machine has not learned of the login yet. Try again.");
   }
 
-  private static String nameOf(Claims claims, Map<String, String> notes) {
-    return Person.tokenName(Claims.nameIn(notes).orElseGet(claims::subject));
+  private static String nameOf(Claims claims, Account account) {
+    return Person.tokenName(Claims.nameIn(account).orElseGet(claims::subject));
   }
 
   private void sendToMaster(Credential token) {

@@ -52,7 +52,16 @@ class WorkerIdentityTest {
   @Test
   void aDeletedTokenCountsNoMoreAlthoughTheDiskRefuses() throws IOException {
     Credential token =
-        new Credential("id", "ci", "00", List.of(), List.of(), Instant.EPOCH, null, null);
+        new Credential(
+            Credential.Kind.TOKEN,
+            "id",
+            "ci",
+            "00",
+            List.of(),
+            List.of(),
+            Instant.EPOCH,
+            null,
+            null);
     WorkerIdentity identity = start();
     identity.applyReply(Samples.heartbeatReply(3, viewWith(identity.uuid(), 7, token)));
     assertThat(identity.tokens()).containsExactly(token);

@@ -14,7 +14,7 @@ public record PolicyVariables(Map<String, String> values) {
 
   /**
    * The names of the variables that hold the OpenID claims of a single sign-on user. The values are
-   * stored under the same names in the notes of the user's account.
+   * stored under the same names in the claims of the user's account.
    */
   public static final ImmutableSet<String> OPENID_CLAIM_NAMES =
       ImmutableSet.of("jwt:preferred_username", "jwt:email", "jwt:sub");
@@ -35,7 +35,7 @@ public record PolicyVariables(Map<String, String> values) {
         ImmutableMap.<String, String>builder()
             .put("aws:username", owner.accessKey())
             .put("aws:userid", owner.accessKey())
-            .putAll(Maps.filterKeys(owner.account().notes(), OPENID_CLAIM_NAMES::contains))
+            .putAll(Maps.filterKeys(owner.account().claims(), OPENID_CLAIM_NAMES::contains))
             .buildOrThrow());
   }
 }

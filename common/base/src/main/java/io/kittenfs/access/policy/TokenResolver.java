@@ -42,7 +42,7 @@ public final class TokenResolver {
    */
   public TokenResolver(Stream<Credential> tokens, ClusterSettings settings) {
     tokens.forEach(token -> {
-      if (token.endsSession()) {
+      if (token.is(Credential.Kind.ENDED_SESSION)) {
         endedSessions.add(token.id());
       } else if (!token.wasDeleted()) {
         byId.putIfAbsent(token.id(), token);

@@ -45,6 +45,10 @@ public record SavedSettings(
                   && it.followsPolicies()
                   && it.account().revision() == 0
                   && !it.id().equals(Credential.ROOT_ID)
+                  && it.is(
+                      it.account().parent() == null ? Credential.Kind.USER : Credential.Kind.TOKEN)
+                  && it.account().person() == null
+                  && it.account().linkMethod() == null
                   && (it.id() + " " + it.sha256() + " " + it.name())
                       .matches("[0-9a-f]{12} [0-9a-f]{64} [\\w.@-]{1,64}"))) {
         throw KittenException.invalid("Each user needs an id, a hash, a name and keys.");

@@ -563,7 +563,8 @@ public final class AccessControl {
     signer.token().ifPresent(token -> noteUse(exchange, token));
     refusePastBucket(key);
     KeyActions actions = KeyActions.of(exchange, access, key);
-    if (signer.token().filter(Credential::standsForLink).isPresent() && !signer.may(actions, key)) {
+    if (signer.token().filter(it -> it.is(Credential.Kind.LINK)).isPresent()
+        && !signer.may(actions, key)) {
       throw new KittenException(
           ErrorCode.FORBIDDEN,
           "This link is suspended, because the user who shared it may no longer read this.");
@@ -649,7 +650,7 @@ public final class AccessControl {
    */
   public void noteUse(Exchange exchange, Credential token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
-    if (!token.id().equals(Credential.ROOT_ID)
+    if (!token.is(Credential.Kind.ROOT)
         && (token.session() == null || token.session().kind() != Session.Kind.SECRET)) {
       requireCurrentView();
     }

@@ -50,10 +50,10 @@ public final class AdmittedTokens implements Supplier<List<Credential>> {
 
   private Optional<Credential> admitted(Credential token) {
     Account account = token.account();
-    if (account.person().isEmpty()) {
+    if (!token.is(Credential.Kind.PERSON)) {
       return Optional.of(token);
     }
-    Person person = account.person().get();
+    Person person = account.person();
     return provider
         .filter(settings -> settings.id().equals(person.provider()))
         .map(settings ->

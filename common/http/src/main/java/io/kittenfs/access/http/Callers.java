@@ -81,7 +81,7 @@ final class Callers {
               new HashMap<>());
       Stream.concat(root.stream(), list.stream())
           // A link is only ever found by the id in its URL.
-          .filter(token -> !token.wasDeleted() && !token.standsForLink())
+          .filter(token -> !token.wasDeleted() && !token.is(Credential.Kind.LINK))
           .forEach(known::add);
       return known;
     }

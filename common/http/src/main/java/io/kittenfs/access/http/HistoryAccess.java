@@ -35,8 +35,8 @@ public final class HistoryAccess {
   /** Whether this node knows a shared link into a bucket. A new bucket must not inherit it. */
   public boolean hasLinksInto(String bucket) {
     return tokens.get().stream()
-        .anyMatch(
-            token -> token.standsForLink() && token.prefixes().get(0).startsWith(bucket + "/"));
+        .anyMatch(token ->
+            token.is(Credential.Kind.LINK) && token.prefixes().get(0).startsWith(bucket + "/"));
   }
 
   /** Sets the function behind {@link #pastBucketOf}. Call this before the node serves requests. */

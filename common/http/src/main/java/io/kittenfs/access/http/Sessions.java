@@ -127,6 +127,7 @@ final class Sessions {
       case SECRET ->
           Optional.of(
               new Credential(
+                  Credential.Kind.TOKEN,
                   owner.id(),
                   "console",
                   "",

@@ -108,11 +108,9 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         row.tokens().stream().filter(it -> it.id().equals(token.id())).findAny();
     if (stored.isEmpty()) {
       TokenRow before =
-          token
-              .account()
-              .person()
-              .map(person -> prepareForNewPerson(person, token, row))
-              .orElse(row);
+          token.is(Credential.Kind.PERSON)
+              ? prepareForNewPerson(token.account().person(), token, row)
+              : row;
       requireMayAdd(before, token);
       return before.with(token);
     }
@@ -144,7 +142,7 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
     }
     if (row.tokens().stream()
         .filter(person::owns)
-        .anyMatch(removed -> removed.account().person().orElseThrow().since() >= person.since())) {
+        .anyMatch(removed -> removed.account().person().since() >= person.since())) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
           token.name() + " was removed here after the provider issued this token. Log in again.");
@@ -158,7 +156,8 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
 
   private boolean isIdlePerson(Credential token, TokenRow row) {
     Instant limit = time.minus(IDLE_PERSON_AGE);
-    return token.account().person().filter(it -> it.since() < limit.getEpochSecond()).isPresent()
+    return token.is(Credential.Kind.PERSON)
+        && token.account().person().since() < limit.getEpochSecond()
         && token.createdAt().isBefore(limit)
         && !token.account().is(Account.Flag.DISABLED)
         && row.lastUsed()
@@ -195,9 +194,9 @@ public record ChangeAccounts(AccountChange change, Instant time) implements Regi
         parent == null
             ? List.of()
             : row.childrenOf(parent).stream()
-                .filter(it -> it.standsForLink() == token.standsForLink())
+                .filter(it -> it.is(Credential.Kind.LINK) == token.is(Credential.Kind.LINK))
                 .toList();
-    if (token.standsForLink()) {
+    if (token.is(Credential.Kind.LINK)) {
       if (siblings.stream().filter(it -> !it.isExpired(time)).count() >= MAX_LINKS_PER_USER) {
         throw new Refusal(
             ErrorCode.CONFLICT,

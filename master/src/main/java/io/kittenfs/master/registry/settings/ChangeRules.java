@@ -61,7 +61,7 @@ public record ChangeRules(SettingsChange change, Instant time, Duration keepDele
     TokenRow row = snapshot.tokens();
     for (Credential token : snapshot.tokens().tokens()) {
       if (change.bucketEnd().isPresent()
-          && token.standsForLink()
+          && token.is(Credential.Kind.LINK)
           && token.prefixes().get(0).startsWith(change.scope())) {
         row = row.without(token.id(), time);
       }

@@ -75,7 +75,7 @@ public record RestoreSettings(
 
   /** The name of a token in reports. */
   public static String nameOf(Credential token) {
-    return token.standsForLink()
+    return token.is(Credential.Kind.LINK)
         ? "shared link " + token.id() + " to " + token.prefixes().get(0)
         : "token " + token.name();
   }

@@ -1,0 +1,25 @@
+package io.kittenfs.legacy;
+
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.kittenfs.access.Account;
+import io.kittenfs.access.Credential;
+
+/** Adds the translations of this package to a mapper. */
+public final class OldJson {
+  @JsonSerialize(converter = AccountNotes.Writer.class)
+  @JsonDeserialize(converter = AccountNotes.Reader.class)
+  private interface OfAccount {}
+
+  private OldJson() {}
+
+  /** All translations. */
+  public static SimpleModule module() {
+    return accounts().addDeserializer(Credential.class, new CredentialReader());
+  }
+
+  static SimpleModule accounts() {
+    return new SimpleModule().setMixInAnnotation(Account.class, OfAccount.class);
+  }
+}
