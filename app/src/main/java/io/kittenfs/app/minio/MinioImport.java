@@ -280,14 +280,7 @@ public final class MinioImport {
             new TreeMap<>(Maps.transformValues(survey.buckets, selectSettings::apply)), startedAt);
     RestoreReport report =
         keys.askWithRetries(
-            Transport.post(
-                    "/settings:restore",
-                    new SavedSettings(
-                        null,
-                        rules.publicPrefixes(),
-                        rules.expiries(),
-                        rules.settingsUnknownToEarlierReleases(),
-                        usersToAdd))
+            Transport.post("/settings:restore", SavedSettings.of(null, rules, usersToAdd))
                 .with("force", true)
                 .with("dry_run", Boolean.toString(isDryRun)),
             RestoreReport.class);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.kittenfs.access.Account;
 import io.kittenfs.access.Credential;
+import io.kittenfs.model.bucket.ClusterSettings;
 
 /** Adds the translations of this package to a mapper. */
 public final class OldJson {
@@ -12,11 +13,17 @@ public final class OldJson {
   @JsonDeserialize(converter = AccountNotes.Reader.class)
   private interface OfAccount {}
 
+  @JsonSerialize(converter = SettingsJson.Writer.class)
+  @JsonDeserialize(converter = SettingsJson.Reader.class)
+  private interface OfSettings {}
+
   private OldJson() {}
 
   /** All translations. */
   public static SimpleModule module() {
-    return accounts().addDeserializer(Credential.class, new CredentialReader());
+    return accounts()
+        .setMixInAnnotation(ClusterSettings.class, OfSettings.class)
+        .addDeserializer(Credential.class, new CredentialReader());
   }
 
   static SimpleModule accounts() {

@@ -22,6 +22,7 @@ import io.kittenfs.master.registry.settings.RestoreSettings;
 import io.kittenfs.master.registry.settings.RestoreSettings.SavedTokens;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.wire.WireJson;
 import io.kittenfs.wire.backup.RestoreReport;
@@ -31,7 +32,7 @@ import io.kittenfs.wire.cluster.ClusterView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -83,18 +84,18 @@ public record SettingsRoutes(
                 !view.tokens().isEmpty()
                     || !view.settings().policies().isEmpty()
                     || !view.settings().groups().isEmpty());
+    // The gaps in the bucket's history are left out here, because a backup stores them together
+    // with that history.
+    ClusterSettings settings =
+        view.settings()
+            .withBuckets(
+                Maps.transformValues(
+                    view.settings().buckets(),
+                    bucket -> bucket.with(Setting.RESTORED_GAPS, List.of())));
     Json.write(
         exchange,
         200,
-        new SavedSettings(
-            secret.map(it -> it.seal(tokens, random)).orElse(null),
-            view.settings().publicPrefixes(),
-            view.settings().expiries(),
-            // The gaps in the bucket's history are left out here, because a backup stores them
-            // together with that history.
-            Maps.transformValues(
-                view.settings().settingsUnknownToEarlierReleases(),
-                bucket -> bucket.with(Setting.RESTORED_GAPS, List.of()))));
+        SavedSettings.of(secret.map(it -> it.seal(tokens, random)).orElse(null), settings, null));
   }
 
   private void restore(Exchange exchange) throws IOException {
@@ -110,9 +111,7 @@ public record SettingsRoutes(
     RestoreSettings command =
         new RestoreSettings(
             usableTokens(saved, failures),
-            saved.publicFolders(),
-            saved.lifecycleRules(),
-            usableBuckets(saved, failures),
+            ClusterSettings.NONE.withBuckets(usableBuckets(saved, failures)),
             isForced || isEmpty(),
             isForced,
             node.now());
@@ -133,11 +132,12 @@ public record SettingsRoutes(
   }
 
   /** Leaves out the rules for webhooks that this store lacks. */
-  private Map<String, BucketSettings> usableBuckets(SavedSettings saved, List<Failure> failures) {
+  private NavigableMap<String, BucketSettings> usableBuckets(
+      SavedSettings saved, List<Failure> failures) {
     Set<String> known = master.http().s3().webhooks().keySet();
-    Map<String, BucketSettings> usable = new TreeMap<>();
+    NavigableMap<String, BucketSettings> usable = new TreeMap<>();
     saved
-        .buckets()
+        .wholeBuckets()
         .forEach((name, settings) -> {
           Sets.difference(settings.eventTargets(), known)
               .forEach(target ->

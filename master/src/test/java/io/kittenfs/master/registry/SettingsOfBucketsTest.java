@@ -132,21 +132,12 @@ class SettingsOfBucketsTest {
   void allAreRestoredFromABackup() throws IOException {
     ClusterSettings rules = two.rules();
     SavedSettings saved =
-        WireJson.read(
-            WireJson.write(
-                new SavedSettings(
-                    null,
-                    rules.publicPrefixes(),
-                    rules.expiries(),
-                    rules.settingsUnknownToEarlierReleases())),
-            SavedSettings.class);
+        WireJson.read(WireJson.write(SavedSettings.of(null, rules, null)), SavedSettings.class);
 
     RestoreSettings restore =
         new RestoreSettings(
             new RestoreSettings.SavedTokens(null, NOW, List.of()),
-            saved.publicFolders(),
-            saved.lifecycleRules(),
-            saved.buckets(),
+            ClusterSettings.NONE.withBuckets(saved.wholeBuckets()),
             true,
             true,
             NOW);

@@ -1,5 +1,6 @@
 package io.kittenfs.access.signon;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.CaseFormat;
 import com.google.common.primitives.Ints;
 import io.kittenfs.access.Credential;
@@ -15,6 +16,7 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.RuleChanges;
+import io.kittenfs.legacy.Misread;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.S3Request;
 import io.kittenfs.s3.protocol.Target;
@@ -202,9 +204,11 @@ public final class SecurityTokenService {
   }
 
   private String compactPolicy(String document) {
+    JsonNode policy;
     String compact;
     try {
-      compact = PolicyStatement.read(document.getBytes(StandardCharsets.UTF_8)).toString();
+      policy = PolicyStatement.read(document.getBytes(StandardCharsets.UTF_8));
+      compact = policy.toString();
       if (compact.getBytes(StandardCharsets.UTF_8).length > MAX_POLICY_BYTES) {
         throw new S3Error(
             400,
@@ -215,7 +219,7 @@ public final class SecurityTokenService {
     } catch (KittenException e) {
       throw new S3Error(400, "MalformedPolicyDocument", e.getMessage());
     }
-    if (UserPolicy.needsFormat8(compact)) {
+    if (Misread.policy(policy)) {
       changes.upgrade().require();
     }
     return compact;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.common.base.Splitter;
+import io.kittenfs.legacy.Misread;
+import io.kittenfs.legacy.SplitSettings;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.Setting;
@@ -76,7 +78,7 @@ class LifecycleTest {
 
     assertThat(new Lifecycle(stored.ofBucket("box").lifecycleRules()).xml(BUCKET).element())
         .isEqualTo(document(rules));
-    assertThat(stored.expiries()).hasSize(expirations);
+    assertThat(SplitSettings.of(stored).expiries()).hasSize(expirations);
     assertThat(stored.ofBucket("box").daysUntilUploadAbort("box/tmp/a")).isEqualTo(uploadDays);
   }
 
@@ -105,7 +107,7 @@ class LifecycleTest {
 
     assertThat(new Lifecycle(stored.ofBucket("box").lifecycleRules()).xml(BUCKET).element())
         .contains(action);
-    assertThat(stored.needFormat8()).isTrue();
+    assertThat(Misread.settings(stored)).isTrue();
   }
 
   @Test

@@ -195,18 +195,6 @@ public record PolicyStatement(String name, JsonNode json) {
   }
 
   /**
-   * Whether release 1.3.0 could allow more than this statement means. It takes a question mark for
-   * a byte, and finds no bucket with a pattern such as {@code *-prod}.
-   */
-  boolean needsFormat8() {
-    return patternsAsJson().contains("?")
-        || (!allows()
-            && elementsOf(json.path("Resource")).stream()
-                .map(JsonNode::asText)
-                .anyMatch(it -> it.contains("*") && !it.contains("/") && !it.endsWith("*")));
-  }
-
-  /**
    * Prepares this statement for evaluation.
    *
    * @param obeysCondition false to leave out its condition

@@ -138,9 +138,4 @@ public final class UserPolicy {
   public static void checkCondition(PolicyStatement statement) {
     var _ = statement.toStatement(ParsedPolicy.actionsOf(statement), true);
   }
-
-  /** Whether a node of release 1.3.0 could allow more than this document means. */
-  public static boolean needsFormat8(String document) {
-    return statementsOf(document).stream().anyMatch(PolicyStatement::needsFormat8);
-  }
 }

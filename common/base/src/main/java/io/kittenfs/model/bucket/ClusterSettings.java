@@ -1,10 +1,5 @@
 package io.kittenfs.model.bucket;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ListMultimap;
@@ -72,7 +67,7 @@ public record ClusterSettings(
   /**
    * When a bucket was deleted, and when the last of its objects is gone.
    *
-   * @param owners who may use its history until then, beside admins. Version 1.2.0 recorded none
+   * @param owners who may use its history until then, beside admins
    */
   public record BucketDeletion(Instant time, Instant keptUntil, FormerOwners owners) {
     /** Treats null as no owners. */
@@ -100,66 +95,6 @@ public record ClusterSettings(
     deletions = ImmutableSortedMap.copyOf(deletions);
     policies = ImmutableSortedMap.copyOf(policies);
     groups = ImmutableSortedMap.copyOf(groups);
-  }
-
-  /** The JSON form of the rules. Earlier releases read only the first three members. */
-  record Json(
-      long version,
-      PublicPrefixes open,
-      List<LifecycleRule> expiries,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          long writeVersion,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, BucketSettings> buckets,
-      @JsonInclude(JsonInclude.Include.NON_NULL) SettingChanges changes,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, BucketDeletion> deletions,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, String> policies,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          Map<String, UserGroup> groups) {}
-
-  @JsonValue
-  Json json() {
-    return new Json(
-        version,
-        publicPrefixes(),
-        expiries(),
-        writeVersion,
-        settingsUnknownToEarlierReleases(),
-        changes.equals(SettingChanges.NONE) ? null : changes,
-        deletions,
-        policies,
-        groups);
-  }
-
-  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  static ClusterSettings fromJson(Json json) {
-    return new ClusterSettings(
-        json.version(),
-        json.writeVersion(),
-        byBucket(json.open(), allLifecycleRules(json.expiries(), json.buckets()), json.buckets()),
-        Objects.requireNonNullElse(json.changes(), SettingChanges.NONE),
-        json.deletions(),
-        json.policies(),
-        json.groups());
-  }
-
-  /**
-   * Reassembles all lifecycle rules from the two forms in which they are serialized: the results of
-   * {@link #expiries} and {@link #settingsUnknownToEarlierReleases}.
-   */
-  public static List<LifecycleRule> allLifecycleRules(
-      List<LifecycleRule> expiries, Map<String, BucketSettings> settingsByBucket) {
-    return Stream.concat(
-            expiries.stream()
-                .filter(rule ->
-                    settingsByBucket
-                        .getOrDefault(firstSegment(rule.prefix()), BucketSettings.NONE)
-                        .lifecycleRules()
-                        .isEmpty()),
-            settingsByBucket.values().stream().flatMap(it -> it.lifecycleRules().stream()))
-        .toList();
   }
 
   /** All lifecycle rules. */
@@ -201,7 +136,8 @@ public record ClusterSettings(
     return all;
   }
 
-  private static String firstSegment(String prefix) {
+  /** The name of the bucket in a key or a prefix; empty text for none. */
+  public static String firstSegment(String prefix) {
     return prefix.substring(0, Math.max(0, prefix.indexOf('/')));
   }
 
@@ -221,33 +157,6 @@ public record ClusterSettings(
   public PublicPrefixes publicPrefixes() {
     return PublicPrefixes.buildEachList(kind ->
         buckets.values().stream().flatMap(it -> kind.apply(it.publicPrefixes()).stream()).toList());
-  }
-
-  /**
-   * The lifecycle rules that delete keys. Rules with 0 days are left out, because earlier releases
-   * would take them for rules that delete.
-   */
-  public List<LifecycleRule> expiries() {
-    return allLifecycleRules().stream().filter(rule -> rule.days() > 0).toList();
-  }
-
-  /**
-   * The settings that {@link #publicPrefixes} and {@link #expiries} leave out, by bucket; earlier
-   * releases do not know them. The result has all lifecycle rules of a bucket, or none.
-   */
-  public Map<String, BucketSettings> settingsUnknownToEarlierReleases() {
-    Map<String, BucketSettings> rest =
-        new TreeMap<>(
-            Maps.transformValues(
-                buckets,
-                it ->
-                    it.with(
-                        PublicPrefixes.NONE,
-                        it.lifecycleRules().stream().allMatch(LifecycleRule::onlyDeletes)
-                            ? List.of()
-                            : it.lifecycleRules())));
-    rest.values().removeIf(BucketSettings.NONE::equals);
-    return rest;
   }
 
   /** What each write must obey. */
@@ -282,12 +191,6 @@ public record ClusterSettings(
   /** Whether any bucket has a rule for events. */
   public boolean haveEvents() {
     return buckets.values().stream().anyMatch(it -> !it.events().isEmpty());
-  }
-
-  /** Whether these settings need data format 8, because release 1.3.0 would not obey one. */
-  public boolean needFormat8() {
-    return buckets.values().stream().anyMatch(BucketSettings::dependsOnPolicy)
-        || allLifecycleRules().stream().anyMatch(LifecycleRule::needsFormat8);
   }
 
   /** Whether any bucket has object lock. */

@@ -51,8 +51,7 @@ public record LifecycleRule(
         int deletedDays)
     implements LifecycleRuleBuilder.With {
   /**
-   * The parts of a rule that format 7 added. A rule that has them looks disabled to earlier
-   * releases, which would otherwise apply it to all keys with its prefix.
+   * The filters and the date of a rule, with its status.
    *
    * @param tags a value must have all of these
    * @param largerThan a value must have more bytes than this; null for any
@@ -69,8 +68,8 @@ public record LifecycleRule(
   }
 
   /**
-   * Clears {@code enabled} if the rule has a refinement, so that earlier releases, which cannot
-   * read the refinement, ignore the rule.
+   * Clears {@code enabled} if the rule has a refinement, so that a reader of the JSON that ignores
+   * the refinement does not apply the rule to all keys with its prefix.
    */
   public LifecycleRule {
     enabled &= refinement == null;
@@ -138,11 +137,6 @@ public record LifecycleRule(
     return deletesKeys() || removesOldVersions() || expiredMarkers || deletedDays > 0;
   }
 
-  /** Whether release 1.3.0 would obey only a part of it. */
-  public boolean needsFormat8() {
-    return allVersions || deletedDays > 0 || (newerVersions > 0 && noncurrentDays == 0);
-  }
-
   /** The tags that a value needs. */
   public Map<String, String> tags() {
     return refinement == null ? Map.of() : refinement.tags;
@@ -168,15 +162,6 @@ public record LifecycleRule(
   /** Whether it is for all keys of its bucket. */
   public boolean coversBucket() {
     return prefix.indexOf('/') == prefix.length() - 1 && !filtersByTagsOrSize();
-  }
-
-  /** Whether this rule only deletes keys, which is all that earlier releases understand. */
-  boolean onlyDeletes() {
-    return noncurrentDays == 0
-        && abortUploadsAfterDays == 0
-        && !expiredMarkers
-        && refinement == null
-        && !needsFormat8();
   }
 
   /**

@@ -77,10 +77,7 @@ public record PublicPrefixes(
     return !put.isEmpty() || !delete.isEmpty();
   }
 
-  /**
-   * The JSON form. Patterns have a separate member: earlier releases ignore it, and so keep the
-   * matching keys private.
-   */
+  /** The JSON form. Patterns have a separate member, so that no reader takes one for a prefix. */
   record Json(
       List<String> read,
       List<String> list,

@@ -7,6 +7,7 @@ import io.kittenfs.access.UserGroup;
 import io.kittenfs.access.policy.PublicPolicies;
 import io.kittenfs.access.policy.UserPolicy;
 import io.kittenfs.error.KittenException;
+import io.kittenfs.legacy.SplitSettings;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.ClusterSettings;
@@ -15,14 +16,15 @@ import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Quota;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 
 /**
- * The settings of a cluster. Backups contain this record, so every later release must read it.
+ * The settings of a cluster. Backups contain this record, so it must stay readable.
  *
  * @param sealedTokens the tokens as JSON, sealed by the secret; omitted without tokens
- * @param buckets the remaining settings of each bucket, from {@link
- *     ClusterSettings#settingsUnknownToEarlierReleases}; omitted without any
+ * @param buckets the remaining settings of each bucket, see {@link SplitSettings#rest}; omitted
+ *     without any
  */
 public record SavedSettings(
     @JsonInclude(JsonInclude.Include.NON_NULL) byte[] sealedTokens,
@@ -63,6 +65,17 @@ public record SavedSettings(
       List<LifecycleRule> lifecycleRules,
       Map<String, BucketSettings> buckets) {
     this(sealedTokens, publicFolders, lifecycleRules, buckets, null);
+  }
+
+  /** Saves the settings of all buckets, with sealed tokens or users; null for none. */
+  public static SavedSettings of(byte[] sealedTokens, ClusterSettings settings, Users users) {
+    SplitSettings split = SplitSettings.of(settings);
+    return new SavedSettings(sealedTokens, split.open(), split.expiries(), split.rest(), users);
+  }
+
+  /** The whole settings of each bucket, by name. */
+  public NavigableMap<String, BucketSettings> wholeBuckets() {
+    return new SplitSettings(publicFolders, lifecycleRules, buckets).joined();
   }
 
   /** Whether these settings include tokens, sealed or in clear. */

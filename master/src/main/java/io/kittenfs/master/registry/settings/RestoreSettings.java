@@ -35,19 +35,12 @@ import java.util.stream.Stream;
  * Adds the tokens and bucket settings of a backup to the registry. Existing tokens and settings are
  * kept, except that a token that is deleted in either the cluster or the backup ends up deleted.
  *
- * @param buckets the saved settings of each bucket, by name, in the form that {@link
- *     ClusterSettings#settingsUnknownToEarlierReleases} returns
+ * @param backup the saved settings of the buckets
  * @param mayChange whether changes are allowed: the cluster has no keys, or the restore is forced
  * @param isForced whether rules are also restored in a cluster that has had rules
  */
 public record RestoreSettings(
-    SavedTokens tokens,
-    PublicPrefixes open,
-    List<LifecycleRule> expiries,
-    Map<String, BucketSettings> buckets,
-    boolean mayChange,
-    boolean isForced,
-    Instant time)
+    SavedTokens tokens, ClusterSettings backup, boolean mayChange, boolean isForced, Instant time)
     implements RegistryCommand<RestoreReport> {
 
   /**
@@ -211,7 +204,7 @@ public record RestoreSettings(
     PublicPrefixes ownOpen = clusterSettings.publicPrefixes();
     PublicPrefixes added =
         PublicPrefixes.buildEachList(kind ->
-            kind.apply(open).stream()
+            kind.apply(backup.publicPrefixes()).stream()
                 .filter(prefix ->
                     kind.apply(ownOpen).stream()
                         .noneMatch(
@@ -225,7 +218,7 @@ public record RestoreSettings(
     PublicPrefixes both =
         PublicPrefixes.buildEachList(kind -> concat(kind.apply(ownOpen), kind.apply(added)));
     List<LifecycleRule> all = new ArrayList<>(clusterSettings.allLifecycleRules());
-    for (LifecycleRule rule : ClusterSettings.allLifecycleRules(expiries, buckets)) {
+    for (LifecycleRule rule : backup.allLifecycleRules()) {
       String name = "lifecycle rule for kv:" + rule.prefix();
       if (clusterSettings.of(rule.prefix()).lifecycleRules().stream()
           .noneMatch(other -> replaces(other, rule))) {
@@ -236,16 +229,16 @@ public record RestoreSettings(
       }
     }
     Map<String, BucketSettings> others = new TreeMap<>(clusterSettings.buckets());
-    buckets.forEach((name, saved) ->
-        others.put(
-            name,
-            new BucketSettingsMerge(name, saved, changedNames, skippedNames)
-                .into(clusterSettings.ofBucket(name))));
+    backup
+        .buckets()
+        .forEach((name, saved) ->
+            others.put(
+                name,
+                new BucketSettingsMerge(name, saved, changedNames, skippedNames)
+                    .into(clusterSettings.ofBucket(name))));
     NavigableMap<String, BucketSettings> next = ClusterSettings.byBucket(both, all, others);
-    Map<String, BucketSettings> saved = ClusterSettings.byBucket(open, List.of(), buckets);
     next.replaceAll((name, merged) ->
-        new BucketSettingsMerge(
-                name, saved.getOrDefault(name, BucketSettings.NONE), changedNames, skippedNames)
+        new BucketSettingsMerge(name, backup.ofBucket(name), changedNames, skippedNames)
             .withConsistentPublicAccess(merged, clusterSettings.ofBucket(name)));
     return clusterSettings.with(next, time);
   }

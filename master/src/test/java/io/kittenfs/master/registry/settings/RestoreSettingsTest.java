@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.access.Credential;
 import io.kittenfs.master.registry.RegistryRows;
 import io.kittenfs.master.registry.RegistrySnapshot;
-import io.kittenfs.model.bucket.PublicPrefixes;
+import io.kittenfs.model.bucket.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -39,9 +38,7 @@ class RestoreSettingsTest {
       RegistrySnapshot now, Instant time, Credential... tokens) {
     RestoreSettings.SavedTokens saved =
         new RestoreSettings.SavedTokens(new UUID(1, 2), SAVED, List.of(tokens));
-    return new RestoreSettings(saved, PublicPrefixes.NONE, List.of(), Map.of(), true, true, time)
-        .applyTo(now)
-        .state();
+    return new RestoreSettings(saved, ClusterSettings.NONE, true, true, time).applyTo(now).state();
   }
 
   private static List<String> valid(RegistrySnapshot now) {
