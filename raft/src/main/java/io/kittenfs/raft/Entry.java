@@ -43,7 +43,7 @@ record Entry(long term, long writer, long number, List<ByteBuffer> commands) {
   /**
    * Decodes an entry; its commands share these bytes.
    *
-   * @throws KittenException INTERNAL when this release cannot read the bytes
+   * @throws KittenException INTERNAL when this node cannot read the bytes
    */
   static Entry decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
@@ -73,7 +73,7 @@ record Entry(long term, long writer, long number, List<ByteBuffer> commands) {
   private static KittenException damaged(RuntimeException cause) {
     return new KittenException(
         ErrorCode.INTERNAL,
-        "An entry of the log is damaged, or was written by a later release of KittenFS.",
+        "An entry of the log is damaged, or was written by a later version of KittenFS.",
         cause);
   }
 }

@@ -36,7 +36,7 @@ final class RaftLimits {
 
   /**
    * How long a leader may answer reads after it proposed an entry that was committed. The same on
-   * all members, in all releases: a new leader waits until the lease of the old one is over.
+   * all members, also across an upgrade: a new leader waits until the lease of the old one is over.
    */
   static final long LEASE_NANOS = Duration.ofMillis(100).toNanos();
 

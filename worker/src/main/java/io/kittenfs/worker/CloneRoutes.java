@@ -66,7 +66,7 @@ final class CloneRoutes {
   private StoreImport.ImportTotals copy(
       Store store, NodeAddress source, int sourceIndex, boolean mayReplaceKeys) throws IOException {
     try (StoreImport session = store.startImport(NODE_LOCAL_SLOT, mayReplaceKeys)) {
-      try (NodeStream stream = open(source)) {
+      try (NodeStream stream = client.open(source, "/export", IDLE_TIMEOUT)) {
         session.readFrom(new BufferedInputStream(stream.body(), BUFFER_BYTES));
       } catch (IOException | NodeRefusedException e) {
         throw new KittenException(
@@ -82,21 +82,6 @@ final class CloneRoutes {
             e);
       }
       return session.commit(mayReplaceKeys);
-    }
-  }
-
-  /**
-   * Opens the export stream of the source worker. After a 409 it tries again with the source's id
-   * in the URL, because workers of the first release require that parameter.
-   */
-  private NodeStream open(NodeAddress source) {
-    try {
-      return client.open(source, "/export", IDLE_TIMEOUT);
-    } catch (NodeRefusedException e) {
-      if (e.status() != ErrorCode.CONFLICT.status() || source.worker().isEmpty()) {
-        throw e;
-      }
-      return client.open(source, "/export?worker=" + source.worker().get(), IDLE_TIMEOUT);
     }
   }
 

@@ -35,7 +35,7 @@ public record ClientSetup(
         export("AWS_ACCESS_KEY_ID", accessKey)
             + export("AWS_SECRET_ACCESS_KEY", secretKey)
             + export("AWS_DEFAULT_REGION", "us-east-1");
-    // The examples repeat the variables that older releases of restic and aws do not read.
+    // The examples repeat the variables that some versions of restic and aws do not read.
     return switch (program) {
       case "restic" ->
           keys

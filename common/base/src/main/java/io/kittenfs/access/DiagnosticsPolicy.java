@@ -2,8 +2,8 @@ package io.kittenfs.access;
 
 /**
  * MinIO's built-in policy for monitoring, which set-up scripts attach. Its actions allow nothing in
- * KittenFS. It is stored like any other policy when it is first attached, because a node of an
- * earlier release takes all rights from a user whose policy it does not know.
+ * KittenFS. It is stored like any other policy when it is first attached, because a node takes all
+ * rights from a user whose policy it does not know.
  */
 public final class DiagnosticsPolicy {
   public static final String NAME = "diagnostics";

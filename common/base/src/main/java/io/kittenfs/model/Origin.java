@@ -26,7 +26,7 @@ public record Origin(
     BackupRestore added,
     WriteTimes dates)
     implements OriginBuilder.With {
-  /** The origin of all values that earlier releases have stored. */
+  /** The origin of a value for which none is stored. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
 
   /** A property of an entry in a history. */

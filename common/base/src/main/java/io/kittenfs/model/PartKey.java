@@ -23,10 +23,7 @@ public record PartKey(String upload, int number) {
   private static final Pattern KEY_PATTERN =
       Pattern.compile("(\\.s3/[0-9a-f]{32}/)([0-9]{5})(-[0-9]+)?");
 
-  /**
-   * Parses the key of a part; empty for any other key. The numeric suffix is optional, because
-   * earlier releases did not add one.
-   */
+  /** Parses the key of a part; empty for any other key. The numeric suffix is optional. */
   public static Optional<PartKey> of(Key key) {
     Matcher form = KEY_PATTERN.matcher(key.text());
     return form.matches()
@@ -42,9 +39,7 @@ public record PartKey(String upload, int number) {
     return CONTENT_TYPE_PREFIX + bucket;
   }
 
-  /**
-   * The bucket in a content type from {@link #contentTypeFor}. Parts of earlier releases have none.
-   */
+  /** The bucket in a content type from {@link #contentTypeFor}. Empty if it names none. */
   public static Optional<String> bucketIn(String contentType) {
     return contentType.startsWith(CONTENT_TYPE_PREFIX)
         ? Optional.of(contentType.substring(CONTENT_TYPE_PREFIX.length()))

@@ -36,7 +36,7 @@ public sealed interface Precondition {
 
   /**
    * Applies only while a value is as a lifecycle rule has found it, in every fact by which the rule
-   * has selected it. Needs format 8, and no client can send it.
+   * has selected it. It waits for the end of a rolling upgrade, and no client can send it.
    *
    * @param etag stands for the value's size and age
    * @param tags as {@link RepresentationFields#TAGS}; null if the rule has not read them

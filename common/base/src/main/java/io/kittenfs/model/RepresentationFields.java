@@ -64,7 +64,8 @@ public record RepresentationFields(Map<String, String> values) {
 
   /**
    * When a value came to its key, if it was modified on an earlier day. The store sets this field.
-   * No client can send it, and neither copies nor backups have it. Needs format 8.
+   * No client can send it, and neither copies nor backups have it. It is not set during a rolling
+   * upgrade.
    */
   public static final String ARRIVED_AT = "Kitten-Arrived-At";
 

@@ -39,8 +39,8 @@ public record HistoryPage(
   }
 
   /**
-   * The gaps of the history below a prefix. A node of 1.1.0 sends none; all of the past then counts
-   * as a gap.
+   * The gaps of the history below a prefix. If the page does not report them, all of the past
+   * counts as a gap.
    */
   public List<Gap> gapsBelow(String prefix) {
     return gaps != null ? gaps : StoreGaps.UNKNOWN.gapsUnder(prefix, BucketSettings.NONE);

@@ -15,7 +15,7 @@ import java.util.Map;
  *
  * @param versions the newest first; never empty
  * @param more whether older ones did not fit into the page
- * @param details by the id of each entry that has any; null from 1.1.0, and in lists without undo
+ * @param details by the id of each entry that has any; null in lists without undo
  */
 public record VersionsOfKey(
     String key,

@@ -185,7 +185,7 @@ public final class OwnerClient {
       case SLOT_FROZEN -> new AttemptResult.Frozen();
       case NOT_OWNER -> AttemptResult.NotOwner.of(problem);
       case NOT_LEADER -> AttemptResult.NotLeader.of(problem);
-      // The response has no reason, or one that this release does not know.
+      // The response has no reason, or one that this node does not know.
       default ->
           status == MISDIRECTED_REQUEST
               ? AttemptResult.NotOwner.of(problem)

@@ -43,8 +43,7 @@ public final class ValueHeaders {
           + " connect-src 'none'";
 
   /**
-   * Characters outside ISO 8859-1, which a header cannot carry. Only fields written by the oldest
-   * releases have them.
+   * Characters outside ISO 8859-1, which a header cannot carry. A stored field may still have them.
    */
   private static final CharMatcher NON_LATIN1 =
       CharMatcher.inRange((char) 0x100, Character.MAX_VALUE);

@@ -14,8 +14,9 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
- * The declaration of a small call between nodes, which its sender and its route share. Nodes of the
- * previous release send and serve the same calls, so a declaration must not change. Immutable.
+ * The declaration of a small call between nodes, which its sender and its route share. A
+ * declaration must not change, so that nodes understand each other during a rolling upgrade.
+ * Immutable.
  *
  * @param <B> the JSON body of the request; Void for none
  * @param <A> the JSON answer; Void for none

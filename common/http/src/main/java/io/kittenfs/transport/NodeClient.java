@@ -172,7 +172,7 @@ public final class NodeClient implements Closeable {
     return http.ask(get(node, RequestTarget.of("/health")), deadline, NodeHealth.class);
   }
 
-  /** The version of a node; null from the first builds. */
+  /** The version of a node; null if it reports none. */
   public record Version(String version) {}
 
   /**

@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Distinguishes the names of {@link PastBucket}s from real buckets with such names, which earlier
- * releases could create. Thread-safe.
+ * Distinguishes the names of {@link PastBucket}s from real buckets with such names, which a store
+ * may have from before the names were reserved. Thread-safe.
  */
 public final class PastNames {
   /**

@@ -56,8 +56,8 @@ record PastObjects(ClusterKeys keys, PastBucket past, Supplier<ClusterSettings> 
                 options.withSource(
                     new ReadSource.Version(
                         Optional.of(VersionId.of(then.get().version())), withUndo)))
-            // A delete marker is not the wanted value: in storage format 6, the marker that
-            // follows a saved version can have the same id as a kept value.
+            // A delete marker is not the wanted value: a stored marker that follows a saved version
+            // can have the same id as a kept value.
             .filter(found -> !found.info().isMarker())
             .orElseThrow(() ->
                 goneError(

@@ -147,7 +147,7 @@ public final class ProblemEvents {
 
   /**
    * Returns the type of the event that reports the end of a problem. Four types have special names,
-   * because clients written for version 1.2.0 expect them.
+   * which the manual promises.
    */
   private static String typeOfEnd(ProblemType type) {
     return switch (type) {

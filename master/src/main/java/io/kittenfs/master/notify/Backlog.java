@@ -3,6 +3,8 @@ package io.kittenfs.master.notify;
 import com.google.common.math.LongMath;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.master.notify.source.EventNotes;
+import io.kittenfs.master.notify.source.LostEvents;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.wire.feed.EventPage;

@@ -2,6 +2,7 @@ package io.kittenfs.master.notify;
 
 import com.google.common.base.CharMatcher;
 import io.kittenfs.http.LogText;
+import io.kittenfs.master.notify.source.LostEvents;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
 import io.kittenfs.model.event.EventQueue;
@@ -92,7 +93,7 @@ final class EventProblems {
     }
     if (lost.hasUnknown()) {
       sentences.add(
-          "%s may have missed events of the bucket %s from before the upgrade to 1.3."
+          "%s may have missed events of the bucket %s from before an upgrade."
               .formatted(subject, queue.bucket()));
     }
     return problem(
@@ -105,8 +106,8 @@ final class EventProblems {
   }
 
   /**
-   * The error message for an attempt to remove an event rule while events from version 1.2.0 still
-   * wait. Those events are selected from the feed by that rule.
+   * The error message for an attempt to remove an event rule while events wait in the feed, from
+   * which that rule selects them.
    */
   static String ruleStillNeededMessage(EventQueue queue) {
     return "%s. Some are from before the upgrade, and need their rule. Let the receiver take them, or run %s. The rule was not changed."

@@ -2,6 +2,7 @@ package io.kittenfs.master.notify;
 
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.LogText;
+import io.kittenfs.master.notify.source.EventSource;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.s3.events.S3Event;

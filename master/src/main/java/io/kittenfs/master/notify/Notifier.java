@@ -1,7 +1,6 @@
 package io.kittenfs.master.notify;
 
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.error.ErrorCode;
@@ -10,7 +9,10 @@ import io.kittenfs.feed.HintPolls;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.GroupFeeds;
 import io.kittenfs.master.events.EventHistory;
+import io.kittenfs.master.legacy.FeedCursors;
 import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.notify.source.EventNotes;
+import io.kittenfs.master.notify.source.EventSource;
 import io.kittenfs.master.registry.RegistryCommand;
 import io.kittenfs.master.registry.RegistrySnapshot;
 import io.kittenfs.model.bucket.ClusterSettings;
@@ -35,7 +37,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -56,19 +57,13 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   /** The longest time that one request spends on dropping events. */
   private static final Duration MAX_DROP_TIME_PER_REQUEST = Duration.ofSeconds(3);
 
-  /**
-   * The source id of a bucket's feed cursor from version 1.2.0. The other sources of a bucket are
-   * queues in groups, and use the id of their group.
-   */
-  private static final int CURSOR_SOURCE_ID = -1;
-
   private final MasterNode node;
   private final GroupFeeds feeds;
   private final Scheduler scheduler;
   private final EventNotes notes;
   private final Backlog backlog;
   private final Map<String, EventSender> senders = new TreeMap<>();
-  private final Map<EventQueue, CursorOfFormat6> cursors = new ConcurrentSkipListMap<>();
+  private final FeedCursors cursors;
   private final HintPolls polls;
   private final TaskQueue queue;
   private final Mutex surveyLock;
@@ -97,6 +92,9 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     this.feeds = feeds;
     this.scheduler = scheduler;
     this.notes = new EventNotes(keys, scheduler);
+    this.cursors =
+        new FeedCursors(
+            notes, feeds, pair -> rulesOf(rules(), pair), () -> lastSurvey.isComplete(), scheduler);
     this.backlog = new Backlog(feeds, notes, maxWaiting);
     this.polls = new HintPolls(feeds, scheduler);
     this.surveyLock = new Mutex(scheduler);
@@ -167,9 +165,9 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private void step() {
     if (isSurveyDue || !lastSurvey.isComplete()) {
       isSurveyDue = false;
-      cursors.values().removeIf(CursorOfFormat6::hasEnded);
+      cursors.removeEnded();
       survey();
-      cursors.forEach((pair, cursor) -> wake(pair, CURSOR_SOURCE_ID, cursor));
+      cursors.forEach((pair, cursor) -> wake(pair, FeedCursors.SOURCE_ID, cursor));
     }
     // Last, because it needs all groups, and those that answer must not wait for the others.
     load();
@@ -178,21 +176,11 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   private void load() {
     if (!hasLoaded) {
       for (EventQueue pair : notes.load()) {
-        cursors.put(pair, newCursor(pair));
+        cursors.add(pair);
         isSurveyDue = true;
       }
       hasLoaded = true;
     }
-  }
-
-  private CursorOfFormat6 newCursor(EventQueue eventQueue) {
-    return new CursorOfFormat6(
-        eventQueue,
-        notes,
-        feeds,
-        () -> rulesOf(rules(), eventQueue),
-        () -> lastSurvey.isComplete(),
-        scheduler);
   }
 
   private static List<EventRule> rulesOf(ClusterSettings settings, EventQueue eventQueue) {
@@ -234,11 +222,11 @@ public final class Notifier implements Closeable, HintPolls.Listener {
   }
 
   /**
-   * Starts the delivery of a queue's events in one group. While the queue still has a feed cursor
-   * from version 1.2.0, only schedules a survey, so that the older events are delivered first.
+   * Starts the delivery of a queue's events in one group. While the queue still has a feed cursor,
+   * only schedules a survey, so that the older events are delivered first.
    */
   private void wake(EventQueue eventQueue, int group) {
-    if (cursors.containsKey(eventQueue)) {
+    if (cursors.contains(eventQueue)) {
       isSurveyDue = true;
     } else {
       wake(eventQueue, group, new QueueInGroup(feeds, group, eventQueue));
@@ -277,7 +265,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
 
   /**
    * Changes settings that may include rules for events. Refuses a new rule whose events this master
-   * could not send, and the removal of a rule that events of version 1.2.0 still need.
+   * could not send, and the removal of a rule that a feed cursor still needs.
    *
    * @param submitCommand submits {@code command} to the registry, and returns its result
    */
@@ -289,7 +277,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     for (EventQueue pair : queuesOf(before)) {
       if (!Lists.transform(rulesOf(after, pair), EventRule::filter)
           .containsAll(Lists.transform(rulesOf(before, pair), EventRule::filter))) {
-        requireNoOldEvents(pair);
+        requireNoEventsInFeed(pair);
       }
     }
     for (EventQueue added : Sets.difference(queuesOf(after), queuesOf(before))) {
@@ -307,11 +295,9 @@ public final class Notifier implements Closeable, HintPolls.Listener {
     }
   }
 
-  private void requireNoOldEvents(EventQueue eventQueue) {
+  private void requireNoEventsInFeed(EventQueue eventQueue) {
     surveyLock.run(this::load);
-    if (cursors.containsKey(eventQueue)
-        && notes.cursor(eventQueue).isPresent()
-        && !newCursor(eventQueue).read().isEmpty()) {
+    if (cursors.hasEvents(eventQueue)) {
       throw new KittenException(
           ErrorCode.CONFLICT, EventProblems.ruleStillNeededMessage(eventQueue));
     }
@@ -356,14 +342,7 @@ public final class Notifier implements Closeable, HintPolls.Listener {
           "Not all events can be reached now; kittenfs status shows why. Nothing was changed; try again.");
     }
     try {
-      long old = 0;
-      for (EventQueue pair : Maps.filterKeys(cursors, queueFilter::test).keySet()) {
-        // A new cursor object is used, because the sender's thread may be using the one in the
-        // map.
-        old += notes.cursor(pair).isPresent() ? newCursor(pair).dropAllEvents() : 0;
-        cursors.remove(pair).end();
-      }
-      return old
+      return cursors.drop(queueFilter)
           + survey.heads().stream()
               .filter(head -> queueFilter.test(head.queue()))
               .mapToLong(head -> backlog.drop(head, hasTime))

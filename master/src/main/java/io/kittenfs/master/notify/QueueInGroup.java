@@ -1,6 +1,7 @@
 package io.kittenfs.master.notify;
 
 import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.master.notify.source.EventSource;
 import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.s3.events.S3Event;
 import io.kittenfs.wire.feed.EventPage;

@@ -3,6 +3,7 @@ package io.kittenfs.master.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.master.notify.source.EventSource;
 import io.kittenfs.s3.events.S3Event;
 import io.kittenfs.tasks.SystemScheduler;
 import java.util.List;

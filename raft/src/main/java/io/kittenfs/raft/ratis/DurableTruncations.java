@@ -87,7 +87,7 @@ final class DurableTruncations implements StateMachine.DataApi {
     for (Path intent : intents()) {
       String name = intent.getFileName().toString();
       long firstRemovedIndex = Long.parseLong(name.substring(name.lastIndexOf('.') + 1));
-      // Otherwise the log has gone on under an earlier release, which ignores the intent.
+      // Otherwise the log has gone on past the intent, and a cut would remove applied entries.
       if (appliedIndex < firstRemovedIndex) {
         removeFrom(firstRemovedIndex);
       }

@@ -37,8 +37,8 @@ final class LostDirectoryChanges {
 
   /**
    * Terms never fall within a log, so an entry was replaced if a file of a later term begins at or
-   * before its index. {@link DurableTruncations} prevents such files, but releases up to 1.3.0 can
-   * have left them.
+   * before its index. {@link DurableTruncations} prevents such files, but a log that was cut
+   * without it can have them.
    */
   private void repeatTruncations(LongSupplier syncDatabase) throws IOException {
     List<Contents> all = new ArrayList<>();

@@ -195,7 +195,7 @@ public final class ObjectFields {
   static ChangeOptions changeOptionsOfCopy(S3Request request, CopySource source, Target target) {
     Map<String, String> stored = storedFields(request);
     // The fingerprint identifies a repeated request. It includes the MD5 marker and Kitten-Body
-    // only so that nodes of all releases compute the same one.
+    // only so that it equals the fingerprints that stores remember.
     stored.put(RepresentationFields.MD5, "wanted");
     List<Object> fields = new ArrayList<>(stored.entrySet());
     fields.add("Kitten-Body=raw");
@@ -409,7 +409,7 @@ public final class ObjectFields {
           PercentDecoding.decode(encodedPair.substring(0, Math.max(0, equals)), "metadata");
       String value = PercentDecoding.decode(encodedPair.substring(equals + 1), "metadata");
       if (isValidHeader(name, value)) {
-        // Earlier releases stored metadata from URLs as text, not as bytes.
+        // A stored value may be text from a URL, and not bytes.
         header.accept(
             METADATA_PREFIX + name,
             value.chars().anyMatch(it -> it > 0xff)

@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The ids of uploads: 32 hex digits. The last twelve tell which token began the upload, so no node
- * has to store or read that. The ids of earlier releases, and of a cluster without a secret, are
- * random throughout.
+ * has to store or read that. An id without {@link #OWNER_MARKER}, as in a cluster without a secret,
+ * is random throughout.
  */
 public final class UploadIds {
   private static final int BYTES = 16;

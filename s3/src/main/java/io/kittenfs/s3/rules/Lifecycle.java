@@ -38,7 +38,7 @@ public record Lifecycle(List<LifecycleRule> rules) {
   private static final String ABORT = "AbortIncompleteMultipartUpload";
   private static final String ABORT_DAYS = "DaysAfterInitiation";
 
-  /** The name of {@link #NEWER_VERSIONS} in the rules that early releases of MinIO have stored. */
+  /** The name of {@link #NEWER_VERSIONS} in the rules that some versions of MinIO have stored. */
   private static final String MAX_VERSIONS = "MaxNoncurrentVersions";
 
   private static final int MAX_ID_LENGTH = 255;

@@ -20,8 +20,8 @@ record ChecksumSettings(Optional<String> algorithm, String type) {
   private static final String TYPE_HEADER = "x-amz-checksum-type";
 
   /**
-   * The settings lie in the field for the checksum. Earlier releases ignore this text there, since
-   * it is neither a checksum nor the name of an algorithm.
+   * The settings lie in the field for the checksum. Readers of checksums ignore this text there,
+   * since it is neither a checksum nor the name of an algorithm.
    */
   private static final Pattern STORED = Pattern.compile("upload=([a-z0-9]*);(\\w*)");
 

@@ -355,7 +355,7 @@ public final class MultipartUploads {
     if (parts.stream().allMatch(part -> part.key().slot() == key.slot())) {
       return cluster.join(key, options, parts.stream().map(Part::listed).toList());
     }
-    // An earlier release began this upload, so its parts may be in any slot and must be copied.
+    // Only parts in the slot of the key can be joined in place, so these are copied.
     return cluster.put(key, options, read(parts));
   }
 

@@ -49,12 +49,6 @@ final class UploadState {
   private static final String UPLOADS_PREFIX = PartKey.PREFIX;
   private static final String COMPLETED_PREFIX = UPLOADS_PREFIX + "done/";
 
-  /**
-   * The suffix of the key {@code .s3/ID/done}, with which earlier releases recorded that an upload
-   * was completed.
-   */
-  private static final String LEGACY_COMPLETED_SUFFIX = "/done";
-
   static final Optional<Duration> A_WEEK = Optional.of(Duration.ofDays(7));
 
   /**
@@ -156,7 +150,6 @@ final class UploadState {
       return Optional.empty();
     }
     return text(Key.of(COMPLETED_PREFIX + id))
-        .or(() -> text(Key.of(UPLOADS_PREFIX + id + LEGACY_COMPLETED_SUFFIX)))
         .filter(text -> text.endsWith('"' + target.text()))
         .map(text -> text.substring(0, text.length() - target.text().length()));
   }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The periods for which the key histories of one store are incomplete. Times are in milliseconds
  * since 1970. Immutable.
  *
- * @param founded when its cluster began; 0 if it is older than format 6
+ * @param founded when its cluster began; 0 if that is not recorded
  * @param completeFrom before this time, any key may have lost a value without a recorded gap
  * @param undoFrom the same limit as {@code completeFrom}, for keys outside the buckets with
  *     versions

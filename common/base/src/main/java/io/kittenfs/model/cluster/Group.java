@@ -134,8 +134,7 @@ public record Group(
     members = members == null ? List.of() : List.copyOf(members);
     members.forEach(Member::requireIndex);
     if (kind == Kind.REPLICATED && copies == 0) {
-      // Earlier versions do not write the field copies; their groups always have the intended
-      // number of members.
+      // A group that is stored without the field copies has the intended number of members.
       copies = members.size();
     }
     boolean fits =

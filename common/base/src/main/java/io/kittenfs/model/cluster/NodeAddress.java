@@ -9,8 +9,8 @@ import java.util.UUID;
  * one may listen there by now. Immutable.
  *
  * @param url the URL of the node
- * @param worker the identity of the worker; empty for a master, which has none, and for a worker
- *     that was reported by a node of an earlier version
+ * @param worker the identity of the worker; empty for a master, which has none, and for a worker of
+ *     which only the URL is known
  */
 public record NodeAddress(NodeUrl url, Optional<UUID> worker) {
   /** Refuses null components. */

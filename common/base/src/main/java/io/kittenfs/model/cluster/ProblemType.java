@@ -85,8 +85,8 @@ public enum ProblemType {
   }
 
   /**
-   * Whether the type with this name is a warning. An unknown name, which may be from a later
-   * release, is no warning.
+   * Whether the type with this name is a warning. An unknown name, which an upgraded node may send,
+   * is no warning.
    */
   public static boolean isWarning(String wireName) {
     return Stream.of(values()).anyMatch(it -> it.isWarning() && it.wireName().equals(wireName));

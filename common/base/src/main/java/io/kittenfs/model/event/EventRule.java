@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param arn such as {@code arn:minio:sqs::NAME:webhook}
  * @param events their names in S3
  * @param prefix of the objects in the bucket, without a star; empty text for all, as is the suffix
- * @param filterAsSent only for reading the rule back. Empty in the rules of earlier releases
+ * @param filterAsSent only for reading the rule back. Empty if it is not stored
  */
 public record EventRule(
     String id,

@@ -33,7 +33,7 @@ public record PastBucket(String bucket, Instant time) {
 
   /**
    * The past bucket that the first segment of a key or a prefix names. Looks only at the form of
-   * the name, which a real bucket of an earlier release may also have.
+   * the name, which a real bucket may also have.
    */
   public static Optional<PastBucket> namedIn(String keyOrPrefix) {
     int slash = keyOrPrefix.indexOf('/');

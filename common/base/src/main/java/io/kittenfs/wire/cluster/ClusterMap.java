@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *
  * @param version rises with every change
  * @param workers the URL of each worker, by index
- * @param uuids the identity of each worker, by index; empty from nodes of an earlier version
+ * @param uuids the identity of each worker, by index
  * @param slots the index of the worker that leads the group of slot 0, of slot 1, …, null if it is
  *     unknown; empty while the cluster owns no slots
  * @param epochs the epochs of slot 0, slot 1, …, which rise when a slot goes to another group; as

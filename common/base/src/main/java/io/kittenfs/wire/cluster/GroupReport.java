@@ -30,7 +30,7 @@ import java.util.UUID;
  * @param renewing whether the copy is currently being replaced with the leader's; not written when
  *     false
  * @param uuid the name of the group, which changes when the group is recovered; null, and not
- *     written, from workers that do not report it
+ *     written, while it is unknown
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder

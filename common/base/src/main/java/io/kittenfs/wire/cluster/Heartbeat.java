@@ -41,19 +41,17 @@ import java.util.function.Predicate;
  * @param clockOffsetMs the difference between the worker's wall clock and the master's steady
  *     clock, see {@link HeartbeatReply.Clock}, in milliseconds; null, and not written, while it is
  *     unknown, and without {@code heard}, which tells whose steady clock is meant
- * @param version the version of the worker's program; null, and not written, from workers that do
- *     not report it
- * @param disk the state of the worker's disk; null, and not written, from workers that do not
- *     report it
- * @param traffic the requests for keys that the process has answered; null, and not written, from
- *     workers that do not report it
+ * @param version the version of the worker's program; null, and not written, if unknown
+ * @param disk the state of the worker's disk; null, and not written, if unknown
+ * @param traffic the requests for keys that the process has answered; null, and not written, if
+ *     unknown
  * @param starts the last starts of the data directory; null, and not written, once this one was
- *     accepted, and from workers that do not report them
+ *     accepted
  * @param format the newest format of data and commands that the worker reads; null if it reports
  *     none, and so is too old
  * @param zone the name of what fails together with the worker; null, and not written, for its host
  * @param reach which other members of its groups the worker can call; null, and not written,
- *     without such members, and from workers that do not report it
+ *     without such members
  * @param endingCertificates the certificates that end soon; not written when there is none
  */
 @RecordBuilder

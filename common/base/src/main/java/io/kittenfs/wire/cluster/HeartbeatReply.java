@@ -18,7 +18,7 @@ import java.util.Map;
  * @param since the version of the worker's view, when {@code view} only has the changes since then,
  *     see {@link ClusterView#with}; null, and not written, when {@code view} is complete
  * @param session a name that changes with each start and each clear of the master. A worker reports
- *     everything it knows once in each session. Null from masters that always need everything
+ *     everything it knows once in each session. Null asks for everything in each heartbeat
  * @param assignments slots that the reported group owns from now on, empty at first, unless it
  *     knows a higher epoch of them; repeated until the group claims them
  * @param revoked slots that another group has owned since this epoch; a group that still owns them
@@ -29,7 +29,7 @@ import java.util.Map;
  * @param groups the orders for replicated groups; repeated until they are done, and not written
  *     when there are none
  * @param clock lets the worker compare its clock with those of the others; null, and not written,
- *     from masters that do not compare clocks
+ *     if no clocks are compared
  * @param keepDeletedMs how long stores keep deleted and replaced values, in milliseconds; null, and
  *     not written, without an index. A worker keeps the last time that it received
  * @param commonFormat the data format that all workers read. Unlike the view, it is in every reply

@@ -61,7 +61,8 @@ public record ObjectChange(
     try {
       return WireJson.read(listed.json().getBytes(StandardCharsets.UTF_8), ObjectChange.class);
     } catch (IOException e) {
-      throw new KittenException(ErrorCode.CONFLICT, "Events need this release on all machines.", e);
+      throw new KittenException(
+          ErrorCode.CONFLICT, "Events need the same version of KittenFS on all machines.", e);
     }
   }
 

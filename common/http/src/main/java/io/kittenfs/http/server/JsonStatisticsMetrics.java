@@ -97,9 +97,7 @@ final class JsonStatisticsMetrics implements MultiCollector {
 
   /**
    * Counts the problems that the reader of the metrics may see. In the JSON, each problem is a list
-   * of prefixes, and is visible only to a reader who may read all of them. Lists are used instead
-   * of counts because a standby of release 1.2.0 ignores lists, but would export counts to every
-   * reader.
+   * of prefixes, and is visible only to a reader who may read all of them.
    */
   private JsonNode countVisible(JsonNode problems) {
     return LongNode.valueOf(

@@ -22,7 +22,7 @@ record ScrubRequests(NodeHttp http) {
 
   /**
    * Notifies a member that its copy has diverged, so that it keeps the copy for the operator. A
-   * member of an earlier release refuses this request, which also leaves its copy in place.
+   * member that refuses this request also leaves its copy in place.
    */
   void markDiverged(NodeAddress member, int group, long checkpoint) {
     http.call(member, Endpoints.QUARANTINE.with(group, checkpoint, true), DEADLINE);

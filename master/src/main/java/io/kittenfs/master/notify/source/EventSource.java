@@ -1,10 +1,10 @@
-package io.kittenfs.master.notify;
+package io.kittenfs.master.notify.source;
 
 import io.kittenfs.s3.events.S3Event;
 import java.util.List;
 
 /** Events that wait for a webhook. Used by one thread. */
-interface EventSource {
+public interface EventSource {
   /**
    * Removes the events that are done, and returns the oldest ones that are left; empty at the end.
    *

@@ -1,10 +1,13 @@
-package io.kittenfs.master.notify;
+package io.kittenfs.master.legacy;
 
 import com.google.common.collect.Lists;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.feed.FeedReader;
 import io.kittenfs.keys.GroupFeeds;
+import io.kittenfs.master.notify.source.EventNotes;
+import io.kittenfs.master.notify.source.EventSource;
+import io.kittenfs.master.notify.source.LostEvents;
 import io.kittenfs.model.event.EventFilter;
 import io.kittenfs.model.event.EventQueue;
 import io.kittenfs.model.event.EventRule;

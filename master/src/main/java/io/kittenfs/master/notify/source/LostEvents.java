@@ -1,4 +1,4 @@
-package io.kittenfs.master.notify;
+package io.kittenfs.master.notify.source;
 
 import com.google.common.collect.Ordering;
 import io.kittenfs.wire.feed.EventPage;
@@ -14,16 +14,16 @@ import java.util.List;
  * @param last when the newest one happened; null without any
  * @param hasUnknown whether further ones may be missing, from before the stores queued events
  */
-record LostEvents(long count, Instant first, Instant last, boolean hasUnknown) {
-  static final LostEvents UNKNOWN = new LostEvents(0, null, null, true);
+public record LostEvents(long count, Instant first, Instant last, boolean hasUnknown) {
+  public static final LostEvents UNKNOWN = new LostEvents(0, null, null, true);
 
   /** Summarizes the given dropped events. The list must not be empty. */
-  static LostEvents of(List<EventPage.Entry> events) {
+  public static LostEvents of(List<EventPage.Entry> events) {
     List<Instant> times = events.stream().map(event -> event.change().happenedAt()).toList();
     return new LostEvents(times.size(), Collections.min(times), Collections.max(times), false);
   }
 
-  LostEvents plus(LostEvents other) {
+  public LostEvents plus(LostEvents other) {
     return new LostEvents(
         count + other.count,
         Ordering.<Instant>natural().nullsLast().min(first, other.first),

@@ -1,4 +1,4 @@
-package io.kittenfs.master.notify;
+package io.kittenfs.master.notify.source;
 
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
@@ -31,10 +31,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the masters remember about queues: their {@link LostEvents}, and their {@link
- * CursorOfFormat6}. These are keys of the cluster, so the next master finds them. Thread-safe.
+ * What the masters remember about queues: their {@link LostEvents}, and their cursors in the change
+ * feed. These are keys of the cluster, so the next master finds them. Thread-safe.
  */
-final class EventNotes {
+public final class EventNotes {
   private static final int MAX_BYTES = 1 << 20;
 
   /**
@@ -54,7 +54,7 @@ final class EventNotes {
   private final Map<EventQueue, LostEvents> losses = new ConcurrentSkipListMap<>();
   private final Mutex changeLock;
 
-  EventNotes(ClusterKeys keys, Scheduler scheduler) {
+  public EventNotes(ClusterKeys keys, Scheduler scheduler) {
     this.keys = keys;
     this.changeLock = new Mutex(scheduler);
   }
@@ -65,7 +65,7 @@ final class EventNotes {
   }
 
   /** Reads all losses anew, and returns the queues that have a cursor. */
-  List<EventQueue> load() {
+  public List<EventQueue> load() {
     return changeLock.call(() -> {
       List<EventQueue> withCursor = new ArrayList<>();
       Map<EventQueue, LostEvents> found = new HashMap<>();
@@ -93,11 +93,11 @@ final class EventNotes {
    * Returns the lost events of each queue, as read by the last {@link #load} and changed by this
    * master since.
    */
-  Map<EventQueue, LostEvents> losses() {
+  public Map<EventQueue, LostEvents> losses() {
     return Collections.unmodifiableMap(losses);
   }
 
-  void addLoss(EventQueue queue, LostEvents newLoss) {
+  public void addLoss(EventQueue queue, LostEvents newLoss) {
     changeLock.run(() -> {
       LostEvents all = storedLoss(queue).map(newLoss::plus).orElse(newLoss);
       put(keyOf(queue, LOST_SUFFIX), WireJson.write(all));
@@ -105,7 +105,7 @@ final class EventNotes {
     });
   }
 
-  void removeLoss(EventQueue queue) {
+  public void removeLoss(EventQueue queue) {
     changeLock.run(() -> {
       keys.delete(keyOf(queue, LOST_SUFFIX), ChangeOptions.NONE, true);
       losses.remove(queue);
@@ -128,15 +128,15 @@ final class EventNotes {
     }
   }
 
-  Optional<String> cursor(EventQueue queue) {
+  public Optional<String> cursor(EventQueue queue) {
     return get(keyOf(queue, "")).map(bytes -> new String(bytes, StandardCharsets.US_ASCII));
   }
 
-  void saveCursor(EventQueue queue, String cursor) {
+  public void saveCursor(EventQueue queue, String cursor) {
     put(keyOf(queue, ""), cursor.getBytes(StandardCharsets.US_ASCII));
   }
 
-  void removeCursor(EventQueue queue) {
+  public void removeCursor(EventQueue queue) {
     keys.delete(keyOf(queue, ""), ChangeOptions.NONE, true);
   }
 
