@@ -5,6 +5,18 @@ RELEASES=$CACHE/releases
 KEYCLOAK=26.4.7
 export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin:$CACHE/minio-2023/bin:$CACHE/keycloak-$KEYCLOAK/bin"
 
+# Prints the home of a JDK, or nothing if this machine has none of that version.
+home_of_jdk() { # MAJOR_VERSION
+  local java home
+  java=$(readlink -f "$(find_java)")
+  for home in "${java%/bin/*}" /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home "$CACHE"/jdk-*/lib/jvm; do
+    if [ -x "$home/bin/javac" ] && grep -qs "^JAVA_VERSION=\"$1[.\"-]" "$home/release"; then
+      say "$home"
+      return
+    fi
+  done
+}
+
 is_installed() { # PROGRAM
   case $1 in
     boto3) /usr/bin/python3 -c 'import boto3' 2>/dev/null ;;
