@@ -19,7 +19,7 @@
  * <p>If its process ends, its connections close and its port refuses new ones. The member with the
  * longest log then stands for election at once; a pre-vote, which changes nothing, shows which one
  * that is. If a leader is merely silent, members wait 1.5 to 2 s. Shorter times would need more
- * messages at rest: with 200 to 400 ms, a worker in three groups used 3 to 5 % of a core. Safety
+ * messages at rest: with 200 to 400 ms, a worker in three groups uses 3 to 5 % of a core. Safety
  * does not depend on when an election is held.
  *
  * <p>The log decides the fate of a write whose leader failed. If it was not appended, another
@@ -29,8 +29,8 @@
  *
  * <h2>Reads by a lease</h2>
  *
- * <p>A leader answers reads from its own store while it holds a lease. Ratis' own reads returned
- * overwritten values for some milliseconds after a frozen leader woke up.
+ * <p>A leader answers reads from its own store while it holds a lease. Ratis' own reads can return
+ * overwritten values for some milliseconds after a frozen leader wakes up.
  *
  * <ul>
  *   <li>The lease lasts 100 ms from before a batch was proposed, once that batch is committed in

@@ -57,8 +57,8 @@
  * </ol>
  *
  * <p>The first rule bounds the loss to one write buffer; the second keeps the order. {@code
- * LogFollower} notices a new log by reading seven bytes at the position of the next write, 2 to 5
- * µs; listing the directory or counting bytes was slower or inexact.
+ * LogFollower} notices a new log by reading seven bytes at the position of the next write, which
+ * takes 2 to 5 µs. Listing the directory is slower, and counting bytes is inexact.
  *
  * <p>The file {@code RUNNING} holds the boot id of Linux while a database is open: found under
  * another boot id, it shows a loss of power. Other systems treat every crash as one. Afterwards the

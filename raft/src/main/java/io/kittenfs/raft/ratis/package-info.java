@@ -6,9 +6,9 @@
  *
  * <p>The members agree on one log with Apache Ratis 3.3.0 over gRPC. Only {@code
  * io.kittenfs.raft.ratis} uses it, behind the interface {@code Consensus}; so the log of commands
- * and its lease are tested against a deterministic fake. SOFAJRaft was the second choice: its log
- * lies in RocksDB, and its lease has the weakness that the package raft describes. MicroRaft has
- * neither a log on disk nor a network.
+ * and its lease are tested against a deterministic fake. Other libraries fit less well: SOFAJRaft
+ * needs RocksDB for its log, and its lease allows the same stale reads as that of Ratis. MicroRaft
+ * has neither a log on disk nor a network.
  *
  * <p>Before you upgrade Ratis, run {@code .ci/run raft}, for {@code ChangeOfMembersIT}: a joining
  * member must neither vote nor stand for election until the leader has caught it up. Check also

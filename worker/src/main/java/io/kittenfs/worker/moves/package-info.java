@@ -64,8 +64,9 @@
  *
  * <p>Four slots of a source move at once, because a move mostly waits for disks. While clients use
  * the worker, it moves one slot at a time and pauses for {@code --move-pause} after each that holds
- * keys: on two cores, four at once left readers a tenth of their rate. The pause has one length, so
- * that the longest possible duration of a rebalance is known. A drained worker does not pause.
+ * keys: on two cores, four at once would leave readers a tenth of their rate. The pause has one
+ * length, so that the longest possible duration of a rebalance is known. A drained worker does not
+ * pause.
  *
  * <p>A source moves its slots in rising order, so that LevelDB need not skip the deleted rows of
  * those that have left. Empty slots go up to 128 at a time, without the copying; each is taken or

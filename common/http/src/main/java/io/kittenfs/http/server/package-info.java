@@ -8,9 +8,9 @@
  * <p>Javalin 7 on Jetty 12.1 serves all routes but those that end in a key. {@code /kv}, {@code
  * /get}, {@code /put}, {@code /delete} and their counterparts below {@code /local} have a Jetty
  * handler in front of Javalin ({@code KeyHandler}): Javalin's chain costs more processor time than
- * the rest of a small request, and the same route answered about three times as many through the
- * handler. Routes are written against {@code Exchange}, so only the two adapters differ; both use
- * the same access checks.
+ * the rest of a small request, so the handler answers about three times as many requests. Routes
+ * are written against {@code Exchange}, so only the two adapters differ; both use the same access
+ * checks.
  *
  * <p>Keys need the raw request target, because a decoded path does not distinguish {@code %2F} from
  * a slash.
@@ -20,8 +20,8 @@
  * <p>Small GETs and PUTs are answered on the threads that read from connections ({@code
  * NonBlockingRoute}): a value from memory at once, a write by the log's thread when it is durable,
  * and a key of another worker by Jetty's client. Waking a thread costs more than such a request
- * does: without one, a GET takes 27 to 29 µs of processor time instead of 36 to 40. Everything
- * unusual goes to the {@code KeyRoute} of the same path, on a thread that may wait.
+ * does: without one, a GET takes about 28 µs of processor time instead of 38. Everything unusual
+ * goes to the {@code KeyRoute} of the same path, on a thread that may wait.
  *
  * <ul>
  *   <li>A non-blocking route that refuses has changed nothing, so the other may start again. Only a
@@ -30,7 +30,7 @@
  *       connection, byte for byte, is answered before Jetty parses it ({@code GetFastPath}): 1.4
  *       times as many per second. It passes the same guards and the same route, with fields that
  *       were parsed from those same bytes. {@code JAVA_OPTS=-Dkittenfs.http.no-repeated-reads=true}
- *       turns this off, to compare.
+ *       turns this off.
  *   <li>S3 requests take the same two ways. They use {@code tryGet} and {@code tryPut} of {@code
  *       ClusterKeys} first.
  *   <li>If more than a quarter of the reads take over 100 µs, because values are not in memory,
