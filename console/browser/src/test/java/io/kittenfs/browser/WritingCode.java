@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Finds the functions of the console that send a request which writes, and those that call one. */
 final class WritingCode {
   private static final Pattern IMPORT =
-      Pattern.compile("(?m)^import \\{(.*)\\} from '\\./([\\w-]+)\\.js'");
+      Pattern.compile("(?m)^import \\{([^}]*)\\} from '\\./([\\w-]+)\\.js'");
   private static final Pattern DECLARATION =
       Pattern.compile("(?m)^(?:export )?(?:async )?(?:const|let|function\\*?|class) (\\w+)");
   private static final Pattern METHOD = Pattern.compile("['\"`](PUT|POST|DELETE|PATCH)['\"`]");
@@ -63,7 +63,9 @@ final class WritingCode {
         .matcher(code)
         .results()
         .forEach(found ->
-            Splitter.on(", ")
+            Splitter.on(',')
+                .trimResults()
+                .omitEmptyStrings()
                 .split(found.group(1))
                 .forEach(name -> origins.put(name, found.group(2))));
     List<MatchResult> starts = DECLARATION.matcher(code).results().toList();
