@@ -1,8 +1,8 @@
-import js from "@eslint/js";
+import js from '@eslint/js';
 
 export default [
-  { ignores: ["**/target/"] },
+  { ignores: ['**/target/'] },
   js.configs.recommended,
   // tsc knows the names of the browser.
-  { files: ["**/src/main/resources/**"], rules: { "no-undef": "off" } },
+  { files: ['**/src/main/resources/**'], rules: { 'no-undef': 'off' } },
 ];

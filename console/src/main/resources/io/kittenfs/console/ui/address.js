@@ -6,7 +6,14 @@ export function address() {
   const parameters = new URLSearchParams(query);
   const open = parameters.get('open');
   parameters.delete('open');
-  return {page, path: path.join('/'), find: parameters.get('find'), at: parameters.get('at'), open, withoutFile: `${place || '#/keys/'}${parameters.size ? `?${parameters}` : ''}`};
+  return {
+    page,
+    path: path.join('/'),
+    find: parameters.get('find'),
+    at: parameters.get('at'),
+    open,
+    withoutFile: `${place || '#/keys/'}${parameters.size ? `?${parameters}` : ''}`,
+  };
 }
 
 /** @type {(prefix: string, page?: string) => string} */
@@ -17,7 +24,7 @@ export const linkTo = (prefix, page = 'keys') => `#/${page}/${encodeURIComponent
  * @param {string} key
  */
 export function enterFile(key) {
-  const {open, withoutFile} = address();
+  const { open, withoutFile } = address();
   const target = `${withoutFile}${withoutFile.includes('?') ? '&' : '?'}open=${encodeURIComponent(key)}`;
   if (open === null) history.pushState('file', '', target);
   else history.replaceState(history.state, '', target);

@@ -1,7 +1,7 @@
 // Sends requests to the node that served this page, with the credentials of this tab.
 
-import {UNKNOWN, explain} from './advice.js';
-import {ROOT, session} from './root.js';
+import { UNKNOWN, explain } from './advice.js';
+import { ROOT, session } from './root.js';
 
 /** @typedef {Record<string, string | number | boolean | null | undefined>} Parameters */
 /** @typedef {{headers?: Record<string, string>, body?: string, signal?: AbortSignal}} Options */
@@ -14,7 +14,11 @@ export class Refusal extends Error {
    * @param {boolean} isAboutFiles
    */
   constructor(status, body, isAboutFiles = true) {
-    super(status === 413 ? 'The object is larger than the proxy allows.' : `KittenFS ${status ? 'has failed' : 'does not answer'}. ${UNKNOWN}`);
+    super(
+      status === 413
+        ? 'The object is larger than the proxy allows.'
+        : `KittenFS ${status ? 'has failed' : 'does not answer'}. ${UNKNOWN}`,
+    );
     this.status = status;
     this.exceedsQuota = false;
     try {
@@ -36,24 +40,40 @@ export const hasStatus = (failure, status) => failure instanceof Refusal && fail
  */
 export function credentials() {
   const authorization = session.get('authorization');
-  return {'Kitten-Console': 'true', ...(authorization && {Authorization: authorization})};
+  return { 'Kitten-Console': 'true', ...(authorization && { Authorization: authorization }) };
 }
 
 /** @type {(path: string, parameters: Parameters) => string} */
-export const url = (path, parameters) => `${path}?${new URLSearchParams(
-  Object.entries(parameters).filter(([, value]) => value !== undefined && value !== null).map(([name, value]) => [name, String(value)]))}`;
+export const url = (path, parameters) =>
+  `${path}?${new URLSearchParams(
+    Object.entries(parameters)
+      .filter(([, value]) => value !== undefined && value !== null)
+      .map(([name, value]) => [name, String(value)]),
+  )}`;
 
 /** @type {(key: string, parameters?: Parameters) => string} */
-export const valueOf = (key, parameters = {}) => url('/kv', {key, ...parameters});
+export const valueOf = (key, parameters = {}) => url('/kv', { key, ...parameters });
 
 /** @type {(method: string, path: string, options?: Options) => Promise<Response>} */
-export const send = async (method, path, {headers, body, signal} = {}) => {
-  const response = await fetch(ROOT + path, {method, body, signal, cache: 'no-store', headers: {Accept: 'application/json', ...credentials(), ...headers}})
-    .catch(() => {
-      throw method === 'GET' || method === 'HEAD' ? new Error('KittenFS does not answer. Is it running?') : new Refusal(0, '');
-    });
+export const send = async (method, path, { headers, body, signal } = {}) => {
+  const response = await fetch(ROOT + path, {
+    method,
+    body,
+    signal,
+    cache: 'no-store',
+    headers: { Accept: 'application/json', ...credentials(), ...headers },
+  }).catch(() => {
+    throw method === 'GET' || method === 'HEAD'
+      ? new Error('KittenFS does not answer. Is it running?')
+      : new Refusal(0, '');
+  });
   if (response.status === 401 && !headers?.Authorization) dispatchEvent(new Event('unauthenticated'));
-  if (!response.ok) throw new Refusal(response.status, await response.text() || (method === 'HEAD' ? '{}' : ''), /^\/kv(?!:buckets)/.test(path));
+  if (!response.ok)
+    throw new Refusal(
+      response.status,
+      (await response.text()) || (method === 'HEAD' ? '{}' : ''),
+      /^\/kv(?!:buckets)/.test(path),
+    );
   return response;
 };
 
@@ -63,15 +83,15 @@ export const send = async (method, path, {headers, body, signal} = {}) => {
  * Sends a body and reports the progress, which fetch cannot. The status of the result is 0 without an answer.
  * @type {(method: string, path: string, transfer: Transfer) => Promise<XMLHttpRequest>}
  */
-export const transmit = async (method, path, {headers, body, signal, progress}) => {
+export const transmit = async (method, path, { headers, body, signal, progress }) => {
   signal.throwIfAborted();
   const request = new XMLHttpRequest();
   request.open(method, ROOT + path);
-  Object.entries({...credentials(), ...headers}).forEach(([name, text]) => request.setRequestHeader(name, text));
+  Object.entries({ ...credentials(), ...headers }).forEach(([name, text]) => request.setRequestHeader(name, text));
   const abort = () => request.abort();
   signal.addEventListener('abort', abort);
-  request.upload.onprogress = event => progress?.(event.loaded);
-  await new Promise(done => {
+  request.upload.onprogress = (event) => progress?.(event.loaded);
+  await new Promise((done) => {
     request.onloadend = done;
     request.send(body);
   });
@@ -83,7 +103,8 @@ export const transmit = async (method, path, {headers, body, signal, progress}) 
  * Browsers allow hashing only for pages from localhost or over TLS.
  * @param {Blob} blob
  */
-export const sha256 = async blob => globalThis.crypto?.subtle && new Uint8Array(await crypto.subtle.digest('SHA-256', await blob.arrayBuffer()));
+export const sha256 = async (blob) =>
+  globalThis.crypto?.subtle && new Uint8Array(await crypto.subtle.digest('SHA-256', await blob.arrayBuffer()));
 
 /**
  * Sends a request and returns the JSON of its answer.
@@ -93,8 +114,13 @@ export const sha256 = async blob => globalThis.crypto?.subtle && new Uint8Array(
  * @param {Options} options
  */
 export async function ask(method, path, document, options = {}) {
-  const response = await send(method, path, document
-    ? {headers: {'Content-Type': 'application/json', ...options.headers}, body: JSON.stringify(document)} : options);
+  const response = await send(
+    method,
+    path,
+    document
+      ? { headers: { 'Content-Type': 'application/json', ...options.headers }, body: JSON.stringify(document) }
+      : options,
+  );
   return response.status === 204 ? null : response.json();
 }
 
@@ -105,7 +131,10 @@ export async function ask(method, path, document, options = {}) {
 export const changeFolder = async (method, path, done) => {
   const lines = await (await send(method, path)).text().catch(() => '{}');
   const last = JSON.parse(lines.trim().split('\n').at(-1) || '{}');
-  if (!(done in last)) throw new Error(`Only some objects may have been ${done.replace('_', ' ')}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`);
+  if (!(done in last))
+    throw new Error(
+      `Only some objects may have been ${done.replace('_', ' ')}. ${last.status ? new Refusal(last.status, JSON.stringify(last)).message : 'Try again.'}`,
+    );
   return last;
 };
 
@@ -121,7 +150,9 @@ export async function* pages(parameters, signal) {
   let after = null;
   do {
     /** @type {KeyPage} */
-    const page = await ask('GET', url('/kv', {...parameters, after, limit: after ? 5000 : 500}), undefined, {signal});
+    const page = await ask('GET', url('/kv', { ...parameters, after, limit: after ? 5000 : 500 }), undefined, {
+      signal,
+    });
     yield page;
     after = page.next;
   } while (after);
@@ -137,8 +168,10 @@ export async function inParallel(items, action) {
   const queue = items.values();
   /** @type {unknown[]} */
   const failures = [];
-  await Promise.all(Array.from({length: 4}, async () => {
-    for (const item of queue) if (!failures.length) await action(item).catch(failure => failures.push(failure));
-  }));
+  await Promise.all(
+    Array.from({ length: 4 }, async () => {
+      for (const item of queue) if (!failures.length) await action(item).catch((failure) => failures.push(failure));
+    }),
+  );
   if (failures.length) throw failures[0];
 }

@@ -1,23 +1,23 @@
 // Shows the frame, and the page that the URL's fragment names.
 
-import {h, byId, show, every} from './dom.js';
-import {badge, button, empty, heading, iconButton} from './controls.js';
-import {message, reason} from './format.js';
-import {icon} from './icons.js';
-import {ask, hasStatus} from './api.js';
-import {ROOT, session} from './root.js';
-import {isSignedOn, login, logOut, may} from './login.js';
-import {verdict} from './health.js';
-import {address} from './address.js';
-import {files, deletedFiles, dropBox} from './files.js';
-import {past} from './past.js';
-import {buckets} from './buckets.js';
-import {overview} from './overview.js';
-import {workers} from './workers.js';
-import {access} from './access.js';
-import {sharedLinks} from './shares.js';
-import {ownKeys} from './tokens.js';
-import {changePassword} from './user.js';
+import { h, byId, show, every } from './dom.js';
+import { badge, button, empty, heading, iconButton } from './controls.js';
+import { message, reason } from './format.js';
+import { icon } from './icons.js';
+import { ask, hasStatus } from './api.js';
+import { ROOT, session } from './root.js';
+import { isSignedOn, login, logOut, may } from './login.js';
+import { verdict } from './health.js';
+import { address } from './address.js';
+import { files, deletedFiles, dropBox } from './files.js';
+import { past } from './past.js';
+import { buckets } from './buckets.js';
+import { overview } from './overview.js';
+import { workers } from './workers.js';
+import { access } from './access.js';
+import { sharedLinks } from './shares.js';
+import { ownKeys } from './tokens.js';
+import { changePassword } from './user.js';
 
 /**
  * @typedef {object} Visit
@@ -28,31 +28,60 @@ import {changePassword} from './user.js';
  */
 
 /** @type {(caller: Caller) => boolean} a user with only some buckets can do nothing about disks */
-const seesHealth = caller => may(caller, 'read') && caller.prefixes.length === 0;
+const seesHealth = (caller) => may(caller, 'read') && caller.prefixes.length === 0;
 
 /** @type {(right: string) => (caller: Caller) => boolean} */
-const holders = right => caller => may(caller, right);
+const holders = (right) => (caller) => may(caller, right);
 
 /** @param {Visit} visit */
-const noBuckets = async ({page}) => show(page, heading('Objects'), empty('folder', 'You may not list any bucket', h('p', {}, 'Ask an admin of this store to give you one.')));
+const noBuckets = async ({ page }) =>
+  show(
+    page,
+    heading('Objects'),
+    empty('folder', 'You may not list any bucket', h('p', {}, 'Ask an admin of this store to give you one.')),
+  );
 
 /** @type {{name: string, label?: string, icon: import('./icons.js').Icon, isFor: (caller: Caller) => boolean, draw: (visit: Visit) => Promise<void>}[]} */
 const PAGES = [
-  {name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('list'), draw: files},
-  {name: 'send', label: 'Send files', icon: 'upload', isFor: caller => !may(caller, 'list') && may(caller, 'put'), draw: dropBox},
-  {name: 'nothing', label: 'Objects', icon: 'folder', isFor: caller => !may(caller, 'list') && !may(caller, 'put'), draw: noBuckets},
-  {name: 'past', icon: 'folder', isFor: holders('read'), draw: past},
-  {name: 'deleted', label: 'Deleted', icon: 'trash', isFor: holders('s3:ListBucketVersions'), draw: deletedFiles},
-  {name: 'links', label: 'Links', icon: 'link', isFor: caller => caller.kind !== 'anybody' && may(caller, 'get'), draw: sharedLinks},
-  {name: 'buckets', label: 'Buckets', icon: 'archive', isFor: holders('list'), draw: buckets},
-  {name: 'overview', label: 'Overview', icon: 'overview', isFor: seesHealth, draw: overview},
-  {name: 'workers', label: 'Disks', icon: 'machine', isFor: holders('admin'), draw: workers},
-  {name: 'access', label: 'Access', icon: 'key', isFor: holders('admin'), draw: access},
-  {name: 'my-keys', label: 'My keys', icon: 'key', isFor: caller => Boolean(caller.user) || isSignedOn(caller), draw: ownKeys},
+  { name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('list'), draw: files },
+  {
+    name: 'send',
+    label: 'Send files',
+    icon: 'upload',
+    isFor: (caller) => !may(caller, 'list') && may(caller, 'put'),
+    draw: dropBox,
+  },
+  {
+    name: 'nothing',
+    label: 'Objects',
+    icon: 'folder',
+    isFor: (caller) => !may(caller, 'list') && !may(caller, 'put'),
+    draw: noBuckets,
+  },
+  { name: 'past', icon: 'folder', isFor: holders('read'), draw: past },
+  { name: 'deleted', label: 'Deleted', icon: 'trash', isFor: holders('s3:ListBucketVersions'), draw: deletedFiles },
+  {
+    name: 'links',
+    label: 'Links',
+    icon: 'link',
+    isFor: (caller) => caller.kind !== 'anybody' && may(caller, 'get'),
+    draw: sharedLinks,
+  },
+  { name: 'buckets', label: 'Buckets', icon: 'archive', isFor: holders('list'), draw: buckets },
+  { name: 'overview', label: 'Overview', icon: 'overview', isFor: seesHealth, draw: overview },
+  { name: 'workers', label: 'Disks', icon: 'machine', isFor: holders('admin'), draw: workers },
+  { name: 'access', label: 'Access', icon: 'key', isFor: holders('admin'), draw: access },
+  {
+    name: 'my-keys',
+    label: 'My keys',
+    icon: 'key',
+    isFor: (caller) => Boolean(caller.user) || isSignedOn(caller),
+    draw: ownKeys,
+  },
 ];
 
 /** @param {Caller} caller */
-const pagesOf = caller => PAGES.filter(page => page.isFor(caller));
+const pagesOf = (caller) => PAGES.filter((page) => page.isFor(caller));
 
 const main = byId('page');
 const health = h('span');
@@ -60,42 +89,85 @@ let leaving = new AbortController();
 let shown = '';
 
 async function checkHealth() {
-  const {tone, label} = await ask('GET', '/').then(status => verdict(status.problems), () => ({tone: 'bad', label: 'No answer'}));
-  show(health, h('a', {href: '#/overview'}, badge(`${tone}.dot`, label)));
+  const { tone, label } = await ask('GET', '/').then(
+    (status) => verdict(status.problems),
+    () => ({ tone: 'bad', label: 'No answer' }),
+  );
+  show(health, h('a', { href: '#/overview' }, badge(`${tone}.dot`, label)));
 }
 
 /** @type {(caller: Caller, current: string) => void} */
-const drawFrame = (caller, current) => show(byId('frame'),
-  h('a.brand', {href: '#/'}, h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 28, height: 28}), 'KittenFS'),
-  h('nav', {'aria-label': 'Pages'}, pagesOf(caller).filter(page => page.label).map(page =>
-    h('a', {href: `#/${page.name}`, 'aria-current': page.name === current && 'page'}, icon(page.icon), page.label))),
-  h('div.account', {}, seesHealth(caller) && health,
-    h('div.row', {}, h('a', {href: `${ROOT}/ui/manual`, target: '_blank'}, 'Manual'), h('small', {}, `Version ${caller.version}`)), session.get('authorization')
-    && h('div.row.apart.top', {}, h('small', {}, caller.session?.kind === 'secret' ? 'Store secret' : caller.name), caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)), iconButton('logout', 'Log out', logOut))));
+const drawFrame = (caller, current) =>
+  show(
+    byId('frame'),
+    h(
+      'a.brand',
+      { href: '#/' },
+      h('img', { src: `${ROOT}/ui/kitten.svg`, alt: '', width: 28, height: 28 }),
+      'KittenFS',
+    ),
+    h(
+      'nav',
+      { 'aria-label': 'Pages' },
+      pagesOf(caller)
+        .filter((page) => page.label)
+        .map((page) =>
+          h(
+            'a',
+            { href: `#/${page.name}`, 'aria-current': page.name === current && 'page' },
+            icon(page.icon),
+            page.label,
+          ),
+        ),
+    ),
+    h(
+      'div.account',
+      {},
+      seesHealth(caller) && health,
+      h(
+        'div.row',
+        {},
+        h('a', { href: `${ROOT}/ui/manual`, target: '_blank' }, 'Manual'),
+        h('small', {}, `Version ${caller.version}`),
+      ),
+      session.get('authorization') &&
+        h(
+          'div.row.apart.top',
+          {},
+          h('small', {}, caller.session?.kind === 'secret' ? 'Store secret' : caller.name),
+          caller.user && iconButton('key', 'Change password', () => changePassword(caller.id ?? '', caller)),
+          iconButton('logout', 'Log out', logOut),
+        ),
+    ),
+  );
 
 async function open() {
   leaving.abort();
   leaving = new AbortController();
   const left = leaving.signal;
-  const {page: name, path, withoutFile} = address();
+  const { page: name, path, withoutFile } = address();
   shown = withoutFile;
   const page = h('div.page');
-  document.querySelectorAll('dialog').forEach(box => box.close());
+  document.querySelectorAll('dialog').forEach((box) => box.close());
   show(main, page);
   try {
     /** @type {Caller} an admin may have changed the rights since the last page */
     const caller = await ask('GET', '/whoami');
     if (left.aborted) return;
-    const wanted = pagesOf(caller).find(each => each.name === name) ?? pagesOf(caller)[0];
+    const wanted = pagesOf(caller).find((each) => each.name === name) ?? pagesOf(caller)[0];
     drawFrame(caller, wanted.name);
     if (seesHealth(caller)) {
       checkHealth();
       every(5, left, checkHealth);
     }
-    await wanted.draw({page, caller, path: decodeURIComponent(path), left});
+    await wanted.draw({ page, caller, path: decodeURIComponent(path), left });
   } catch (failure) {
     if (hasStatus(failure, 401)) return;
-    show(page, heading('KittenFS'), empty('bad', 'This page cannot be shown', h('p', {}, message(reason(failure))), button('Try again', open)));
+    show(
+      page,
+      heading('KittenFS'),
+      empty('bad', 'This page cannot be shown', h('p', {}, message(reason(failure))), button('Try again', open)),
+    );
   }
 }
 
@@ -103,7 +175,7 @@ addEventListener('unauthenticated', () => {
   if (main.querySelector('.login')) return;
   leaving.abort();
   session.clear();
-  document.querySelectorAll('dialog').forEach(box => box.close());
+  document.querySelectorAll('dialog').forEach((box) => box.close());
   show(byId('frame'));
   show(main, login(open));
   main.querySelector('input')?.focus();
@@ -113,12 +185,14 @@ addEventListener('hashchange', () => {
   open();
   main.focus();
 });
-addEventListener('keydown', event => {
+addEventListener('keydown', (event) => {
   const isTyping = event.target instanceof HTMLInputElement && event.target.type !== 'checkbox';
   if (event.key !== 'z' || !(event.ctrlKey || event.metaKey) || isTyping || document.querySelector('dialog')) return;
   event.preventDefault();
-  [...byId('notices').querySelectorAll('button')].findLast(control => control.ariaKeyShortcuts)?.click();
+  [...byId('notices').querySelectorAll('button')].findLast((control) => control.ariaKeyShortcuts)?.click();
 });
 // The page leaves room for the tray, so that it hides no control.
-new ResizeObserver(([{target}]) => document.documentElement.style.setProperty('--tray', `${target.clientHeight}px`)).observe(byId('tray'));
+new ResizeObserver(([{ target }]) =>
+  document.documentElement.style.setProperty('--tray', `${target.clientHeight}px`),
+).observe(byId('tray'));
 open();

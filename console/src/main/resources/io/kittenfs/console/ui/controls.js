@@ -1,8 +1,8 @@
 // The controls and blocks that all pages share.
 
-import {h, byId, show} from './dom.js';
-import {message, reason} from './format.js';
-import {icon} from './icons.js';
+import { h, byId, show } from './dom.js';
+import { message, reason } from './format.js';
+import { icon } from './icons.js';
 
 /** @import {Child, Children, Properties} from './dom.js' */
 /** @import {Icon} from './icons.js' */
@@ -15,9 +15,14 @@ import {icon} from './icons.js';
  */
 export function notice(text, undo, trouble) {
   /** @type {HTMLElement} */
-  const line = h('div.notice', {}, h('p', {}, trouble && h('span.bad', {}, message(trouble), ' '), message(text)),
-    undo && button('Undo', () => undo().then(() => line.remove()), {title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z'}),
-    iconButton('close', 'Dismiss', () => line.remove()));
+  const line = h(
+    'div.notice',
+    {},
+    h('p', {}, trouble && h('span.bad', {}, message(trouble), ' '), message(text)),
+    undo &&
+      button('Undo', () => undo().then(() => line.remove()), { title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z' }),
+    iconButton('close', 'Dismiss', () => line.remove()),
+  );
   byId('notices').append(line);
   if (!trouble) setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
 }
@@ -26,7 +31,7 @@ export function notice(text, undo, trouble) {
  * Shows a message until it is dismissed.
  * @param {string} text
  */
-export const showFailure = text => notice('', undefined, text);
+export const showFailure = (text) => notice('', undefined, text);
 
 /**
  * Runs the action of a control, unless it is running, and shows a failure where the user looks.
@@ -50,19 +55,19 @@ export async function attempt(control, action) {
 
 /** @type {(label: Child, action: () => unknown, properties?: Properties) => HTMLButtonElement} */
 export const button = (label, action, properties = {}) => {
-  const control = h('button', {type: 'button', ...properties}, label);
+  const control = h('button', { type: 'button', ...properties }, label);
   control.addEventListener('click', () => attempt(control, action));
   return control;
 };
 
 /** @type {(name: Icon, label: string, action: () => unknown, properties?: Properties) => HTMLButtonElement} */
 export const iconButton = (name, label, action, properties = {}) =>
-  button(icon(name), action, {className: 'plain', 'aria-label': label, title: label, ...properties});
+  button(icon(name), action, { className: 'plain', 'aria-label': label, title: label, ...properties });
 
 /** @type {(fields: Child, buttons: Child, action: () => unknown) => HTMLFormElement} */
 export const form = (fields, buttons, action) => {
-  const element = h('form.stack', {}, fields, h('p.bad', {role: 'alert'}), h('div.row.end', {}, buttons));
-  element.addEventListener('submit', event => {
+  const element = h('form.stack', {}, fields, h('p.bad', { role: 'alert' }), h('div.row.end', {}, buttons));
+  element.addEventListener('submit', (event) => {
     event.preventDefault();
     attempt(element, action);
   });
@@ -70,21 +75,39 @@ export const form = (fields, buttons, action) => {
 };
 
 /** @type {(label: string, control: Node, hint?: Child) => HTMLElement} */
-export const field = (label, control, hint) => h('label.field', {}, h('span', {}, label), control, hint && h('small', {}, hint));
+export const field = (label, control, hint) =>
+  h('label.field', {}, h('span', {}, label), control, hint && h('small', {}, hint));
 
 /** @type {(label: string, control: Node) => HTMLElement} */
 export const checkbox = (label, control) => h('label.row', {}, control, h('span', {}, label));
 
 /** @type {(options: Record<string, string>, value?: string) => HTMLSelectElement} */
 export const select = (options, value) =>
-  h('select', {value}, Object.entries(options).map(([key, label]) => h('option', {value: key}, label)));
+  h(
+    'select',
+    { value },
+    Object.entries(options).map(([key, label]) => h('option', { value: key }, label)),
+  );
 
 /** @type {(title: string, ...content: Children) => HTMLDialogElement} */
 export const dialog = (title, ...content) => {
-  const box = h('dialog', {'aria-label': title});
+  const box = h('dialog', { 'aria-label': title });
   box.addEventListener('close', () => box.remove());
-  show(box, h('div.stack', {}, h('div.row.apart.top', {}, h('h2', {}, title), iconButton('close', 'Close', () => box.close())),
-    content, h('p.bad', {role: 'alert'})));
+  show(
+    box,
+    h(
+      'div.stack',
+      {},
+      h(
+        'div.row.apart.top',
+        {},
+        h('h2', {}, title),
+        iconButton('close', 'Close', () => box.close()),
+      ),
+      content,
+      h('p.bad', { role: 'alert' }),
+    ),
+  );
   document.body.append(box);
   box.showModal();
   return box;
@@ -95,17 +118,23 @@ export const dialog = (title, ...content) => {
  * @param {{title: string, content: Child, label: string, isDangerous?: boolean, word?: string | false, action: () => unknown}} question
  *     with a word to type, if the action cannot be undone
  */
-export function confirm({title, content, label, isDangerous, word, action}) {
+export function confirm({ title, content, label, isDangerous, word, action }) {
   const go = h(isDangerous ? 'button.danger' : 'button.primary', {}, label);
   /** @type {HTMLDialogElement} */
-  const box = dialog(title, form(
-    [typeof content === 'string' ? h('p', {}, content) : content,
-      word && field(`Type ${word} to continue`, h('input', {autocomplete: 'off', required: true, pattern: word}))],
-    [button('Cancel', () => box.close()), go],
-    async () => {
-      await action();
-      box.close();
-    }));
+  const box = dialog(
+    title,
+    form(
+      [
+        typeof content === 'string' ? h('p', {}, content) : content,
+        word && field(`Type ${word} to continue`, h('input', { autocomplete: 'off', required: true, pattern: word })),
+      ],
+      [button('Cancel', () => box.close()), go],
+      async () => {
+        await action();
+        box.close();
+      },
+    ),
+  );
   (box.querySelector('input') ?? box.querySelector('select') ?? go).focus();
   return box;
 }
@@ -125,7 +154,8 @@ export const copyable = (text, name) => {
 };
 
 /** @type {(title: Child, ...actions: Children) => HTMLElement} */
-export const heading = (title, ...actions) => h('div.row.apart.heading', {}, h('h1', {}, title), h('div.row', {}, actions));
+export const heading = (title, ...actions) =>
+  h('div.row.apart.heading', {}, h('h1', {}, title), h('div.row', {}, actions));
 
 /** @type {(title: string, ...content: Children) => HTMLElement} */
 export const card = (title, ...content) => h('section.card.stack', {}, h('h2', {}, title), content);
@@ -137,18 +167,58 @@ export const empty = (name, title, ...advice) => h('div.card.stack.empty', {}, i
 export const badge = (tone, ...label) => h(`span.badge.${tone}`, {}, label);
 
 /** @type {(parts: [share: number, colour: string][]) => HTMLElement} */
-export const bar = parts => h('div.bar', {}, parts.filter(([share]) => share > 0).map(([share, background]) =>
-  h('i', {style: {width: `${100 * share}%`, background}})));
+export const bar = (parts) =>
+  h(
+    'div.bar',
+    {},
+    parts
+      .filter(([share]) => share > 0)
+      .map(([share, background]) => h('i', { style: { width: `${100 * share}%`, background } })),
+  );
 
 /** @type {(entries: [label: string, colour: string][]) => HTMLElement} */
-export const legend = entries => h('div.legend', {}, entries.map(([label, background]) => h('span', {}, h('i', {style: {background}}), label)));
+export const legend = (entries) =>
+  h(
+    'div.legend',
+    {},
+    entries.map(([label, background]) => h('span', {}, h('i', { style: { background } }), label)),
+  );
 
 /**
  * A table whose rows become blocks on phones, in which each cell names its column.
  * @param {[label: string, kind?: 'name' | 'number' | 'actions'][]} columns
  * @param {Child[][]} rows
  */
-export const table = (columns, rows) => h('div.card.flush', {}, h('table.blocks', {},
-  h('thead', {}, h('tr', {}, columns.map(([label, kind]) => h('th', {className: kind}, kind === 'actions' ? h('span.unseen', {}, label) : label)))),
-  h('tbody', {}, rows.map(cells => h('tr', {}, cells.map((cell, index) =>
-    h('td', {className: columns[index][1], 'data-label': columns[index][0]}, cell)))))));
+export const table = (columns, rows) =>
+  h(
+    'div.card.flush',
+    {},
+    h(
+      'table.blocks',
+      {},
+      h(
+        'thead',
+        {},
+        h(
+          'tr',
+          {},
+          columns.map(([label, kind]) =>
+            h('th', { className: kind }, kind === 'actions' ? h('span.unseen', {}, label) : label),
+          ),
+        ),
+      ),
+      h(
+        'tbody',
+        {},
+        rows.map((cells) =>
+          h(
+            'tr',
+            {},
+            cells.map((cell, index) =>
+              h('td', { className: columns[index][1], 'data-label': columns[index][0] }, cell),
+            ),
+          ),
+        ),
+      ),
+    ),
+  );

@@ -1,66 +1,85 @@
 // The dialog of one file.
 
-import {h, show} from './dom.js';
-import {button, confirm, dialog, showFailure} from './controls.js';
-import {counted, reason, size, time, visible} from './format.js';
-import {icon} from './icons.js';
-import {send, valueOf} from './api.js';
-import {address, enterFile, leaveFile} from './address.js';
-import {may} from './login.js';
-import {folderOf, lookUp, nameOf} from './folder.js';
-import {history} from './history.js';
-import {changed} from './live.js';
-import {download} from './links.js';
-import {share} from './shares.js';
-import {noPreview, preview} from './preview.js';
-import {properties} from './properties.js';
-import {mayMove, mayReadHistory, mayRewrite} from './rights.js';
-import {remove} from './deletion.js';
-import {askWhereTo, rename} from './destination.js';
-import {typed} from './typed.js';
+import { h, show } from './dom.js';
+import { button, confirm, dialog, showFailure } from './controls.js';
+import { counted, reason, size, time, visible } from './format.js';
+import { icon } from './icons.js';
+import { send, valueOf } from './api.js';
+import { address, enterFile, leaveFile } from './address.js';
+import { may } from './login.js';
+import { folderOf, lookUp, nameOf } from './folder.js';
+import { history } from './history.js';
+import { changed } from './live.js';
+import { download } from './links.js';
+import { share } from './shares.js';
+import { noPreview, preview } from './preview.js';
+import { properties } from './properties.js';
+import { mayMove, mayReadHistory, mayRewrite } from './rights.js';
+import { remove } from './deletion.js';
+import { askWhereTo, rename } from './destination.js';
+import { typed } from './typed.js';
 
 /** @param {Value} value */
 function expire(value) {
-  const ttl = typed('duration', 'Delete it after', 'Such as 12h, 7d or never.', {value: '7d', required: true});
+  const ttl = typed('duration', 'Delete it after', 'Such as 12h, 7d or never.', { value: '7d', required: true });
   confirm({
     title: 'Expiry',
     content: [ttl.field, h('p.quiet', {}, 'Unless its bucket keeps versions, that is for good.')],
     label: 'Save',
-    action: async () => send('PATCH', valueOf(value.key, {ttl: await ttl.read() || 0})).then(changed),
+    action: async () => send('PATCH', valueOf(value.key, { ttl: (await ttl.read()) || 0 })).then(changed),
   });
 }
 
 /** @type {(value: Value, caller: Caller, isPublic: boolean, steps: import('./dom.js').Child) => HTMLDialogElement} */
 const details = (value, caller, isPublic, steps) => {
-  const {key} = value;
+  const { key } = value;
   const name = visible(nameOf(key));
-  const item = {key, value};
+  const item = { key, value };
   const content = h('div');
   const mayGet = may(caller, 'get', key);
   /** @type {(isAllowed: boolean, label: string, action: () => unknown) => HTMLElement | false} */
-  const change = (isAllowed, label, action) => isAllowed && button(label, () => {
-    box.close();
-    return action();
-  });
-  const box = dialog(name, steps, content,
-    h('div.row', {},
-      mayGet && button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), {className: 'primary'}),
+  const change = (isAllowed, label, action) =>
+    isAllowed &&
+    button(label, () => {
+      box.close();
+      return action();
+    });
+  const box = dialog(
+    name,
+    steps,
+    content,
+    h(
+      'div.row',
+      {},
+      mayGet &&
+        button([icon('download'), 'Download'], () => download(caller, folderOf(key), [item]), { className: 'primary' }),
       mayGet && button('Share', () => share(caller, item, isPublic)),
       change(mayMove(caller, key), 'Rename', () => rename(caller, item)),
       change(mayGet && may(caller, 'put'), 'Copy', () => askWhereTo(caller, 'Copy', [item])),
       change(mayMove(caller, key), 'Move', () => askWhereTo(caller, 'Move', [item])),
       change(mayRewrite(caller, key), 'Expiry', () => expire(value)),
-      change(may(caller, 'delete', key), 'Delete', () => remove(caller, [item]))),
-    h('dl.facts', {}, Object.entries({
-      Size: `${size(value.size)} (${counted(value.size, 'byte')})`,
-      Type: value.content_type,
-      Modified: time(value.modified_at),
-      Expires: time(value.expires_at) ?? 'Never',
-      [value.digest.split(':')[0].toUpperCase()]: h('code', {}, value.digest.split(':')[1]),
-    }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)]), mayGet && properties(value, caller)),
-    mayReadHistory(caller, key) && history(value, caller, () => box.close()));
+      change(may(caller, 'delete', key), 'Delete', () => remove(caller, [item])),
+    ),
+    h(
+      'dl.facts',
+      {},
+      Object.entries({
+        Size: `${size(value.size)} (${counted(value.size, 'byte')})`,
+        Type: value.content_type,
+        Modified: time(value.modified_at),
+        Expires: time(value.expires_at) ?? 'Never',
+        [value.digest.split(':')[0].toUpperCase()]: h('code', {}, value.digest.split(':')[1]),
+      }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)]),
+      mayGet && properties(value, caller),
+    ),
+    mayReadHistory(caller, key) && history(value, caller, () => box.close()),
+  );
   box.classList.add('wide');
-  if (mayGet) preview(value, caller).then(shown => show(content, shown), failure => show(content, noPreview(reason(failure))));
+  if (mayGet)
+    preview(value, caller).then(
+      (shown) => show(content, shown),
+      (failure) => show(content, noPreview(reason(failure))),
+    );
   return box;
 };
 
@@ -70,24 +89,30 @@ const details = (value, caller, isPublic, steps) => {
  * @param {() => Value[]} files those of the page, in their order
  * @param {(key: string) => boolean} isPublic
  */
-export function viewer({caller, left}, files, isPublic) {
+export function viewer({ caller, left }, files, isPublic) {
   /** @type {HTMLDialogElement | undefined} */
   let shown;
   /** @type {(value: Value, pressed?: number) => void} */
   const open = (value, pressed) => {
     const all = files();
-    const position = all.findIndex(other => other.key === value.key);
+    const position = all.findIndex((other) => other.key === value.key);
     const steps = ['Previous object', 'Next object'].map((label, side) => {
       const neighbour = all[position + 2 * side - 1];
-      return button(label, () => open(neighbour, side), {disabled: !neighbour});
+      return button(label, () => open(neighbour, side), { disabled: !neighbour });
     });
     shown?.close();
     enterFile(value.key);
-    const box = shown = details(value, caller, isPublic(value.key), position >= 0 && all.length > 1 && h('div.row.apart', {}, steps));
+    const box = (shown = details(
+      value,
+      caller,
+      isPublic(value.key),
+      position >= 0 && all.length > 1 && h('div.row.apart', {}, steps),
+    ));
     if (pressed !== undefined) steps[pressed].focus();
     box.addEventListener('close', () => box === shown && !left.aborted && address().open === value.key && leaveFile());
-    box.addEventListener('keydown', event => {
-      if (!event.altKey && !(event.target instanceof HTMLMediaElement)) steps[['ArrowLeft', 'ArrowRight'].indexOf(event.key)]?.click();
+    box.addEventListener('keydown', (event) => {
+      if (!event.altKey && !(event.target instanceof HTMLMediaElement))
+        steps[['ArrowLeft', 'ArrowRight'].indexOf(event.key)]?.click();
     });
   };
   const followUrl = async () => {
@@ -98,6 +123,6 @@ export function viewer({caller, left}, files, isPublic) {
     if (value) open(value);
     else showFailure(`${visible(nameOf(key))} is no longer there.`);
   };
-  addEventListener('hashchange', () => followUrl().catch(failure => showFailure(reason(failure))), {signal: left});
-  return {open, followUrl};
+  addEventListener('hashchange', () => followUrl().catch((failure) => showFailure(reason(failure))), { signal: left });
+  return { open, followUrl };
 }

@@ -12,7 +12,7 @@
 const SVG = new Set(['svg', 'path']);
 
 /** @type {(children: Children) => (Node | string)[]} */
-const nodes = children => children.flatMap(child => (Array.isArray(child) ? nodes(child) : child || []));
+const nodes = (children) => children.flatMap((child) => (Array.isArray(child) ? nodes(child) : child || []));
 
 /**
  * Creates an element: h('td.number', {title: 'bytes'}, '12 kB'). What is null or false is left out.
@@ -23,24 +23,26 @@ const nodes = children => children.flatMap(child => (Array.isArray(child) ? node
  */
 export function h(name, properties = {}, ...children) {
   const [tag, ...classes] = name.split('.');
-  const element = SVG.has(tag) ? document.createElementNS('http://www.w3.org/2000/svg', tag) : document.createElement(tag);
+  const element = SVG.has(tag)
+    ? document.createElementNS('http://www.w3.org/2000/svg', tag)
+    : document.createElement(tag);
   if (classes.length) element.setAttribute('class', classes.join(' '));
   element.append(...nodes(children));
   for (const [key, value] of Object.entries(properties)) {
     if (value === undefined || value === null || value === false) continue;
     if (key.startsWith('on')) element.addEventListener(key.slice(2), /** @type {EventListener} */ (value));
     else if (key === 'style') Object.assign(element.style, value);
-    else if (key in element && !SVG.has(tag)) Object.assign(element, {[key]: value});
+    else if (key in element && !SVG.has(tag)) Object.assign(element, { [key]: value });
     else element.setAttribute(key, String(value));
   }
   return /** @type {Tag<N>} */ (element);
 }
 
 /** @param {string} id of an element of index.html */
-export const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
+export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /** @param {Element} control */
-const nameOf = control => control.getAttribute('aria-label') ?? control.textContent;
+const nameOf = (control) => control.getAttribute('aria-label') ?? control.textContent;
 
 /**
  * Replaces the content of an element. The focus goes to the new control with the same name, or to the page.
@@ -52,15 +54,17 @@ export function show(element, ...children) {
   const hadFocus = focused && focused !== element && element.contains(focused);
   element.replaceChildren(...nodes(children));
   if (!hadFocus) return;
-  const same = [...element.querySelectorAll(`${focused.tagName}:not(:disabled)`)].find(other => nameOf(other) === nameOf(focused));
-  (same instanceof HTMLElement ? same : byId('page')).focus({preventScroll: true});
+  const same = [...element.querySelectorAll(`${focused.tagName}:not(:disabled)`)].find(
+    (other) => nameOf(other) === nameOf(focused),
+  );
+  (same instanceof HTMLElement ? same : byId('page')).focus({ preventScroll: true });
 }
 
 /** Whether new content would take a dialog's opener or a selection of text from the user. */
 export const isInUse = () => Boolean(document.querySelector('dialog, [aria-busy=true]') || String(getSelection()));
 
 /** @param {number} milliseconds */
-export const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
+export const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
 /** Waits up to a second while a control is held down: replacing it would swallow the click. */
 export async function released() {

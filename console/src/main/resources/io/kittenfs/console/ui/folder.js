@@ -1,8 +1,8 @@
 // The content of a folder: how it is read, sorted and measured.
 
-import {ask, hasStatus, pages, send, url, valueOf} from './api.js';
-import {createBucket, listBuckets} from './directory.js';
-import {covers, prefixesWithin} from './login.js';
+import { ask, hasStatus, pages, send, url, valueOf } from './api.js';
+import { createBucket, listBuckets } from './directory.js';
+import { covers, prefixesWithin } from './login.js';
 
 /** @typedef {{key: string, value?: Value, usage?: Usage, deleted?: Value[]}} Item a file with its value, or a folder; a deleted one has its files, the newest first */
 /** @typedef {{items: Item[], exists: boolean, hasMore: boolean}} Part of a list */
@@ -12,7 +12,7 @@ import {covers, prefixesWithin} from './login.js';
 /** The most items that the page holds in memory. */
 export const MAX_ITEMS = 250_000;
 
-const NAMES = new Intl.Collator('en', {numeric: true});
+const NAMES = new Intl.Collator('en', { numeric: true });
 
 export const BUCKET_NAME = '[a-z0-9][a-z0-9.\\-]{1,61}[a-z0-9]';
 
@@ -20,56 +20,63 @@ const BUCKET = new RegExp(`^${BUCKET_NAME}/$`);
 const BUCKET_MARKERS = '.s3/buckets/';
 
 /** @param {string} key */
-export const folderOf = key => key.slice(0, key.lastIndexOf('/') + 1);
+export const folderOf = (key) => key.slice(0, key.lastIndexOf('/') + 1);
 
 /** @param {string} key of a file or a folder */
-export const parentOf = key => folderOf(key.slice(0, -1));
+export const parentOf = (key) => folderOf(key.slice(0, -1));
 
 /** @param {string} key of a file or a folder */
-export const nameOf = key => key.slice(parentOf(key).length).replace(/(?<=.)\/$/s, '');
+export const nameOf = (key) => key.slice(parentOf(key).length).replace(/(?<=.)\/$/s, '');
 
 /** @type {(name: string, part: string) => boolean} macOS stores accents as separate characters */
 export const contains = (name, part) => name.normalize().toLowerCase().includes(part.normalize().toLowerCase());
 
 /** @param {string} folder */
-export const isBucket = folder => BUCKET.test(folder);
+export const isBucket = (folder) => BUCKET.test(folder);
 
 /** @param {Item} item */
-export const isWholeBucket = ({key, value}) => !value && isBucket(key);
+export const isWholeBucket = ({ key, value }) => !value && isBucket(key);
 
 /** @param {string} key */
-export const isInternal = key => key.startsWith('.s3/');
+export const isInternal = (key) => key.startsWith('.s3/');
 
 /**
  * The key of the empty value that lets an empty folder exist, as S3 programs expect it.
  * @param {string} folder
  */
-export const markerOf = folder => (isBucket(folder) ? BUCKET_MARKERS + nameOf(folder) : folder);
+export const markerOf = (folder) => (isBucket(folder) ? BUCKET_MARKERS + nameOf(folder) : folder);
 
 /** @param {Value} value */
-export const isMarker = ({key, size}) => size === 0 && (key.endsWith('/') || key.startsWith(BUCKET_MARKERS));
+export const isMarker = ({ key, size }) => size === 0 && (key.endsWith('/') || key.startsWith(BUCKET_MARKERS));
 
 /** @param {string} folder */
-export const createFolder = folder => (isBucket(folder) ? createBucket(folder)
-  : send('PUT', valueOf(folder), {headers: {'If-None-Match': '*', 'Content-Type': 'application/x-directory'}, body: ''})
-    .catch(failure => Promise.reject(hasStatus(failure, 412) ? new Error('That name exists already.') : failure)));
+export const createFolder = (folder) =>
+  isBucket(folder)
+    ? createBucket(folder)
+    : send('PUT', valueOf(folder), {
+        headers: { 'If-None-Match': '*', 'Content-Type': 'application/x-directory' },
+        body: '',
+      }).catch((failure) => Promise.reject(hasStatus(failure, 412) ? new Error('That name exists already.') : failure));
 
 /** @type {(key: string, parameters?: import('./api.js').Parameters) => Promise<Value | undefined>} */
 export const lookUp = async (key, parameters) => {
-  const {keys: [first]} = await ask('GET', url('/kv', {prefix: key, limit: 1, ...parameters}));
+  const {
+    keys: [first],
+  } = await ask('GET', url('/kv', { prefix: key, limit: 1, ...parameters }));
   return first?.key === key ? first : undefined;
 };
 
 /** @param {Item} item */
-export const timeOf = ({value, deleted}) => (value ?? deleted?.[0])?.deleted_at ?? value?.modified_at;
+export const timeOf = ({ value, deleted }) => (value ?? deleted?.[0])?.deleted_at ?? value?.modified_at;
 
 /** @type {(item: Item) => import('./icons.js').Icon} */
-export const kindOf = ({value}) => {
+export const kindOf = ({ value }) => {
   if (!value) return 'folder';
   const [family] = value.content_type.split('/');
   if (family === 'image' || family === 'video' || family === 'audio' || family === 'text') return family;
   if (/[/+](json|xml|yaml|toml|javascript)\b/.test(value.content_type)) return 'text';
-  if (/\.(png|jpe?g|gif|webp|avif|bmp)$/i.test(value.key) && value.content_type.endsWith('/octet-stream')) return 'image';
+  if (/\.(png|jpe?g|gif|webp|avif|bmp)$/i.test(value.key) && value.content_type.endsWith('/octet-stream'))
+    return 'image';
   if (/\.(mp4|m4v|mov|webm|mkv)$/i.test(value.key)) return 'video';
   if (/\.(mp3|m4a|flac|ogg|opus|wav)$/i.test(value.key)) return 'audio';
   return /\.(zip|tar|t?gz|xz|zst|bz2|7z|iso)$/i.test(value.key) ? 'archive' : 'file';
@@ -80,8 +87,10 @@ export const kindOf = ({value}) => {
  * @type {(page: KeyPage, prefix: string) => Item[]}
  */
 const itemsOf = (page, prefix) => [
-  ...(page.prefixes ?? []).map(key => ({key})),
-  ...page.keys.filter(value => value.key !== folderOf(prefix) || value.size > 0).map(value => ({key: value.key, value})),
+  ...(page.prefixes ?? []).map((key) => ({ key })),
+  ...page.keys
+    .filter((value) => value.key !== folderOf(prefix) || value.size > 0)
+    .map((value) => ({ key: value.key, value })),
 ];
 
 /**
@@ -89,21 +98,30 @@ const itemsOf = (page, prefix) => [
  * @type {(caller: Caller, prefix: string, signal?: AbortSignal) => AsyncGenerator<Part, void>}
  */
 export const contents = async function* (caller, prefix, signal) {
-  if (!covers(caller, prefix)) return yield {items: prefixesWithin(caller, prefix).map(key => ({key})), exists: true, hasMore: false};
+  if (!covers(caller, prefix))
+    return yield { items: prefixesWithin(caller, prefix).map((key) => ({ key })), exists: true, hasMore: false };
   const seen = new Set();
-  for await (const page of pages({prefix, delimiter: '/'}, signal)) {
-    const items = itemsOf(page, prefix).filter(({key}) => prefix || !isInternal(key));
-    page.prefixes?.forEach(key => seen.add(key));
+  for await (const page of pages({ prefix, delimiter: '/' }, signal)) {
+    const items = itemsOf(page, prefix).filter(({ key }) => prefix || !isInternal(key));
+    page.prefixes?.forEach((key) => seen.add(key));
     // A bucket can exist without a file.
-    if (!prefix && !page.next) (await listBuckets(signal)).buckets.forEach(({name}) => seen.has(`${name}/`) || items.push({key: `${name}/`}));
-    yield {items, exists: items.length + page.keys.length > 0, hasMore: Boolean(page.next)};
+    if (!prefix && !page.next)
+      (await listBuckets(signal)).buckets.forEach(
+        ({ name }) => seen.has(`${name}/`) || items.push({ key: `${name}/` }),
+      );
+    yield { items, exists: items.length + page.keys.length > 0, hasMore: Boolean(page.next) };
   }
 };
 
 /** @type {typeof contents} the deleted files below a prefix */
 export const deleted = async function* (caller, path, signal) {
   for (const prefix of prefixesWithin(caller, path)) {
-    for await (const page of pages({prefix, deleted: true}, signal)) yield {items: itemsOf(page, prefix).filter(({key}) => prefix || !isInternal(key)), exists: true, hasMore: Boolean(page.next)};
+    for await (const page of pages({ prefix, deleted: true }, signal))
+      yield {
+        items: itemsOf(page, prefix).filter(({ key }) => prefix || !isInternal(key)),
+        exists: true,
+        hasMore: Boolean(page.next),
+      };
   }
 };
 
@@ -111,18 +129,26 @@ export const deleted = async function* (caller, path, signal) {
  * Folders come first, unless they are deleted.
  * @type {(items: Item[], order: Order) => Item[]}
  */
-export const sorted = (items, {column, isDescending}) => {
+export const sorted = (items, { column, isDescending }) => {
   /** @param {Item} item */
-  const rank = item => (column === 'size' ? item.value?.size ?? item.usage?.bytes ?? 0 : Date.parse(timeOf(item) ?? '') || 0);
-  return items.map(item => ({item, isFile: item.value || item.deleted ? 1 : 0, rank: column === 'name' ? 0 : rank(item)}))
-    .sort((one, other) => one.isFile - other.isFile
-      || (isDescending ? -1 : 1) * (column === 'name' ? NAMES.compare(one.item.key, other.item.key) : one.rank - other.rank))
-    .map(({item}) => item);
+  const rank = (item) =>
+    column === 'size' ? (item.value?.size ?? item.usage?.bytes ?? 0) : Date.parse(timeOf(item) ?? '') || 0;
+  return items
+    .map((item) => ({ item, isFile: item.value || item.deleted ? 1 : 0, rank: column === 'name' ? 0 : rank(item) }))
+    .sort(
+      (one, other) =>
+        one.isFile - other.isFile ||
+        (isDescending ? -1 : 1) *
+          (column === 'name' ? NAMES.compare(one.item.key, other.item.key) : one.rank - other.rank),
+    )
+    .map(({ item }) => item);
 };
 
 /** @type {(values: Value[], before?: Usage) => Usage} */
-export const usageOf = (values, before = {keys: 0, bytes: 0}) => values.filter(value => !isMarker(value))
-  .reduce(({keys, bytes}, {size}) => ({keys: keys + 1, bytes: bytes + size}), before);
+export const usageOf = (values, before = { keys: 0, bytes: 0 }) =>
+  values
+    .filter((value) => !isMarker(value))
+    .reduce(({ keys, bytes }, { size }) => ({ keys: keys + 1, bytes: bytes + size }), before);
 
 /**
  * What a folder holds, by listing all of it.
@@ -131,6 +157,6 @@ export const usageOf = (values, before = {keys: 0, bytes: 0}) => values.filter(v
  */
 export async function usage(prefix, signal) {
   let total = usageOf([]);
-  for await (const page of pages({prefix}, signal)) total = usageOf(page.keys, total);
+  for await (const page of pages({ prefix }, signal)) total = usageOf(page.keys, total);
   return total;
 }

@@ -1,6 +1,6 @@
 // Line drawings on a grid of 20 by 20.
 
-import {h} from './dom.js';
+import { h } from './dom.js';
 
 const SHEET = 'M4.5 2.5h7l4 4v11h-11zM11.5 2.5v4h4';
 const RING = 'M2.5 10a7.5 7.5 0 1 0 15 0a7.5 7.5 0 1 0-15 0';
@@ -39,4 +39,5 @@ const PATHS = {
 /** @typedef {keyof typeof PATHS} Icon */
 
 /** @param {Icon} name */
-export const icon = name => h(`svg.icon.icon-${name}`, {viewBox: '0 0 20 20', 'aria-hidden': 'true'}, h('path', {d: PATHS[name]}));
+export const icon = (name) =>
+  h(`svg.icon.icon-${name}`, { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: PATHS[name] }));

@@ -1,9 +1,9 @@
 // Links that need no token: for downloads and previews.
 
-import {h} from './dom.js';
-import {ask, url, valueOf} from './api.js';
-import {ROOT} from './root.js';
-import {nameOf} from './folder.js';
+import { h } from './dom.js';
+import { ask, url, valueOf } from './api.js';
+import { ROOT } from './root.js';
+import { nameOf } from './folder.js';
 
 /** @import {Item} from './folder.js' */
 
@@ -14,27 +14,40 @@ const MAX_URL_LENGTH = 8000;
  * Browsers name a download after its path, but remove the segments . and .. from it.
  * @param {string} key
  */
-export const pathOf = key => (/(^|\/)\.\.?(\/|$)|\0|\/$/.test(key) ? valueOf(key) : `/kv/${key.split('/').map(encodeURIComponent).join('/')}`);
+export const pathOf = (key) =>
+  /(^|\/)\.\.?(\/|$)|\0|\/$/.test(key) ? valueOf(key) : `/kv/${key.split('/').map(encodeURIComponent).join('/')}`;
 
 /** @type {(method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<{url: string}>} */
-const sign = (method, key, ttl) => ask('POST', '/kv:sign', {key, method, ttl});
+const sign = (method, key, ttl) => ask('POST', '/kv:sign', { key, method, ttl });
 
 /** @type {(caller: Caller, key: string, ttl: string) => Promise<string>} */
-export const linkToFile = async (caller, key, ttl) => ROOT + (caller.kind === 'anybody' ? pathOf(key) : (await sign('GET', key, ttl)).url);
+export const linkToFile = async (caller, key, ttl) =>
+  ROOT + (caller.kind === 'anybody' ? pathOf(key) : (await sign('GET', key, ttl)).url);
 
 /**
  * Saves one file as it is, and anything else as a ZIP file.
  * @type {(caller: Caller, folder: string, items: Item[]) => Promise<void>}
  */
 export const download = async (caller, folder, items) => {
-  const [{key, value}] = items;
-  if (items.length === 1 && value) return h('a', {href: await linkToFile(caller, key, '1h'), download: nameOf(key)}).click();
+  const [{ key, value }] = items;
+  if (items.length === 1 && value)
+    return h('a', { href: await linkToFile(caller, key, '1h'), download: nameOf(key) }).click();
   const prefix = items.length === 1 ? key : folder;
-  const names = items.length === 1 ? [] : items.map(item => `&name=${encodeURIComponent(item.key.slice(folder.length))}`);
-  const href = ROOT + (caller.kind === 'anybody' ? url('/kv:zip', {prefix}) : (await sign('ZIP', prefix, '1m')).url) + names.join('');
-  if (href.length > MAX_URL_LENGTH) throw new Error('That is too many names for one download. Select fewer, or download the whole folder.');
+  const names =
+    items.length === 1 ? [] : items.map((item) => `&name=${encodeURIComponent(item.key.slice(folder.length))}`);
+  const href =
+    ROOT +
+    (caller.kind === 'anybody' ? url('/kv:zip', { prefix }) : (await sign('ZIP', prefix, '1m')).url) +
+    names.join('');
+  if (href.length > MAX_URL_LENGTH)
+    throw new Error('That is too many names for one download. Select fewer, or download the whole folder.');
   // The browser would report a refusal without its reason.
-  const {ok, status} = await fetch(href, {method: 'HEAD', headers: {'Kitten-Console': 'true'}});
-  if (!ok) throw new Error(status === 404 ? 'A folder is empty, or an object is no longer there.' : 'The download cannot begin now. Try again later.');
-  h('a', {href, download: ''}).click();
+  const { ok, status } = await fetch(href, { method: 'HEAD', headers: { 'Kitten-Console': 'true' } });
+  if (!ok)
+    throw new Error(
+      status === 404
+        ? 'A folder is empty, or an object is no longer there.'
+        : 'The download cannot begin now. Try again later.',
+    );
+  h('a', { href, download: '' }).click();
 };

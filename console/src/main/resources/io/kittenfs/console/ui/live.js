@@ -1,7 +1,7 @@
 // Follows the changes of a folder, without letting the cluster store anything for that.
 
-import {isInUse, pause} from './dom.js';
-import {ask, url} from './api.js';
+import { isInUse, pause } from './dom.js';
+import { ask, url } from './api.js';
 
 /** @type {() => Promise<void>} */
 let redraw = async () => {};
@@ -11,7 +11,8 @@ export const changed = () => redraw();
 
 /** @type {(left: AbortSignal, draw: () => Promise<void>) => void} */
 export const drawOnChange = (left, draw) => {
-  redraw = async () => (left.aborted ? undefined : draw().catch(failure => (left.aborted ? undefined : Promise.reject(failure))));
+  redraw = async () =>
+    left.aborted ? undefined : draw().catch((failure) => (left.aborted ? undefined : Promise.reject(failure)));
 };
 
 /**
@@ -20,13 +21,14 @@ export const drawOnChange = (left, draw) => {
  */
 export const follow = async (prefix, left, draw) => {
   /** @type {(since: string, wait: string, signal: AbortSignal) => Promise<{changes: unknown[], cursor: string} | null>} */
-  const next = (since, wait, signal) => ask('GET', url('/kv:changes', {prefix, since, wait, durable: false}), undefined, {signal}).catch(() => null);
+  const next = (since, wait, signal) =>
+    ask('GET', url('/kv:changes', { prefix, since, wait, durable: false }), undefined, { signal }).catch(() => null);
   const timedDraw = async () => {
     // Before the list, so that nothing falls between the two.
     const page = await next('now', '0s', AbortSignal.timeout(1000));
     const began = performance.now();
     await draw();
-    return {cursor: page?.cursor, rest: Math.max(page ? 1000 : 10_000, 10 * (performance.now() - began))};
+    return { cursor: page?.cursor, rest: Math.max(page ? 1000 : 10_000, 10 * (performance.now() - began)) };
   };
   let last = await timedDraw();
   (async () => {
@@ -35,9 +37,9 @@ export const follow = async (prefix, left, draw) => {
       // A browser has only six connections to a node, so a hidden tab holds none.
       if (left.aborted || document.hidden || isInUse()) continue;
       const page = last.cursor ? await next(last.cursor, '10s', left) : null;
-      if (page?.changes.length === 0) last = {cursor: page.cursor, rest: 250};
+      if (page?.changes.length === 0) last = { cursor: page.cursor, rest: 250 };
       // The frame shows it if the node does not answer.
-      else if (!left.aborted && !isInUse()) last = await timedDraw().catch(() => ({cursor: undefined, rest: 10_000}));
+      else if (!left.aborted && !isInUse()) last = await timedDraw().catch(() => ({ cursor: undefined, rest: 10_000 }));
     }
   })();
 };

@@ -1,14 +1,14 @@
 // The login page, and what the user who logged in may do.
 
-import {h, show} from './dom.js';
-import {button, field, form} from './controls.js';
-import {ask, credentials, hasStatus} from './api.js';
-import {reason} from './format.js';
-import {finishLogin, isOffered, leaveForProvider} from './provider.js';
-import {ROOT, session} from './root.js';
+import { h, show } from './dom.js';
+import { button, field, form } from './controls.js';
+import { ask, credentials, hasStatus } from './api.js';
+import { reason } from './format.js';
+import { finishLogin, isOffered, leaveForProvider } from './provider.js';
+import { ROOT, session } from './root.js';
 
 /** @type {Record<string, string>} */
-const ACTION_OF_VERB = {list: 's3:ListBucket', get: 's3:GetObject', put: 's3:PutObject', delete: 's3:DeleteObject'};
+const ACTION_OF_VERB = { list: 's3:ListBucket', get: 's3:GetObject', put: 's3:PutObject', delete: 's3:DeleteObject' };
 
 /**
  * Whether the caller may do something with an object, or in a folder. Without either, whether they may do it anywhere.
@@ -17,25 +17,35 @@ const ACTION_OF_VERB = {list: 's3:ListBucket', get: 's3:GetObject', put: 's3:Put
  * @param {string} [keyOrFolder]
  */
 export function may(caller, what, keyOrFolder) {
-  if (['read', 'write', 'admin'].includes(what)) return caller.rights.some(own => own === what || own === 'admin' || own === `safe_${what}`);
+  if (['read', 'write', 'admin'].includes(what))
+    return caller.rights.some((own) => own === what || own === 'admin' || own === `safe_${what}`);
   /** @param {Actions} grant */
-  const applies = ({prefix, actions}) => actions.includes(ACTION_OF_VERB[what] ?? what) && (keyOrFolder ?? prefix).startsWith(prefix);
+  const applies = ({ prefix, actions }) =>
+    actions.includes(ACTION_OF_VERB[what] ?? what) && (keyOrFolder ?? prefix).startsWith(prefix);
   return caller.allowed.some(applies) && (keyOrFolder === undefined || !caller.denied.some(applies));
 }
 
 /** @type {(caller: Caller, keyOrFolder: string) => boolean} an object, or a folder with all that is in it */
-export const mayDownload = (caller, key) => may(caller, 'get', key) && (key !== '' && !key.endsWith('/')
-  || (may(caller, 'list', key) && !caller.denied.some(({prefix, actions}) => prefix.startsWith(key) && actions.includes(ACTION_OF_VERB.get))));
+export const mayDownload = (caller, key) =>
+  may(caller, 'get', key) &&
+  ((key !== '' && !key.endsWith('/')) ||
+    (may(caller, 'list', key) &&
+      !caller.denied.some(({ prefix, actions }) => prefix.startsWith(key) && actions.includes(ACTION_OF_VERB.get))));
 
 /** @param {Caller} caller */
-export const mayDestroy = caller => !caller.rights.includes('safe_write');
+export const mayDestroy = (caller) => !caller.rights.includes('safe_write');
 
 /** @type {(caller: Caller, prefix: string) => boolean} */
-export const covers = (caller, prefix) => !caller.prefixes.length || caller.prefixes.some(own => prefix.startsWith(own));
+export const covers = (caller, prefix) =>
+  !caller.prefixes.length || caller.prefixes.some((own) => prefix.startsWith(own));
 
 /** @type {(caller: Caller, prefix: string) => string[]} what the caller may list of a prefix, each key once */
-export const prefixesWithin = (caller, prefix) => (covers(caller, prefix) ? [prefix]
-  : caller.prefixes.filter(own => own.startsWith(prefix) && !caller.prefixes.some(other => other !== own && own.startsWith(other))));
+export const prefixesWithin = (caller, prefix) =>
+  covers(caller, prefix)
+    ? [prefix]
+    : caller.prefixes.filter(
+        (own) => own.startsWith(prefix) && !caller.prefixes.some((other) => other !== own && own.startsWith(other)),
+      );
 
 /** Open tabs pass their login to a new one, so that nothing is kept once all are closed. Stored pages run no script that could listen. */
 const tabs = new BroadcastChannel(`${ROOT}login`);
@@ -47,9 +57,9 @@ function forget(warning) {
   location.replace(`${ROOT}/ui`);
 }
 
-tabs.addEventListener('message', ({data}) => {
+tabs.addEventListener('message', ({ data }) => {
   const authorization = session.get('authorization');
-  if (authorization && data === 'wanted') tabs.postMessage({authorization});
+  if (authorization && data === 'wanted') tabs.postMessage({ authorization });
   if (authorization && data === 'ended') forget();
 });
 
@@ -58,17 +68,28 @@ export async function logOut() {
   const headers = credentials();
   tabs.postMessage('ended');
   session.clear();
-  forget(await ask('DELETE', '/ui/login/session', undefined, {headers, signal: AbortSignal.timeout(10_000)}).then(() => undefined, failure => (hasStatus(failure, 401) ? undefined
-    : `This browser has forgotten your login, but the store may accept a copy of it for up to twelve hours. ${reason(failure)}`)));
+  forget(
+    await ask('DELETE', '/ui/login/session', undefined, { headers, signal: AbortSignal.timeout(10_000) }).then(
+      () => undefined,
+      (failure) =>
+        hasStatus(failure, 401)
+          ? undefined
+          : `This browser has forgotten your login, but the store may accept a copy of it for up to twelve hours. ${reason(failure)}`,
+    ),
+  );
 }
 
 /** @type {(user: string, password: string) => string} */
-const basic = (user, password) => `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.trim()}:${password}`)))}`;
+const basic = (user, password) =>
+  `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.trim()}:${password}`)))}`;
 
 /** @type {(authorization: string) => typeof ask} */
-const askWith = authorization => (method, path, document) => ask(method, path, document, {headers: {Authorization: authorization}}).catch(failure => {
-  throw hasStatus(failure, 401) ? new Error('That is not valid here. It may be mistyped, expired or deleted.') : failure;
-});
+const askWith = (authorization) => (method, path, document) =>
+  ask(method, path, document, { headers: { Authorization: authorization } }).catch((failure) => {
+    throw hasStatus(failure, 401)
+      ? new Error('That is not valid here. It may be mistyped, expired or deleted.')
+      : failure;
+  });
 
 /**
  * Spaces around a password are usually pasted by mistake, but they may be part of it.
@@ -76,35 +97,46 @@ const askWith = authorization => (method, path, document) => ask(method, path, d
  */
 const askAs = async (name, password) => {
   const exactly = askWith(basic(name, password));
-  return password === password.trim() ? exactly : exactly('GET', '/whoami').then(() => exactly, () => askWith(basic(name, password.trim())));
+  return password === password.trim()
+    ? exactly
+    : exactly('GET', '/whoami').then(
+        () => exactly,
+        () => askWith(basic(name, password.trim())),
+      );
 };
 
 /** @param {Caller} caller */
-export const isSignedOn = caller => caller.session?.kind === 'person';
+export const isSignedOn = (caller) => caller.session?.kind === 'person';
 
-export const newPassword = () => h('input', {type: 'password', required: true, minLength: 8, maxLength: 256, autocomplete: 'new-password'});
+export const newPassword = () =>
+  h('input', { type: 'password', required: true, minLength: 8, maxLength: 256, autocomplete: 'new-password' });
 
 /**
  * A session creates nothing that outlasts it. So such a form has this field, and sends its request with what is typed there.
  * @type {(caller: Caller) => {field: HTMLElement, ask: typeof ask}}
  */
-export const ownPassword = caller => {
-  const input = h('input', {type: 'password', autocomplete: 'current-password', required: true});
+export const ownPassword = (caller) => {
+  const input = h('input', { type: 'password', autocomplete: 'current-password', required: true });
   return {
-    field: field(isSignedOn(caller) ? 'A token from My keys' : 'Your password or token', input, 'The console does not keep it.'),
-    ask: async (method, path, document) => (await askAs(caller.session?.access_key ?? '', input.value))(method, path, document),
+    field: field(
+      isSignedOn(caller) ? 'A token from My keys' : 'Your password or token',
+      input,
+      'The console does not keep it.',
+    ),
+    ask: async (method, path, document) =>
+      (await askAs(caller.session?.access_key ?? '', input.value))(method, path, document),
   };
 };
 
 /** @type {(caller: Caller) => {field?: HTMLElement, ask: typeof ask}} for a user's own keys and links. A user who has signed on has no password here */
-export const asOwner = caller => (isSignedOn(caller) ? {ask} : ownPassword(caller));
+export const asOwner = (caller) => (isSignedOn(caller) ? { ask } : ownPassword(caller));
 
 /** @param {() => unknown} then runs after the login */
 export function login(then) {
-  const password = h('input', {type: 'password', autocomplete: 'current-password', required: true});
-  const user = h('input', {autocomplete: 'username', autocapitalize: 'none', required: true});
+  const password = h('input', { type: 'password', autocomplete: 'current-password', required: true });
+  const user = h('input', { autocomplete: 'username', autocapitalize: 'none', required: true });
   /** @param {string} authorization */
-  const enter = async authorization => {
+  const enter = async (authorization) => {
     await askWith(authorization)('GET', '/whoami');
     if (!tabs.onmessage) return;
     tabs.onmessage = null;
@@ -112,33 +144,63 @@ export function login(then) {
     session.set('authorization', authorization);
     await then();
   };
-  const submit = async () => enter(`Bearer ${(await (await askAs(user.value, password.value))('POST', '/ui/login/session')).token}`);
+  const submit = async () =>
+    enter(`Bearer ${(await (await askAs(user.value, password.value))('POST', '/ui/login/session')).token}`);
   const provider = h('div.stack');
-  const refusal = h('p.bad', {role: 'alert'});
+  const refusal = h('p.bad', { role: 'alert' });
   /** @param {unknown} failure */
-  const refuse = failure => show(refusal, reason(failure));
-  isOffered().then(offered => offered && show(provider, button('Log in with single sign-on', () => leaveForProvider().catch(refuse), {className: 'primary'}), refusal));
-  finishLogin().then(token => (token ? enter(`Bearer ${token}`) : undefined)).catch(refuse);
+  const refuse = (failure) => show(refusal, reason(failure));
+  isOffered().then(
+    (offered) =>
+      offered &&
+      show(
+        provider,
+        button('Log in with single sign-on', () => leaveForProvider().catch(refuse), { className: 'primary' }),
+        refusal,
+      ),
+  );
+  finishLogin()
+    .then((token) => (token ? enter(`Bearer ${token}`) : undefined))
+    .catch(refuse);
   // If the other tab's login is no longer valid, the form stays.
-  tabs.onmessage = ({data}) => data.authorization && enter(data.authorization).catch(() => {});
+  tabs.onmessage = ({ data }) => data.authorization && enter(data.authorization).catch(() => {});
   tabs.postMessage('wanted');
   const ways = h('div.stack');
   /** @param {boolean} isToken */
-  const offer = isToken => {
+  const offer = (isToken) => {
     user.value = password.value = '';
-    show(ways, h('div.card', {}, form(isToken
-      ? field('Token', password, [h('code', {}, 'kittenfs serve'), ' printed one at its first start. The store’s secret works, too.'])
-      : [field('Name', user), field('Password', password)], h('button.primary', {}, 'Log in'), submit)),
-    button(isToken ? 'Use a name and a password' : 'Use a token', () => offer(!isToken), {className: 'text dotted'}));
+    show(
+      ways,
+      h(
+        'div.card',
+        {},
+        form(
+          isToken
+            ? field('Token', password, [
+                h('code', {}, 'kittenfs serve'),
+                ' printed one at its first start. The store’s secret works, too.',
+              ])
+            : [field('Name', user), field('Password', password)],
+          h('button.primary', {}, 'Log in'),
+          submit,
+        ),
+      ),
+      button(isToken ? 'Use a name and a password' : 'Use a token', () => offer(!isToken), {
+        className: 'text dotted',
+      }),
+    );
     ways.querySelector('input')?.focus();
   };
   offer(false);
   const warning = session.get('warning');
   session.clear('warning');
-  return h('div.login.stack', {},
-    h('img', {src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56}),
+  return h(
+    'div.login.stack',
+    {},
+    h('img', { src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56 }),
     h('h1', {}, 'Log in to KittenFS'),
-    warning && h('p.bad', {role: 'alert'}, warning),
+    warning && h('p.bad', { role: 'alert' }, warning),
     provider,
-    ways);
+    ways,
+  );
 }

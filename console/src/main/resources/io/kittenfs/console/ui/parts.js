@@ -1,7 +1,7 @@
 // Uploads a large file in parts, so that each request fits through a proxy, and a failure costs only one part.
 
-import {Refusal, credentials, hasStatus, sha256, transmit, url} from './api.js';
-import {ROOT} from './root.js';
+import { Refusal, credentials, hasStatus, sha256, transmit, url } from './api.js';
+import { ROOT } from './root.js';
 
 /** @import {Transfer} from './api.js' */
 
@@ -17,7 +17,7 @@ const ATTEMPTS = 60;
 const PAUSE_MS = 2000;
 
 /** @type {Record<string, number>} a completion that takes long reports its failure with the status 200 */
-const LATE_FAILURES = {PreconditionFailed: 412, SlowDown: 503, InsufficientStorage: 507};
+const LATE_FAILURES = { PreconditionFailed: 412, SlowDown: 503, InsufficientStorage: 507 };
 
 /** @type {(answer: XMLHttpRequest, selector: string) => string} */
 const textOf = (answer, selector) => answer.responseXML?.querySelector(selector)?.textContent ?? '';
@@ -28,8 +28,11 @@ const textOf = (answer, selector) => answer.responseXML?.querySelector(selector)
  */
 function refusalOf(answer) {
   const code = textOf(answer, 'Error > Code');
-  const problem = {detail: textOf(answer, 'Error > Message'), reason: code === 'QuotaExceeded' && 'quota-exceeded'};
-  return new Refusal(answer.status === 200 ? LATE_FAILURES[code] ?? 500 : answer.status, code ? JSON.stringify(problem) : answer.responseText);
+  const problem = { detail: textOf(answer, 'Error > Message'), reason: code === 'QuotaExceeded' && 'quota-exceeded' };
+  return new Refusal(
+    answer.status === 200 ? (LATE_FAILURES[code] ?? 500) : answer.status,
+    code ? JSON.stringify(problem) : answer.responseText,
+  );
 }
 
 /**
@@ -37,8 +40,10 @@ function refusalOf(answer) {
  * @param {File} file
  */
 async function typeOf(file) {
-  const start = new TextDecoder().decode(await file.slice(0, 512).arrayBuffer(), {stream: true});
-  return file.type.startsWith('text/') && !start.includes('\ufffd') ? `${file.type}; charset=utf-8` : file.type || 'application/octet-stream';
+  const start = new TextDecoder().decode(await file.slice(0, 512).arrayBuffer(), { stream: true });
+  return file.type.startsWith('text/') && !start.includes('\ufffd')
+    ? `${file.type}; charset=utf-8`
+    : file.type || 'application/octet-stream';
 }
 
 export class UploadInParts {
@@ -67,36 +72,55 @@ export class UploadInParts {
    * @param {Transfer} transfer with the conditions for the whole file
    */
   async store(transfer) {
-    const {headers, signal} = transfer;
-    const size = {'X-Amz-Mp-Object-Size': String(this.#file.size)};
+    const { headers, signal } = transfer;
+    const size = { 'X-Amz-Mp-Object-Size': String(this.#file.size) };
     try {
-      this.#id ??= await this.#send('POST', {headers: {'Content-Type': await typeOf(this.#file), ...size}, signal}, answer => textOf(answer, 'UploadId'));
+      this.#id ??= await this.#send(
+        'POST',
+        { headers: { 'Content-Type': await typeOf(this.#file), ...size }, signal },
+        (answer) => textOf(answer, 'UploadId'),
+      );
       addEventListener('pagehide', this.discard);
       while (this.#storedBytes < this.#file.size) await this.#storePart(transfer);
-      const parts = this.#etags.map((etag, index) => `<Part><PartNumber>${index + 1}</PartNumber><ETag>${etag}</ETag></Part>`);
+      const parts = this.#etags.map(
+        (etag, index) => `<Part><PartNumber>${index + 1}</PartNumber><ETag>${etag}</ETag></Part>`,
+      );
       const body = `<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`;
-      await this.#send('PUT', {headers: {...headers, 'Amz-Sdk-Invocation-Id': this.#id, ...size}, body, signal},
-        answer => textOf(answer, 'CompleteMultipartUploadResult > ETag'));
+      await this.#send(
+        'PUT',
+        { headers: { ...headers, 'Amz-Sdk-Invocation-Id': this.#id, ...size }, body, signal },
+        (answer) => textOf(answer, 'CompleteMultipartUploadResult > ETag'),
+      );
       this.#forget();
     } catch (failure) {
       if (!hasStatus(failure, 404)) throw failure;
       this.#forget();
-      throw new Error('the store no longer has its first parts', {cause: failure});
+      throw new Error('the store no longer has its first parts', { cause: failure });
     }
   }
 
   /** @param {Transfer} transfer */
-  async #storePart({signal, progress}) {
+  async #storePart({ signal, progress }) {
     const start = this.#storedBytes;
     const least = Math.max(MIN_PART_BYTES, Math.ceil((this.#file.size - start) / (MAX_PARTS - this.#etags.length)));
     const body = this.#file.slice(start, start + Math.max(least, this.#partBytes));
     // A file that has changed cannot be read, which a request would report as an outage.
     await body.slice(0, 1).arrayBuffer();
     const hash = await sha256(body);
-    const headers = {'X-Amz-Content-Sha256': hash ? [...hash].map(byte => byte.toString(16).padStart(2, '0')).join('') : 'UNSIGNED-PAYLOAD'};
+    const headers = {
+      'X-Amz-Content-Sha256': hash
+        ? [...hash].map((byte) => byte.toString(16).padStart(2, '0')).join('')
+        : 'UNSIGNED-PAYLOAD',
+    };
     try {
-      this.#etags.push(await this.#send('PUT', {headers, body, signal, progress: bytes => progress?.(start + bytes)},
-        answer => answer.getResponseHeader('ETag'), this.#etags.length + 1));
+      this.#etags.push(
+        await this.#send(
+          'PUT',
+          { headers, body, signal, progress: (bytes) => progress?.(start + bytes) },
+          (answer) => answer.getResponseHeader('ETag'),
+          this.#etags.length + 1,
+        ),
+      );
       this.#storedBytes += body.size;
     } catch (failure) {
       if (!hasStatus(failure, 413) || body.size <= least) throw failure;
@@ -117,14 +141,14 @@ export class UploadInParts {
       if (result) return result;
       const refusal = refusalOf(answer);
       if (attempt === ATTEMPTS || !OUTAGES.includes(refusal.status) || transfer.signal.aborted) throw refusal;
-      await new Promise(done => setTimeout(done, PAUSE_MS));
+      await new Promise((done) => setTimeout(done, PAUSE_MS));
       if (transfer.signal.aborted) throw refusal;
     }
   }
 
   /** @param {number} [partNumber] */
   #path(partNumber) {
-    return url('/ui/uploads', {key: this.#key, uploadId: this.#id, partNumber});
+    return url('/ui/uploads', { key: this.#key, uploadId: this.#id, partNumber });
   }
 
   #forget() {
@@ -134,7 +158,8 @@ export class UploadInParts {
 
   /** Frees the space of the stored parts. If that fails, they expire. */
   discard = () => {
-    if (this.#id) fetch(ROOT + this.#path(), {method: 'DELETE', headers: credentials(), keepalive: true}).catch(() => {});
+    if (this.#id)
+      fetch(ROOT + this.#path(), { method: 'DELETE', headers: credentials(), keepalive: true }).catch(() => {});
     this.#forget();
   };
 }

@@ -1,10 +1,10 @@
 // Shows stored pictures. They are drawn on a canvas: a blob: URL would give what users store the console's origin.
 
-import {h, show} from './dom.js';
-import {icon} from './icons.js';
-import {send, valueOf} from './api.js';
-import {HEAD_BYTES, embeddedPreview} from './exif.js';
-import {kindOf} from './folder.js';
+import { h, show } from './dom.js';
+import { icon } from './icons.js';
+import { send, valueOf } from './api.js';
+import { HEAD_BYTES, embeddedPreview } from './exif.js';
+import { kindOf } from './folder.js';
 
 /** @import {Item} from './folder.js' */
 
@@ -14,21 +14,35 @@ const MAX_LOADING = 3;
 const TILE_PIXELS = 400;
 
 /** The matrix for each orientation of Exif. */
-const TURNS = [[1, 0, 0, 1], [-1, 0, 0, 1], [-1, 0, 0, -1], [1, 0, 0, -1], [0, 1, 1, 0], [0, 1, -1, 0], [0, -1, -1, 0], [0, -1, 1, 0]];
+const TURNS = [
+  [1, 0, 0, 1],
+  [-1, 0, 0, 1],
+  [-1, 0, 0, -1],
+  [1, 0, 0, -1],
+  [0, 1, 1, 0],
+  [0, 1, -1, 0],
+  [0, -1, -1, 0],
+  [0, -1, 1, 0],
+];
 
 /** @param {Value} value */
-export const isPicture = value => kindOf({key: value.key, value}) === 'image' && /\/(png|jpeg|gif|webp|avif|bmp|octet-stream)/.test(value.content_type) && value.size <= MAX_BYTES;
+export const isPicture = (value) =>
+  kindOf({ key: value.key, value }) === 'image' &&
+  /\/(png|jpeg|gif|webp|avif|bmp|octet-stream)/.test(value.content_type) &&
+  value.size <= MAX_BYTES;
 
 /** @param {Value} value */
-const isJpeg = value => /^image\/jpeg/.test(value.content_type) || (/\.jpe?g$/i.test(value.key) && value.content_type.endsWith('/octet-stream'));
+const isJpeg = (value) =>
+  /^image\/jpeg/.test(value.content_type) ||
+  (/\.jpe?g$/i.test(value.key) && value.content_type.endsWith('/octet-stream'));
 
 /** @type {(bytes: Blob, pixels: number, orientation?: number) => Promise<HTMLCanvasElement>} */
 const draw = async (bytes, pixels, orientation = 1) => {
   const whole = await createImageBitmap(bytes);
   const scale = Math.min(1, pixels / Math.max(whole.width, whole.height));
-  const [width, height] = [whole.width, whole.height].map(side => Math.ceil(side * scale));
+  const [width, height] = [whole.width, whole.height].map((side) => Math.ceil(side * scale));
   const [a, b, c, d] = TURNS[orientation - 1] ?? TURNS[0];
-  const canvas = h('canvas', a ? {width, height} : {width: height, height: width});
+  const canvas = h('canvas', a ? { width, height } : { width: height, height: width });
   const context = canvas.getContext('2d');
   if (context) {
     context.imageSmoothingQuality = 'high';
@@ -40,7 +54,8 @@ const draw = async (bytes, pixels, orientation = 1) => {
 };
 
 /** @type {(value: Value, pixels: number, signal?: AbortSignal) => Promise<HTMLCanvasElement>} */
-export const picture = async (value, pixels, signal) => draw(await (await send('GET', valueOf(value.key), {signal})).blob(), pixels);
+export const picture = async (value, pixels, signal) =>
+  draw(await (await send('GET', valueOf(value.key), { signal })).blob(), pixels);
 
 /**
  * The preview inside a photo spares its download.
@@ -48,19 +63,21 @@ export const picture = async (value, pixels, signal) => draw(await (await send('
  */
 const sourceOfTile = async (value, signal) => {
   if (isJpeg(value) && value.size > MAX_BYTES_WITHOUT_PREVIEW) {
-    const head = await (await send('GET', valueOf(value.key), {signal, headers: {Range: `bytes=0-${HEAD_BYTES - 1}`}})).arrayBuffer();
+    const head = await (
+      await send('GET', valueOf(value.key), { signal, headers: { Range: `bytes=0-${HEAD_BYTES - 1}` } })
+    ).arrayBuffer();
     try {
-      const {jpeg, orientation} = embeddedPreview(head);
-      return {bytes: jpeg, orientation};
+      const { jpeg, orientation } = embeddedPreview(head);
+      return { bytes: jpeg, orientation };
     } catch (failure) {
       if (!isPicture(value)) throw failure;
     }
   }
-  return {bytes: await (await send('GET', valueOf(value.key), {signal})).blob()};
+  return { bytes: await (await send('GET', valueOf(value.key), { signal })).blob() };
 };
 
 /** @param {Item} item */
-const versionOf = item => `${item.value?.etag} ${item.key}`;
+const versionOf = (item) => `${item.value?.etag} ${item.key}`;
 
 /** Loads the pictures of a grid while they are in view. To bound the memory, three are loaded at a time, one is decoded, and only tiles are kept. */
 export class Thumbnails {
@@ -78,10 +95,15 @@ export class Thumbnails {
 
   /** @param {AbortSignal} left */
   constructor(left) {
-    this.#observer = new IntersectionObserver(entries => {
-      entries.forEach(({target, isIntersecting}) => (isIntersecting ? this.#wanted.add(target) : this.#drop(target)));
-      this.#loadNext();
-    }, {rootMargin: '200px'});
+    this.#observer = new IntersectionObserver(
+      (entries) => {
+        entries.forEach(({ target, isIntersecting }) =>
+          isIntersecting ? this.#wanted.add(target) : this.#drop(target),
+        );
+        this.#loadNext();
+      },
+      { rootMargin: '200px' },
+    );
     left.addEventListener('abort', () => this.keepOnly([]));
   }
 
@@ -92,7 +114,8 @@ export class Thumbnails {
   }
 
   #loadNext() {
-    for (const place of this.#wanted) if (this.#loading.size < MAX_LOADING && !this.#loading.has(place)) void this.#load(place);
+    for (const place of this.#wanted)
+      if (this.#loading.size < MAX_LOADING && !this.#loading.has(place)) void this.#load(place);
   }
 
   /** @param {Element} place */
@@ -100,8 +123,10 @@ export class Thumbnails {
     const stop = new AbortController();
     this.#loading.set(place, stop);
     try {
-      const {bytes, orientation} = await sourceOfTile(/** @type {Value} */ (this.#values.get(place)), stop.signal);
-      const drawn = this.#decoded.then(async () => stop.signal.aborted || show(place, await draw(bytes, TILE_PIXELS, orientation)));
+      const { bytes, orientation } = await sourceOfTile(/** @type {Value} */ (this.#values.get(place)), stop.signal);
+      const drawn = this.#decoded.then(
+        async () => stop.signal.aborted || show(place, await draw(bytes, TILE_PIXELS, orientation)),
+      );
       this.#decoded = drawn.catch(() => {});
       await drawn;
     } catch {

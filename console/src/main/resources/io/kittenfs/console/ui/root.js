@@ -8,7 +8,7 @@ export const ROOT = new URL('..', import.meta.url).pathname.slice(0, -1);
 /** What this tab keeps for this store: its credentials, and a warning for the login page. */
 export const session = {
   /** @param {Item} name */
-  get: name => sessionStorage.getItem(ROOT + name),
+  get: (name) => sessionStorage.getItem(ROOT + name),
   /** @type {(name: Item, text: string) => void} */
   set: (name, text) => sessionStorage.setItem(ROOT + name, text),
   /** @param {Item} name */

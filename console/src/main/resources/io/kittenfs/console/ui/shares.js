@@ -1,12 +1,25 @@
 // Shared links: the dialog that creates one, and the page that lists and withdraws them.
 
-import {h, show} from './dom.js';
-import {badge, button, confirm, copyable, dialog, empty, field, form, heading, notice, select, table} from './controls.js';
-import {day, time, visible} from './format.js';
-import {ask, url} from './api.js';
-import {ROOT} from './root.js';
-import {pathOf} from './links.js';
-import {asOwner, may, ownPassword} from './login.js';
+import { h, show } from './dom.js';
+import {
+  badge,
+  button,
+  confirm,
+  copyable,
+  dialog,
+  empty,
+  field,
+  form,
+  heading,
+  notice,
+  select,
+  table,
+} from './controls.js';
+import { day, time, visible } from './format.js';
+import { ask, url } from './api.js';
+import { ROOT } from './root.js';
+import { pathOf } from './links.js';
+import { asOwner, may, ownPassword } from './login.js';
 
 const LINKS = '/tokens/links';
 
@@ -15,10 +28,18 @@ export const listLinks = (asker = ask) => asker('GET', LINKS);
 
 /** @param {string} link */
 async function qrCode(link) {
-  if (['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)) return h('small', {}, 'It works on this machine only, because it names localhost.');
+  if (['localhost', '127.0.0.1', '[::1]'].includes(location.hostname))
+    return h('small', {}, 'It works on this machine only, because it names localhost.');
   // A long link has no code.
-  const code = await ask('POST', '/ui/qr', undefined, {body: link}).catch(() => null);
-  return code && h('svg.qr', {viewBox: `0 0 ${code.size} ${code.size}`, role: 'img', 'aria-label': 'The link as a QR code'}, h('path', {d: code.path, fill: '#000'}));
+  const code = await ask('POST', '/ui/qr', undefined, { body: link }).catch(() => null);
+  return (
+    code &&
+    h(
+      'svg.qr',
+      { viewBox: `0 0 ${code.size} ${code.size}`, role: 'img', 'aria-label': 'The link as a QR code' },
+      h('path', { d: code.path, fill: '#000' }),
+    )
+  );
 }
 
 /** @type {(path: string, sentence: import('./dom.js').Child) => Promise<import('./dom.js').Child>} */
@@ -28,24 +49,49 @@ const present = async (path, sentence) => {
 };
 
 /** @param {SharedLink} link with its URL */
-const presentListed = ({key, url: path = '', expires_at: end}) => present(path,
-  [`Anyone with this link can ${key.endsWith('/') ? 'download this folder, with all that is added,' : 'open it'} until `, time(end), '. You can withdraw it under Links.']);
+const presentListed = ({ key, url: path = '', expires_at: end }) =>
+  present(path, [
+    `Anyone with this link can ${key.endsWith('/') ? 'download this folder, with all that is added,' : 'open it'} until `,
+    time(end),
+    '. You can withdraw it under Links.',
+  ]);
 
 /** @type {(caller: Caller, item: import('./folder.js').Item, isPublic: boolean) => Promise<unknown>} */
-export const share = async (caller, {key, value}, isPublic) => {
+export const share = async (caller, { key, value }, isPublic) => {
   if (caller.kind === 'anybody' || isPublic) {
-    return dialog('Share', await present(value ? pathOf(key) : url('/kv:zip', {prefix: key}), 'Anyone who reaches this store can open this link.'));
+    return dialog(
+      'Share',
+      await present(
+        value ? pathOf(key) : url('/kv:zip', { prefix: key }),
+        'Anyone who reaches this store can open this link.',
+      ),
+    );
   }
-  const lifetime = select({'1h': 'An hour', '12h': 'Up to twelve hours', '1d': 'A day', '7d': 'Seven days', '30d': '30 days'}, '12h');
+  const lifetime = select(
+    { '1h': 'An hour', '12h': 'Up to twelve hours', '1d': 'A day', '7d': 'Seven days', '30d': '30 days' },
+    '12h',
+  );
   const own = asOwner(caller);
   const password = h('div');
   const outlastsSession = () => lifetime.value.endsWith('d');
   lifetime.addEventListener('change', () => show(password, outlastsSession() && own.field));
   const place = h('div.stack');
-  show(place, form([field('The link works for', lifetime), password], h('button.primary', {}, 'Create the link'), async () => {
-    show(place, await presentListed(await (outlastsSession() ? own.ask : ask)('POST', LINKS, {key, method: value ? 'GET' : 'ZIP', ttl: lifetime.value})));
-    place.querySelector('button')?.focus();
-  }));
+  show(
+    place,
+    form([field('The link works for', lifetime), password], h('button.primary', {}, 'Create the link'), async () => {
+      show(
+        place,
+        await presentListed(
+          await (outlastsSession() ? own.ask : ask)('POST', LINKS, {
+            key,
+            method: value ? 'GET' : 'ZIP',
+            ttl: lifetime.value,
+          }),
+        ),
+      );
+      place.querySelector('button')?.focus();
+    }),
+  );
   return dialog('Share', place);
 };
 
@@ -57,47 +103,72 @@ const showAgain = async (link, caller) => {
   if (link.url) return dialog('Share', await presentListed(link));
   const own = ownPassword(caller);
   const place = h('div.stack');
-  show(place, form(own.field, h('button.primary', {}, 'Show the link'), async () => {
-    const found = (await listLinks(own.ask)).find(other => other.id === link.id);
-    if (!found?.url) throw new Error('This link has ended.');
-    show(place, await presentListed(found));
-    place.querySelector('button')?.focus();
-  }));
+  show(
+    place,
+    form(own.field, h('button.primary', {}, 'Show the link'), async () => {
+      const found = (await listLinks(own.ask)).find((other) => other.id === link.id);
+      if (!found?.url) throw new Error('This link has ended.');
+      show(place, await presentListed(found));
+      place.querySelector('button')?.focus();
+    }),
+  );
   dialog('Share', place);
   return place.querySelector('input')?.focus();
 };
 
 /** @type {(link: SharedLink, draw: () => Promise<void>) => unknown} */
-const withdraw = (link, draw) => confirm({
-  title: 'Withdraw the link',
-  content: `This link to ${visible(link.key)} stops working for good. Other links keep working, and nothing is deleted.`,
-  label: 'Withdraw',
-  isDangerous: true,
-  action: async () => {
-    await ask('DELETE', `${LINKS}/${link.id}`);
-    notice('Withdrew the link.');
-    await draw();
-  },
-});
+const withdraw = (link, draw) =>
+  confirm({
+    title: 'Withdraw the link',
+    content: `This link to ${visible(link.key)} stops working for good. Other links keep working, and nothing is deleted.`,
+    label: 'Withdraw',
+    isDangerous: true,
+    action: async () => {
+      await ask('DELETE', `${LINKS}/${link.id}`);
+      notice('Withdrew the link.');
+      await draw();
+    },
+  });
 
 /** @type {(links: SharedLink[], caller: Caller, draw: () => Promise<void>) => HTMLElement} */
-export const linkTable = (links, caller, draw) => table([['Object or folder', 'name'], ['Shared by'], ['Created'], ['Last opened'], ['Expires'], ['Actions', 'actions']], links.map(link => [
-  h('div.row', {}, h('strong', {}, visible(link.key)), link.suspended && badge('warn', 'suspended')),
-  link.shared_by ?? 'Store secret',
-  time(link.created_at),
-  day(link.last_used_on) ?? '–',
-  time(link.expires_at),
-  h('div.row.end', {}, button('Show', () => showAgain(link, caller), {'aria-label': `Show the link to ${visible(link.key)}`}),
-    button('Withdraw', () => withdraw(link, draw), {'aria-label': `Withdraw the link to ${visible(link.key)}`})),
-]));
+export const linkTable = (links, caller, draw) =>
+  table(
+    [['Object or folder', 'name'], ['Shared by'], ['Created'], ['Last opened'], ['Expires'], ['Actions', 'actions']],
+    links.map((link) => [
+      h('div.row', {}, h('strong', {}, visible(link.key)), link.suspended && badge('warn', 'suspended')),
+      link.shared_by ?? 'Store secret',
+      time(link.created_at),
+      day(link.last_used_on) ?? '–',
+      time(link.expires_at),
+      h(
+        'div.row.end',
+        {},
+        button('Show', () => showAgain(link, caller), { 'aria-label': `Show the link to ${visible(link.key)}` }),
+        button('Withdraw', () => withdraw(link, draw), { 'aria-label': `Withdraw the link to ${visible(link.key)}` }),
+      ),
+    ]),
+  );
 
 /** @param {import('./console.js').Visit} visit */
-export async function sharedLinks({page, caller}) {
+export async function sharedLinks({ page, caller }) {
   async function draw() {
     const links = await listLinks();
-    show(page, heading('Shared links'),
-      links.length ? linkTable(links, caller, draw) : empty('link', 'No shared links', h('p', {}, 'To make one, open an object or a folder under Objects, and press Share.')),
-      h('p.quiet', {}, `URLs that a program has signed by itself are not listed. They end with the key that signed them.${may(caller, 'admin') ? ' Public folders are under Buckets.' : ''}`));
+    show(
+      page,
+      heading('Shared links'),
+      links.length
+        ? linkTable(links, caller, draw)
+        : empty(
+            'link',
+            'No shared links',
+            h('p', {}, 'To make one, open an object or a folder under Objects, and press Share.'),
+          ),
+      h(
+        'p.quiet',
+        {},
+        `URLs that a program has signed by itself are not listed. They end with the key that signed them.${may(caller, 'admin') ? ' Public folders are under Buckets.' : ''}`,
+      ),
+    );
   }
   await draw();
 }

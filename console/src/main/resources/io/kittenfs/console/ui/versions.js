@@ -1,37 +1,57 @@
 // Asks for the versions and the lock of a bucket, and frees the space of old versions.
 
-import {h} from './dom.js';
-import {checkbox, confirm, notice} from './controls.js';
-import {counted, size} from './format.js';
-import {ask, changeFolder, url} from './api.js';
-import {changed} from './live.js';
-import {bytesOf, planOf, runSteps} from './plan.js';
-import {mayReadHistory, mayRewrite} from './rights.js';
-import {typed} from './typed.js';
+import { h } from './dom.js';
+import { checkbox, confirm, notice } from './controls.js';
+import { counted, size } from './format.js';
+import { ask, changeFolder, url } from './api.js';
+import { changed } from './live.js';
+import { bytesOf, planOf, runSteps } from './plan.js';
+import { mayReadHistory, mayRewrite } from './rights.js';
+import { typed } from './typed.js';
 
 /** @param {number} [count] */
-const inDays = count => (count ? `${count}d` : '');
+const inDays = (count) => (count ? `${count}d` : '');
 
 /**
  * The fields, a function that reads what the user has changed, and one that tells whether to lock the objects that are there.
  * @type {(settings?: BucketSettings) => [fields: import('./dom.js').Child, read: () => Promise<import('./directory.js').Settings>, locksExisting: () => boolean]}
  */
-export const versionFields = settings => {
-  const {versioning, object_lock: lock, lifecycle_rules: rules} = settings ?? {};
-  const isKept = h('input', {type: 'checkbox', defaultChecked: versioning === 'enabled', disabled: Boolean(lock)});
-  const keep = typed('days', 'Remove old versions after', 'Such as 30d. Empty: this rule removes none.',
-    {defaultValue: inDays(rules?.find(rule => rule.id === 'kittenfs-keep-versions')?.noncurrent_days)});
-  const locked = typed('days', 'Lock for', 'Such as 30d. Empty: no lock.', {defaultValue: inDays(lock?.days ?? 365 * (lock?.years ?? 0))});
-  const alsoExisting = h('input', {type: 'checkbox', defaultChecked: !lock?.days && !lock?.years});
+export const versionFields = (settings) => {
+  const { versioning, object_lock: lock, lifecycle_rules: rules } = settings ?? {};
+  const isKept = h('input', { type: 'checkbox', defaultChecked: versioning === 'enabled', disabled: Boolean(lock) });
+  const keep = typed('days', 'Remove old versions after', 'Such as 30d. Empty: this rule removes none.', {
+    defaultValue: inDays(rules?.find((rule) => rule.id === 'kittenfs-keep-versions')?.noncurrent_days),
+  });
+  const locked = typed('days', 'Lock for', 'Such as 30d. Empty: no lock.', {
+    defaultValue: inDays(lock?.days ?? 365 * (lock?.years ?? 0)),
+  });
+  const alsoExisting = h('input', { type: 'checkbox', defaultChecked: !lock?.days && !lock?.years });
   // A new period is for all objects, unless the user has set the box herself.
   locked.field.addEventListener('input', () => alsoExisting.toggleAttribute('checked', true));
-  const details = h('div.stack', {hidden: !isKept.checked}, keep.field, locked.field, settings && checkbox('Also lock the objects that are there', alsoExisting),
-    h('small', {}, 'A lock keeps each object for so long after it is deleted or replaced. Nobody can end it early, not even you.'));
+  const details = h(
+    'div.stack',
+    { hidden: !isKept.checked },
+    keep.field,
+    locked.field,
+    settings && checkbox('Also lock the objects that are there', alsoExisting),
+    h(
+      'small',
+      {},
+      'A lock keeps each object for so long after it is deleted or replaced. Nobody can end it early, not even you.',
+    ),
+  );
   isKept.addEventListener('change', () => details.toggleAttribute('hidden', !isKept.checked));
-  return [[checkbox('Keep old versions', isKept), details], async () => ({
-    versioning: isKept.checked === isKept.defaultChecked ? undefined : isKept.checked ? 'enabled' : 'suspended',
-    ...isKept.checked && {keep_versions: await keep.change('forever'), lock_days: await locked.change(lock ? 'none' : '') || undefined},
-  }), () => alsoExisting.checked];
+  return [
+    [checkbox('Keep old versions', isKept), details],
+    async () => ({
+      versioning: isKept.checked === isKept.defaultChecked ? undefined : isKept.checked ? 'enabled' : 'suspended',
+      ...(isKept.checked && {
+        keep_versions: await keep.change('forever'),
+        lock_days: (await locked.change(lock ? 'none' : '')) || undefined,
+      }),
+    }),
+    () => alsoExisting.checked,
+  ];
 };
 
 /**
@@ -40,26 +60,30 @@ export const versionFields = settings => {
  */
 export const askIfDue = async (name, rule, action) => {
   /** @type {DueTotals} */
-  const {objects, bytes, versions, version_bytes: oldBytes} = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
-  return objects + versions === 0 ? action() : confirm({
-    title: 'This removes data at once',
-    content: objects ? `It deletes ${counted(objects, 'object')} with ${size(bytes)} from ${name}.`
-      : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)} in ${name}. That cannot be undone.`,
-    label: 'Remove them',
-    isDangerous: true,
-    action,
-  });
+  const { objects, bytes, versions, version_bytes: oldBytes } = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
+  return objects + versions === 0
+    ? action()
+    : confirm({
+        title: 'This removes data at once',
+        content: objects
+          ? `It deletes ${counted(objects, 'object')} with ${size(bytes)} from ${name}.`
+          : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)} in ${name}. That cannot be undone.`,
+        label: 'Remove them',
+        isDangerous: true,
+        action,
+      });
 };
 
 /** @type {(caller: Caller, bucket: Bucket) => boolean} also false if there is nothing to free */
-export const mayFreeSpace = (caller, {name, usage}) => Boolean(usage?.versions || usage?.held_bytes) && mayRewrite(caller, `${name}/`) && mayReadHistory(caller, `${name}/`);
+export const mayFreeSpace = (caller, { name, usage }) =>
+  Boolean(usage?.versions || usage?.held_bytes) && mayRewrite(caller, `${name}/`) && mayReadHistory(caller, `${name}/`);
 
 /** @param {Bucket} bucket */
-export async function freeSpace({name}) {
+export async function freeSpace({ name }) {
   const prefix = `${name}/`;
-  const planHeld = async () => (await planOf('DELETE', '/kv', {prefix, held: true})).steps;
-  const [{steps: old}, held] = await Promise.all([planOf('DELETE', '/kv:versions', {prefix}), planHeld()]);
-  const unlocked = [...old.filter(({note}) => note !== 'locked'), ...held];
+  const planHeld = async () => (await planOf('DELETE', '/kv', { prefix, held: true })).steps;
+  const [{ steps: old }, held] = await Promise.all([planOf('DELETE', '/kv:versions', { prefix }), planHeld()]);
+  const unlocked = [...old.filter(({ note }) => note !== 'locked'), ...held];
   confirm({
     title: `Remove the old versions of ${name}`,
     content: `This frees up to ${size(bytesOf(unlocked))} in ${counted(unlocked.length, 'old version')}. What was deleted or replaced can then no longer be put back. Present objects and locked versions stay.`,
@@ -68,12 +92,25 @@ export async function freeSpace({name}) {
     isDangerous: true,
     action: async () => {
       // A step takes all held versions of its key, so a key that has got more stays.
-      const counts = new Map(held.map(step => [step.key, step]));
-      const same = held.length ? (await planHeld()).filter(({key, version, bytes}) => version === counts.get(key)?.version && bytes <= (counts.get(key)?.bytes ?? 0)) : [];
-      const {done, left} = await runSteps([...old.filter(({note}) => note !== 'locked'), ...same]).finally(changed);
+      const counts = new Map(held.map((step) => [step.key, step]));
+      const same = held.length
+        ? (await planHeld()).filter(
+            ({ key, version, bytes }) => version === counts.get(key)?.version && bytes <= (counts.get(key)?.bytes ?? 0),
+          )
+        : [];
+      const { done, left } = await runSteps([...old.filter(({ note }) => note !== 'locked'), ...same]).finally(changed);
       const locked = old.length + held.length - unlocked.length;
-      notice(`Removed ${counted(done.length, 'old version')} with ${size(bytesOf(done))}.`, undefined, [locked && `A lock still keeps ${counted(locked, 'version')}.`,
-        left.length && `The store still holds ${counted(left.length, 'version')}: for the time of undo after a change by a user who may not destroy, or after a jump of the clock.`].filter(Boolean).join(' '));
+      notice(
+        `Removed ${counted(done.length, 'old version')} with ${size(bytesOf(done))}.`,
+        undefined,
+        [
+          locked && `A lock still keeps ${counted(locked, 'version')}.`,
+          left.length &&
+            `The store still holds ${counted(left.length, 'version')}: for the time of undo after a change by a user who may not destroy, or after a jump of the clock.`,
+        ]
+          .filter(Boolean)
+          .join(' '),
+      );
     },
   });
 }
@@ -83,6 +120,14 @@ export async function freeSpace({name}) {
  * @param {string} name
  */
 export async function lockExisting(name) {
-  const {newly_locked: done, locked} = await changeFolder('POST', url('/kv:protect', {prefix: `${name}/`}), 'newly_locked');
-  notice(`Locked ${counted(done, 'object')}.`, undefined, locked ? `An admin can bypass the longer lock of ${counted(locked, 'object')}.` : undefined);
+  const { newly_locked: done, locked } = await changeFolder(
+    'POST',
+    url('/kv:protect', { prefix: `${name}/` }),
+    'newly_locked',
+  );
+  notice(
+    `Locked ${counted(done, 'object')}.`,
+    undefined,
+    locked ? `An admin can bypass the longer lock of ${counted(locked, 'object')}.` : undefined,
+  );
 }
