@@ -10,9 +10,7 @@ import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.Progress;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.backup.RestoreTarget.Outcome;
-import io.kittenfs.commands.selection.AmbiguousPatterns;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.model.history.GivenVersion;
@@ -123,8 +121,6 @@ public final class Restore extends ClientCommand {
       }
       Chain chain = new Chain(archives, key -> isWanted(key, named));
       requireExcludedPathsMatch(chain.last(), named);
-      new AmbiguousPatterns(this, selection)
-          .refuseIfAmbiguousFor(namesBelow(RemoteKeys.folder(named), chain.last()));
       Chain.Contents contents = examine(chain, failures);
       if (onlyVerifiesDigests) {
         check(chain, contents, failures);
@@ -169,18 +165,6 @@ public final class Restore extends ClientCommand {
   /** Whether a flag forbids all writes. */
   public boolean isReadOnly() {
     return onlyVerifiesDigests || selection.isDryRun();
-  }
-
-  private static Sequence<String> namesBelow(String folder, Archive backup) {
-    Sequence<KeyLine> all =
-        visitor -> {
-          try (KeyList.Reader lines = backup.openKeyList(Section.PRESENT)) {
-            lines.forEach(visitor);
-          }
-        };
-    return all.map(line -> line.key().text())
-        .filter(key -> key.startsWith(folder))
-        .map(key -> key.substring(folder.length()));
   }
 
   private void requireStoreAcceptsVersions(

@@ -5,9 +5,7 @@ import com.google.common.base.Splitter;
 import io.kittenfs.commands.ClientCommand;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -156,29 +154,8 @@ public record ExcludePattern(String text, Pattern regex) {
     return regex.matcher(name).find();
   }
 
-  /**
-   * The parts of this pattern that stand for a choice, such as {@code [a-z]} or <code>{a,b}</code>.
-   */
-  List<String> choices() {
-    return GLOB_PART_PATTERN
-        .matcher(text)
-        .results()
-        .map(MatchResult::group)
-        .filter(ExcludePattern::isChoice)
-        .toList();
-  }
-
   private static boolean isChoice(String part) {
     return part.matches(BRACKETS) || part.matches(BRACES);
-  }
-
-  /** Rewrites each of its {@link #choices}. */
-  String withChoicesRewritten(UnaryOperator<String> rewriteChoice) {
-    return GLOB_PART_PATTERN
-        .matcher(text)
-        .replaceAll(part ->
-            Matcher.quoteReplacement(
-                isChoice(part.group()) ? rewriteChoice.apply(part.group()) : part.group()));
   }
 
   /**

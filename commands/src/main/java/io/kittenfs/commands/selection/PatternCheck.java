@@ -1,20 +1,15 @@
 package io.kittenfs.commands.selection;
 
-import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.commands.Sequence;
 import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,12 +37,6 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
    */
   public void requireRelativePatterns(List<String> sources, List<String> sourcesAndTarget)
       throws IOException {
-    new AmbiguousPatterns(command, selection)
-        .refuseIfAmbiguousFor(visitor -> {
-          for (String source : sources) {
-            visitNames(source, visitor);
-          }
-        });
     for (ExcludePattern pattern : selection.excludePatterns()) {
       for (String place : sourcesAndTarget) {
         Optional<String> below = patternRelativeTo(pattern, place);
@@ -64,40 +53,6 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
         }
       }
     }
-  }
-
-  /** Visits the names below a place, including the keys that only the history has. */
-  private void visitNames(String keyOrPath, Sequence.Visitor<? super String> visitor)
-      throws IOException {
-    if (ClientCommand.isRemote(keyOrPath)) {
-      String folder = RemoteKeys.folder(ClientCommand.key(keyOrPath));
-      new KeyVersions(keys)
-          .history(folder, Map.of())
-          .map(entry -> entry.key().substring(folder.length()))
-          .forEach(visitor);
-      return;
-    }
-    Path named = command.localPath(keyOrPath);
-    if (!Files.isDirectory(named)) {
-      return;
-    }
-    Path top = named.toRealPath();
-    Files.walkFileTree(
-        top,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            visitor.visit(Joiner.on('/').join(top.relativize(file)));
-            return FileVisitResult.CONTINUE;
-          }
-
-          /* Skips the file: the command itself reports the failure later. */
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException e) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
   }
 
   private ParameterException refusal(
