@@ -17,8 +17,4 @@ public record ClusterProblem(
     String text,
     String remedy,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean planned) {
-  public ClusterProblem(String type, String text, String remedy) {
-    this(type, text, remedy, false);
-  }
-}
+        boolean planned) {}

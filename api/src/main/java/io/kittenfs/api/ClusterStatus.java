@@ -39,36 +39,6 @@ public record ClusterStatus(
     @JsonInclude(JsonInclude.Include.NON_NULL) Long usableBytes,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds,
     @JsonInclude(JsonInclude.Include.NON_NULL) Integer fillsFirst) {
-  /** The constructor of version 1.0, for programs that call it. */
-  public ClusterStatus(
-      String node,
-      String state,
-      UUID cluster,
-      Integer nextIndex,
-      Integer replicas,
-      Map<String, Long> workers,
-      List<Reservation> reserved,
-      List<ClusterProblem> problems,
-      Map<String, String> masters,
-      Boolean takeover,
-      Long usableBytes,
-      Long keepDeletedSeconds) {
-    this(
-        node,
-        state,
-        cluster,
-        nextIndex,
-        replicas,
-        workers,
-        reserved,
-        problems,
-        masters,
-        takeover,
-        usableBytes,
-        keepDeletedSeconds,
-        null);
-  }
-
   /** An index that is reserved for the worker at an address. */
   public record Reservation(int index, String url) {}
 

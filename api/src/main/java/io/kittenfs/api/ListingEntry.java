@@ -36,34 +36,4 @@ public record ListingEntry(
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held,
     @JsonInclude(JsonInclude.Include.NON_NULL) String version,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion) {
-
-  /** Creates an entry without a version id. */
-  public ListingEntry(
-      String key,
-      long size,
-      String etag,
-      String contentType,
-      String digest,
-      String md5,
-      String partsMd5,
-      Instant modifiedAt,
-      Instant expiresAt,
-      Instant deletedAt,
-      Boolean held) {
-    this(
-        key,
-        size,
-        etag,
-        contentType,
-        digest,
-        md5,
-        partsMd5,
-        modifiedAt,
-        expiresAt,
-        deletedAt,
-        held,
-        null,
-        null);
-  }
-}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion) {}

@@ -20,17 +20,4 @@ public record PutResult(
     Instant createdAt,
     Instant modifiedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String version) {
-
-  /** Creates a result without a version id. */
-  public PutResult(
-      String key,
-      String hash,
-      long size,
-      String etag,
-      Instant createdAt,
-      Instant modifiedAt,
-      Instant expiresAt) {
-    this(key, hash, size, etag, createdAt, modifiedAt, expiresAt, null);
-  }
-}
+    @JsonInclude(JsonInclude.Include.NON_NULL) String version) {}

@@ -32,32 +32,6 @@ public record Token(
     String secretKey,
     Map<String, String> configurations,
     LocalDate lastUsedOn) {
-  /** A token without a known last use. Programs for 1.0.0 call this constructor. */
-  public Token(
-      String id,
-      String name,
-      List<String> rights,
-      List<String> prefixes,
-      Instant createdAt,
-      Instant expiresAt,
-      String token,
-      String accessKey,
-      String secretKey,
-      Map<String, String> configurations) {
-    this(
-        id,
-        name,
-        rights,
-        prefixes,
-        createdAt,
-        expiresAt,
-        token,
-        accessKey,
-        secretKey,
-        configurations,
-        null);
-  }
-
   /** Returns only the name and the id, so that the secrets never reach a log. */
   @Override
   public String toString() {

@@ -1,6 +1,7 @@
 package io.kittenfs.app.background;
 
 import com.google.common.net.InetAddresses;
+import com.google.common.primitives.Longs;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.ThisProgram;
 import io.kittenfs.files.TextFile;
@@ -55,15 +56,12 @@ public record BackgroundNode(Home home, String role, int port) {
     if (!Files.exists(pidFile())) {
       return Optional.empty();
     }
-    // The Windows scripts of earlier versions wrote the start time after the process ID.
-    Matcher pid =
-        Pattern.compile("([0-9]{1,18})( [0-9]+)?")
-            .matcher(TextFile.readLeniently(pidFile()).strip());
-    if (!pid.matches()) {
+    Long pid = Longs.tryParse(TextFile.readLeniently(pidFile()).strip());
+    if (pid == null) {
       return Optional.empty();
     }
     Instant written = Files.getLastModifiedTime(pidFile()).toInstant();
-    return ProcessHandle.of(Long.parseLong(pid.group(1)))
+    return ProcessHandle.of(pid)
         .filter(
             ThisProgram.IS_ON_WINDOWS ? it -> startedNoLaterThan(written, it) : this::isThisNode);
   }
@@ -83,9 +81,7 @@ public record BackgroundNode(Home home, String role, int port) {
   /** Process IDs are reused, so the command line must also be that of this node. */
   private boolean isThisNode(ProcessHandle process) {
     String line = process.info().commandLine().orElse("") + " ";
-    // The start scripts of earlier versions passed only --data, without the marking JVM option.
-    return line.contains(" " + identifyingJvmOption() + " ")
-        || line.contains(" --data " + data() + " ");
+    return line.contains(" " + identifyingJvmOption() + " ");
   }
 
   /**
@@ -112,8 +108,7 @@ public record BackgroundNode(Home home, String role, int port) {
 
   /** The {@code KITTEN_HOME} of another node that uses the port. */
   Optional<String> homeOfNodeUsingPort() {
-    Pattern other =
-        Pattern.compile(" (?:-Dkittenfs.node=|--data )(.*?)/data/(?:master|worker)-" + port + " ");
+    Pattern other = Pattern.compile(" -Dkittenfs.node=(.*?)/data/(?:master|worker)-" + port + " ");
     return ProcessHandle.allProcesses()
         .map(process -> other.matcher(process.info().commandLine().orElse("") + " "))
         .filter(Matcher::find)

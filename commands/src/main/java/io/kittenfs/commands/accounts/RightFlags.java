@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 /** The flags that say what a token or a user may do. */
 final class RightFlags {
   @Option(
-      names = {"--bucket", "--folder"},
+      names = "--bucket",
       paramLabel = "NAME",
       description = "The bucket or folder to which the rights apply; may be repeated.")
   private List<String> folders = new ArrayList<>();

@@ -110,7 +110,7 @@ final class UserChanges {
       description = "Takes rights from a user, or removes the user from a group. The objects stay.")
   static final class Take extends ChangeCommand {
     @Option(
-        names = {"--bucket", "--folder"},
+        names = "--bucket",
         paramLabel = "NAME",
         description = "Take all rights in this bucket or folder; may be repeated.")
     private List<String> folders = new ArrayList<>();

@@ -108,6 +108,8 @@ public final class ListedKey {
             value.modifiedAt(),
             null,
             null,
+            null,
+            null,
             null));
   }
 

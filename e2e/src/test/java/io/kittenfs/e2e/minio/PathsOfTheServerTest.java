@@ -72,6 +72,7 @@ class PathsOfTheServerTest {
             new ClusterProblem(
                 "disk-full",
                 "The disk (path hidden) (number 1) has no space left. See (path hidden).",
-                "Send POST /rebalance to http://a/, or run `ls (path hidden)`."));
+                "Send POST /rebalance to http://a/, or run `ls (path hidden)`.",
+                false));
   }
 }
