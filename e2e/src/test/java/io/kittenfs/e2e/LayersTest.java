@@ -61,8 +61,9 @@ class LayersTest {
                 master.membership master.rebalance master.standby master.health master.events
                 master.node access.routes master.notify.source master.legacy master.notify
                 master.routes master
-              commands commands.cluster commands.selection commands.objects commands.changes
-                commands.buckets commands.accounts commands.cp commands.backup commands.mirror
+              commands.legacy commands commands.cluster commands.selection commands.objects
+                commands.changes commands.buckets commands.accounts commands.cp commands.backup
+                commands.mirror
               app.home app.background app.disks app.minio.drives app.minio app.minio.repair
                 app.serve app
               junit

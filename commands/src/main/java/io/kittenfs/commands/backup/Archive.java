@@ -5,6 +5,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Progress;
 import io.kittenfs.commands.Spool;
 import io.kittenfs.commands.StandardOutput;
+import io.kittenfs.commands.legacy.OldBackups;
 import io.kittenfs.model.Key;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -32,8 +31,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
  * A backup file. It is a tar file with runs of values, followed by a {@link Manifest} and by lists
  * of all keys, including those whose values are in an earlier backup. A run has the values that one
  * pass over the keys has saved, in the order of their keys. Extended headers hold each key and its
- * fields; the name of a value's entry has no meaning. The file may be packed with gzip. Earlier
- * releases read the first run and the last entry. Not thread-safe.
+ * fields; the name of a value's entry has no meaning. The file may be packed with gzip. Not
+ * thread-safe.
  */
 final class Archive implements Closeable {
   static final String MANIFEST = "kittenfs-manifest";
@@ -43,7 +42,6 @@ final class Archive implements Closeable {
 
   static final String KEY_HEADER = HEADER_PREFIX + "key";
   static final String ETAG_HEADER = HEADER_PREFIX + "etag";
-  static final String EXPIRES_HEADER = HEADER_PREFIX + "expires";
   static final String DIGEST_HEADER = HEADER_PREFIX + "digest";
 
   /**
@@ -71,18 +69,13 @@ final class Archive implements Closeable {
   private final Map<Section, KeyList> lists = new EnumMap<>(Section.class);
   private Path file;
   private FileTime writtenAt;
-  private Optional<Manifest> manifest = Optional.of(Manifest.OF_EARLIER_RELEASE);
+  private Optional<Manifest> manifest =
+      Optional.of(Manifest.unknown(OldBackups.OMISSION_WITHOUT_MANIFEST));
 
   private Archive(String name) {
     this.name = name;
     Stream.of(Section.values())
         .forEach(part -> lists.put(part, spools.register(new KeyList(name))));
-  }
-
-  /** The time in a header field, which may be null. */
-  static Optional<Instant> httpDate(String text) {
-    return Optional.ofNullable(text)
-        .map(it -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(it, Instant::from));
   }
 
   /**

@@ -50,17 +50,10 @@ final class ArchiveWriter {
     long size = value.size();
     String key = line.key().text();
     // Former values get other names, or tar would unpack them over the present value.
-    Section part = Section.ofRun(runName);
+    boolean isFormer = Section.ofRun(runName) == Section.HISTORY;
     TarArchiveEntry entry =
-        entry(
-            name(
-                switch (part) {
-                  case PRESENT -> key;
-                  case HELD -> "kittenfs-held/" + key;
-                  case HISTORY -> "kittenfs-history/" + line.id() + "/" + key;
-                }),
-            size);
-    if (part == Section.HISTORY) {
+        entry(name(isFormer ? "kittenfs-history/" + line.id() + "/" + key : key), size);
+    if (isFormer) {
       entry.addPaxHeader(Archive.VERSION_HEADER, line.id());
     }
     if (!runName.equals(Archive.FIRST_RUN)) {
@@ -69,7 +62,6 @@ final class ArchiveWriter {
     entry.addPaxHeader(Archive.KEY_HEADER, key);
     entry.addPaxHeader(Archive.ETAG_HEADER, line.etag());
     entry.addPaxHeader(Archive.DIGEST_HEADER, value.header("Repr-Digest").orElseThrow());
-    value.header("Expires").ifPresent(end -> entry.addPaxHeader(Archive.EXPIRES_HEADER, end));
     for (String name : StoredFields.NAMES) {
       value.header(name).ifPresent(text -> entry.addPaxHeader(Archive.HEADER_PREFIX + name, text));
     }

@@ -17,6 +17,7 @@ import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,16 +158,11 @@ final class BackupRun {
         : new KeyList(NAME_IN_MESSAGES).open();
   }
 
-  /**
-   * Whether the earlier backup has saved this version in its first run (pass over the keys). Later
-   * runs do not count, because older releases of KittenFS read only the first.
-   */
   private static boolean isInEarlierBackup(KeyList.Reader earlierList, KeyLine wanted)
       throws IOException {
     return earlierList
         .find(wanted.key())
-        .filter(line -> line.isSaved() && line.ofFirstRun().isEmpty())
-        .filter(line -> line.etag().equals(wanted.etag()))
+        .filter(line -> line.isSaved() && line.etag().equals(wanted.etag()))
         .isPresent();
   }
 
@@ -239,7 +235,7 @@ final class BackupRun {
       archive.add(Integer.toString(passNumber), line, value);
       savedObjectCount += earlierLine.isEmpty() ? 1 : 0;
       bytes += value.size();
-      return Optional.of(passNumber == 1 ? line : line.replacing(earlierLine));
+      return Optional.of(line);
     } catch (CommandFailure e) {
       if (e.concernsAllKeys()) {
         throw e;
@@ -257,10 +253,14 @@ final class BackupRun {
     return new KeyLine(
             key,
             value.header("ETag").orElse(null),
-            new GivenTimes(
-                Archive.httpDate(value.header("Last-Modified").orElse(null)),
-                Archive.httpDate(value.header("Expires").orElse(null))))
+            new GivenTimes(time(value, "Last-Modified"), time(value, "Expires")))
         .asNewest(value.header(KvProtocol.VERSION_ID_HEADER), false);
+  }
+
+  private static Optional<Instant> time(Value value, String header) {
+    return value
+        .header(header)
+        .map(text -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
   }
 
   /**

@@ -24,21 +24,14 @@ import java.util.Optional;
  *
  * @param etag the version of its value; empty text if the value could not be read
  * @param times the times of the key when the list was written, since an expiry can change without a
- *     new version. Empty in backups that have only the header {@link Archive#EXPIRES_HEADER}
- * @param ofFirstRun if the value was saved in a later run (pass over the keys), the key's line from
- *     the first run, which is all that earlier releases read; otherwise empty
+ *     new version
  * @param fields the header fields of {@link VersionDetails#MUTABLE_FIELDS} at the time when the
  *     list was written; empty if they are stored only in the value's tar entry
  * @param storedBy names the token that stored a value without a version; empty if that is unknown
  */
 @RecordBuilder
 record KeyLine(
-    Key key,
-    String etag,
-    GivenTimes times,
-    Optional<KeyLine> ofFirstRun,
-    Optional<Map<String, String>> fields,
-    String storedBy)
+    Key key, String etag, GivenTimes times, Optional<Map<String, String>> fields, String storedBy)
     implements KeyLineBuilder.With {
   /** A line as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -49,8 +42,7 @@ record KeyLine(
       Instant expiresAt,
       Place version,
       Map<String, String> fields,
-      String storedBy,
-      Json later) {}
+      String storedBy) {}
 
   /** A {@link GivenVersion} as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -76,7 +68,7 @@ record KeyLine(
   }
 
   KeyLine(Key key, String etag, GivenTimes times) {
-    this(key, etag, times, Optional.empty(), Optional.empty(), "");
+    this(key, etag, times, Optional.empty(), "");
   }
 
   static KeyLine ofUnsaved(Key key) {
@@ -168,21 +160,7 @@ record KeyLine(
     return !etag.isEmpty();
   }
 
-  /**
-   * Returns this line as the replacement for the key's former line, after a later run has saved a
-   * newer value. The line from the first run is kept inside it, because earlier releases read only
-   * that.
-   */
-  KeyLine replacing(Optional<KeyLine> former) {
-    KeyLine first = former.map(line -> line.ofFirstRun.orElse(line)).orElse(ofUnsaved(key));
-    return withOfFirstRun(Optional.of(first));
-  }
-
   Json json() {
-    return ofFirstRun.isPresent() ? ofFirstRun.get().json(json(null)) : json(null);
-  }
-
-  private Json json(Json lineOfLaterRun) {
     return new Json(
         key.text(),
         etag,
@@ -190,22 +168,18 @@ record KeyLine(
         times.expires().orElse(null),
         times.version().map(Place::of).orElse(null),
         fields.orElse(null),
-        Strings.emptyToNull(storedBy),
-        lineOfLaterRun);
+        Strings.emptyToNull(storedBy));
   }
 
   static KeyLine of(Json json) {
-    KeyLine line =
-        new KeyLine(
-            Key.of(Strings.nullToEmpty(json.key())),
-            Strings.nullToEmpty(json.etag()),
-            new GivenTimes(
-                Optional.ofNullable(json.modifiedAt()),
-                Optional.ofNullable(json.expiresAt()),
-                Optional.ofNullable(json.version()).map(Place::given)),
-            Optional.empty(),
-            Optional.ofNullable(json.fields()),
-            Strings.nullToEmpty(json.storedBy()));
-    return json.later() == null ? line : of(json.later()).replacing(Optional.of(line));
+    return new KeyLine(
+        Key.of(Strings.nullToEmpty(json.key())),
+        Strings.nullToEmpty(json.etag()),
+        new GivenTimes(
+            Optional.ofNullable(json.modifiedAt()),
+            Optional.ofNullable(json.expiresAt()),
+            Optional.ofNullable(json.version()).map(Place::given)),
+        Optional.ofNullable(json.fields()),
+        Strings.nullToEmpty(json.storedBy()));
   }
 }

@@ -8,6 +8,7 @@ import io.kittenfs.api.internal.ApiJson;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.Spool;
+import io.kittenfs.commands.legacy.OldBackups;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import java.io.BufferedOutputStream;
@@ -114,7 +115,7 @@ final class KeyList implements Closeable {
         String line = lines.readLine();
         return line == null
             ? Optional.empty()
-            : Optional.of(KeyLine.of(JSON.readValue(line, KeyLine.Json.class)));
+            : Optional.of(KeyLine.of(JSON.readValue(OldBackups.keyLine(line), KeyLine.Json.class)));
       } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
 
         throw new CommandFailure("The list of objects in " + backupName + " is damaged.");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param cluster the id of its cluster; empty text if unknown
  * @param folder the prefix of its keys
- * @param excluded the patterns of its {@code --exclude}; none in backups of 1.0.0 and earlier
+ * @param excluded the patterns of its {@code --exclude}
  * @param continues whether it was made with {@code --since}
  * @param settings tokens and bucket settings, as the master has sent them
  * @param omissions descriptions for the user of what this backup leaves out, although a backup
@@ -41,30 +41,14 @@ record Manifest(
     Map<String, List<Gap>> gaps,
     boolean noNodeLocalKeys,
     List<String> losses) {
-  static final Manifest OF_EARLIER_RELEASE =
-      new Manifest(
-          "",
-          "",
-          List.of(),
-          false,
-          Optional.empty(),
-          List.of(Settings.NAME + ", and held versions (an earlier release made the backup)"),
-          Map.of(),
-          false,
-          List.of());
-
   /** Stands for a manifest that cannot be read. */
-  static final Manifest DAMAGED =
-      new Manifest(
-          "",
-          "",
-          List.of(),
-          false,
-          Optional.empty(),
-          List.of(Settings.NAME),
-          Map.of(),
-          false,
-          List.of());
+  static final Manifest DAMAGED = unknown(Settings.NAME);
+
+  /** The manifest of a backup of which only one omission is known. */
+  static Manifest unknown(String omission) {
+    return new Manifest(
+        "", "", List.of(), false, Optional.empty(), List.of(omission), Map.of(), false, List.of());
+  }
 
   /** A manifest as it is stored. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -12,6 +12,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Spool;
 import io.kittenfs.commands.StoredFields;
+import io.kittenfs.commands.legacy.OldBackups;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
@@ -67,11 +68,7 @@ record SavedValue(
           fields.keySet().removeAll(VersionDetails.MUTABLE_FIELDS);
           fields.putAll(latest);
         });
-    GivenTimes times =
-        line.times().isEmpty()
-            ? new GivenTimes(
-                Optional.empty(), Archive.httpDate(entry.getExtraPaxHeader(Archive.EXPIRES_HEADER)))
-            : line.times();
+    GivenTimes times = OldBackups.times(line.times(), entry);
     HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
     Optional<Path> spool =
         entry.getSize() > SMALL_BYTES ? Optional.of(Spool.of(bytes)) : Optional.empty();

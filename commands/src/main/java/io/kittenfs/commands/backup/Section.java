@@ -1,16 +1,16 @@
 package io.kittenfs.commands.backup;
 
+import io.kittenfs.commands.legacy.OldBackups;
+
 /**
  * A section of a backup. Each section has a list of keys, and one or more runs. A run is the
  * sequence of values that one pass over the keys has saved.
  */
 enum Section {
   PRESENT("kittenfs-keys", "", "key"),
-  /**
-   * At most one held value for each key. Only backups made by KittenFS 1.0.0, or of clusters that
-   * ran it, have this section.
-   */
-  HELD("kittenfs-held-keys", "held", "held version"),
+  /** At most one held value for each key, without a version id. Only read, never written. */
+  HELD(OldBackups.HELD_KEY_LIST, OldBackups.HELD_RUN, "held version"),
+
   /** Old versions, delete markers and held values, with their ids. */
   HISTORY("kittenfs-history-keys", "history-", "former version");
 

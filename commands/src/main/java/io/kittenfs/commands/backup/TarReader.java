@@ -3,6 +3,7 @@ package io.kittenfs.commands.backup;
 import com.google.common.io.ByteStreams;
 import com.google.common.io.CountingInputStream;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.legacy.OldBackups;
 import io.kittenfs.model.Key;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -102,8 +103,8 @@ final class TarReader implements Closeable {
     }
     String key = entry.getExtraPaxHeader(Archive.KEY_HEADER);
     if (key != null) {
-      Key unusedKey = Key.of(key);
-      var unusedTime = Archive.httpDate(entry.getExtraPaxHeader(Archive.EXPIRES_HEADER));
+      var _ = Key.of(key);
+      var _ = OldBackups.expiry(entry);
       // A key may contain a NUL after a slash. The library would cut the name off there, take the
       // entry for a directory, and read its value as further entries. So use a harmless name.
       entry.setName("value");

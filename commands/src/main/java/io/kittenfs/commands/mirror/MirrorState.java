@@ -5,7 +5,6 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.text.WireName;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The progress of a mirror. It is stored in the mirror's target (the copy), so that a target that
@@ -24,7 +23,7 @@ record MirrorState(
     String cursor,
     Extras extras,
     List<String> failed,
-    Long moreFailed,
+    long moreFailed,
     List<String> excluded,
     List<LastChanges.KeyState> lastChanges,
     Instant completeAt) {
@@ -40,13 +39,10 @@ record MirrorState(
     MAYBE_LOST
   }
 
-  /** Fills in the members that earlier releases did not write. */
+  /** Refuses a document that is no such state. */
   MirrorState {
     Preconditions.checkArgument(
         cluster != null && prefix != null && cursor != null && extras != null && failed != null);
-    moreFailed = Objects.requireNonNullElse(moreFailed, 0L);
-    excluded = Objects.requireNonNullElse(excluded, List.of());
-    lastChanges = Objects.requireNonNullElse(lastChanges, List.of());
   }
 
   static MirrorState initial(String prefix) {

@@ -1,6 +1,7 @@
 package io.kittenfs.commands.mirror;
 
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.legacy.OldMirrorStates;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
@@ -33,7 +34,8 @@ final class SavedState {
   }
 
   MirrorState parse() throws IOException {
-    return WireJson.read(lastKnownState.orElseThrow(), MirrorState.class);
+    return WireJson.read(
+        OldMirrorStates.translate(lastKnownState.orElseThrow()), MirrorState.class);
   }
 
   /** Fails unless the copy has the state that this mirror last read or wrote. */
