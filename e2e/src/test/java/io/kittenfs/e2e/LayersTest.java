@@ -64,7 +64,7 @@ class LayersTest {
               commands.legacy commands commands.cluster commands.selection commands.objects
                 commands.changes commands.buckets commands.accounts commands.cp commands.backup
                 commands.mirror
-              app.home app.background app.disks app.minio.drives app.minio app.minio.repair
+              app.home app.background app.disks app.minio.drives app.minio app.legacy
                 app.serve app
               junit
               """);

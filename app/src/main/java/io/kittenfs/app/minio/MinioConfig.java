@@ -59,7 +59,7 @@ record MinioConfig(MinioDrives drives, Findings findings) {
   /**
    * Reads the lines of all past calls of {@code mc admin config set}, which show what the operator
    * has changed. The stored configuration cannot show that: it also contains every default, and the
-   * defaults differ between releases.
+   * defaults differ between versions of MinIO.
    */
   private List<String> configChangeLines() throws IOException {
     List<String> lines = new ArrayList<>();

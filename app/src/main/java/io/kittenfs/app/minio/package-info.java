@@ -14,8 +14,5 @@
  * <p>{@code DriveWalk} finds the keys, {@code Quorum} decides which versions MinIO shows, and
  * {@code BlockReader} reads them. The hash of a shard says nothing about its place, so {@code
  * MinioVersion} proves the whole before it gives out the last bytes.
- *
- * <p>{@link io.kittenfs.app.minio.repair.RepairImport} mends stores that 1.2.0 imported without
- * that proof.
  */
 package io.kittenfs.app.minio;

@@ -3,7 +3,7 @@ package io.kittenfs.app.serve;
 import com.google.common.base.Joiner;
 import com.google.common.collect.Lists;
 import io.kittenfs.access.ChosenKeys;
-import io.kittenfs.app.home.ThisProgram;
+import io.kittenfs.app.legacy.OldImports;
 import io.kittenfs.app.minio.MinioImport;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
@@ -85,7 +85,7 @@ final class ImportAtStart implements ImportState {
     }
     hasFoundNoKeys = true;
     if (record.filter(ImportRecord::needsRepair).isPresent()) {
-      throw mustStartOver("KittenFS 1.2.0 began this import, and may have stored wrong bytes.");
+      throw mustStartOver(OldImports.REASON_TO_START_OVER);
     }
     String stamp = MinioDrives.changeStamp(minioDrives);
     MinioImport work =
@@ -98,7 +98,9 @@ final class ImportAtStart implements ImportState {
             new SecureRandom());
     if (record
         .filter(it ->
-            it.lacksProofs() ? !it.stamp().equals(stamp) : it.fingerprint() != work.fingerprint())
+            it.fingerprint() == null
+                ? !it.stamp().equals(stamp)
+                : it.fingerprint() != work.fingerprint())
         .isPresent()) {
       throw mustStartOver("MinIO's data have changed since this import began.");
     }
@@ -128,7 +130,7 @@ final class ImportAtStart implements ImportState {
             isDone,
             work.lossSummary(),
             work.unverifiedCount(),
-            null);
+            false);
     // The store no longer counts as untouched: even if the writes below fail, a disk may have the
     // record.
     hasFoundNoKeys = false;
@@ -155,23 +157,13 @@ final class ImportAtStart implements ImportState {
   public Optional<FoundProblem> problem() {
     return record
         .filter(it -> it.complete() && it.needsRepair())
-        .map(it ->
-            new FoundProblem(
-                ProblemType.IMPORT_UNPROVED,
-                FoundProblem.NO_SUBJECT,
-                "KittenFS 1.2.0 imported this store from several drives of MinIO, so some objects may have wrong bytes.",
-                hasDrives()
-                    ? "Keep MinIO's files. To compare and repair the objects, run: kittenfs repair-import "
-                        + Joiner.on(' ').join(Lists.transform(minioDrives, ThisProgram::quoted))
-                    : "MinIO's files are no longer in "
-                        + driveNames()
-                        + ". Run kittenfs repair-import with a copy of those drives, or without arguments if there is none."));
+        .map(_ -> OldImports.repairProblem(minioDrives));
   }
 
   @Override
   public synchronized void markCompared() throws IOException {
     Optional<ImportRecord> next =
-        record.filter(ImportRecord::complete).map(ImportRecord::asCompared);
+        record.filter(ImportRecord::complete).map(it -> it.withNeedsRepair(false));
     if (next.isEmpty()) {
       return;
     }
@@ -210,7 +202,7 @@ final class ImportAtStart implements ImportState {
         ProblemType.MINIO_FILES,
         FoundProblem.NO_SUBJECT,
         text
-            + (saved.lacksProofs() || saved.unproved() == 0
+            + (saved.unproved() == 0
                 ? ""
                 : " The import could not prove %s."
                     .formatted(Display.count(saved.unproved(), "version"))),
@@ -247,7 +239,7 @@ final class ImportAtStart implements ImportState {
   private Optional<String> describeLaterWrites(ImportRecord saved) {
     String unknown = "MinIO may have written to " + driveNames() + " since the import.";
     try {
-      if (saved.lacksProofs()) {
+      if (saved.fingerprint() == null) {
         return Optional.of(unknown);
       }
       return saved.fingerprint() == new MinioDrives(minioDrives).fingerprint()

@@ -1,6 +1,7 @@
 package io.kittenfs.app.serve;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kittenfs.app.legacy.OldImports;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
@@ -16,21 +17,21 @@ import java.util.Optional;
  * What a store knows of the import at its first start. Each disk has this file, since any may be
  * lost.
  *
- * @param fingerprint of the drives when the import began; not comparable if 1.2.0 wrote it
- * @param unproved how many versions had neither a digest nor parity; null if 1.2.0 wrote it, which
- *     proved none
- * @param compared true after {@code kittenfs repair-import}; otherwise null
+ * @param fingerprint of the drives when the import began; null if it is unknown
+ * @param unproved how many versions are known to have had neither a digest nor parity
+ * @param needsRepair whether objects may have wrong bytes, until {@code kittenfs repair-import} has
+ *     run
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
 record ImportRecord(
     List<String> drives,
-    long fingerprint,
+    Long fingerprint,
     String stamp,
     boolean complete,
     String leftBehind,
-    Long unproved,
-    Boolean compared)
+    long unproved,
+    boolean needsRepair)
     implements ImportRecordBuilder.With {
   private static final String FILE = "minio-import.json";
 
@@ -45,7 +46,8 @@ record ImportRecord(
       Path file = disk.resolve(FILE);
       try {
         if (Files.exists(file)) {
-          ImportRecord found = WireJson.read(Files.readAllBytes(file), ImportRecord.class);
+          ImportRecord found =
+              WireJson.read(OldImports.translate(Files.readAllBytes(file)), ImportRecord.class);
           best =
               best.filter(it -> it.progressRank() >= found.progressRank())
                   .or(() -> Optional.of(found));
@@ -68,29 +70,10 @@ record ImportRecord(
   }
 
   private int progressRank() {
-    return compared != null ? 2 : complete ? 1 : 0;
+    return !complete ? 0 : needsRepair ? 1 : 2;
   }
 
   void writeTo(Path disk) throws IOException {
     SyncedFile.replace(disk.resolve(FILE), WireJson.write(this));
-  }
-
-  /**
-   * Whether KittenFS 1.2.0 made the import. That release did not verify the bytes that it imported.
-   */
-  boolean lacksProofs() {
-    return unproved == null;
-  }
-
-  /**
-   * Whether objects may have wrong bytes, because KittenFS 1.2.0 may have read their shards in the
-   * wrong order and no repair has run since. That cannot happen with a single drive.
-   */
-  boolean needsRepair() {
-    return lacksProofs() && compared == null && drives.size() > 1;
-  }
-
-  ImportRecord asCompared() {
-    return withCompared(true);
   }
 }

@@ -2,11 +2,13 @@ package io.kittenfs.app.serve;
 
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.http.settings.ImportState;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The state of a server whose store KittenFS 1.2.0 imported from MinIO. */
 public final class EarlierImport {
@@ -20,8 +22,20 @@ public final class EarlierImport {
       Files.createDirectories(drives.get(i).resolve(MinioDrives.SYSTEM_DIRECTORY));
     }
     List<String> names = drives.stream().map(Path::toString).toList();
-    new ImportRecord(names, 0, MinioDrives.changeStamp(drives), true, "", null, null)
-        .writeTo(directory);
+    Files.write(
+        directory.resolve("minio-import.json"),
+        WireJson.write(
+            Map.of(
+                "drives",
+                names,
+                "fingerprint",
+                0,
+                "stamp",
+                MinioDrives.changeStamp(drives),
+                "complete",
+                true,
+                "left_behind",
+                "")));
     ImportAtStart state = ImportAtStart.of(List.of(directory), List.of()).orElseThrow();
     state.warnOfProblemsAfterImport(warning -> {});
     return state;

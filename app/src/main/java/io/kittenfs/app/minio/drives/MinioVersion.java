@@ -168,8 +168,8 @@ public record MinioVersion(
   }
 
   /**
-   * The SHA-256 of the bytes that KittenFS 1.2.0 read for this version, if it took the shards in a
-   * wrong order. That release trusted the shard number that each drive has recorded.
+   * The SHA-256 of the bytes that result from joining the shards by the numbers that their drives
+   * have recorded. Empty if these numbers are right.
    */
   public Optional<HashCode> sha256WithWrongShardOrder() throws IOException {
     if (size() == 0 || shards.stream().allMatch(it -> it.number() == it.recordedNumber())) {
@@ -211,7 +211,7 @@ public record MinioVersion(
   }
 
   /**
-   * Whether an ETag may be random instead of an MD5. Older releases of MinIO add "-1" to a random
+   * Whether an ETag may be random instead of an MD5. Some versions of MinIO add "-1" to a random
    * ETag, which then looks like that of an upload in one part. Only a real multipart upload has the
    * internal header {@code x-minio-internal-actual-size}.
    */

@@ -214,7 +214,7 @@ record XlMeta(Drive drive, Path file) {
 
   /**
    * Whether MinIO would read the bytes of this version from {@code xl.meta} instead of from part
-   * files. The inline-data flag alone does not decide that, because releases before April 2024 drop
+   * files. The inline-data flag alone does not decide that, because MinIO before April 2024 drops
    * it when an object is copied onto itself.
    */
   private static boolean prefersInline(Version version, Path directory) {

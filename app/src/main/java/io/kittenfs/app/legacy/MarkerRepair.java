@@ -1,12 +1,12 @@
-package io.kittenfs.app.minio.repair;
+package io.kittenfs.app.legacy;
 
+import io.kittenfs.app.legacy.RepairReport.Outcome;
 import io.kittenfs.app.minio.ImportedVersion;
 import io.kittenfs.app.minio.MinioBucket;
 import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.MinioVersion;
-import io.kittenfs.app.minio.repair.RepairReport.Outcome;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.error.ErrorCode;

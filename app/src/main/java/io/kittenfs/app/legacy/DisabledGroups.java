@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio.repair;
+package io.kittenfs.app.legacy;
 
 import io.kittenfs.access.Account;
 import io.kittenfs.app.minio.IamFiles;

@@ -1,9 +1,10 @@
-package io.kittenfs.app.minio.repair;
+package io.kittenfs.app.legacy;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.app.legacy.RepairReport.Outcome;
 import io.kittenfs.app.minio.KeyTasks;
 import io.kittenfs.app.minio.ProvedBody;
 import io.kittenfs.app.minio.drives.DriveWalk;
@@ -11,7 +12,6 @@ import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.MinioVersion;
-import io.kittenfs.app.minio.repair.RepairReport.Outcome;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;

@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio.repair;
+package io.kittenfs.app.legacy;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;

@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio.repair;
+package io.kittenfs.app.legacy;
 
 import io.kittenfs.app.minio.drives.Ellipses;
 import io.kittenfs.app.minio.drives.MinioDrives;
