@@ -21,6 +21,11 @@
       <artifactId>kittenfs-http</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.greenbytes.http</groupId>
+      <artifactId>structured-fields</artifactId>
+      <version>0.6</version>
+    </dependency>
+    <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-base</artifactId>
       <type>test-jar</type>

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /**
  * Finds the known name that is closest to a mistyped one. Picocli's own suggestions compare pairs
@@ -61,31 +62,8 @@ final class NearestName {
    * How many letters must be added, left out, replaced or swapped with their neighbour (optimal
    * string alignment). Case does not matter.
    */
-  static int editDistance(String one, String other) {
-    String from = one.toLowerCase(Locale.ROOT);
-    String to = other.toLowerCase(Locale.ROOT);
-    int[][] steps = new int[from.length() + 1][to.length() + 1];
-    for (int i = 0; i <= from.length(); i++) {
-      for (int j = 0; j <= to.length(); j++) {
-        steps[i][j] = i == 0 || j == 0 ? i + j : editDistanceOfPrefixes(from, i, to, j, steps);
-      }
-    }
-    return steps[from.length()][to.length()];
-  }
-
-  private static int editDistanceOfPrefixes(
-      String from, int fromLength, String to, int toLength, int[][] distances) {
-    boolean same = from.charAt(fromLength - 1) == to.charAt(toLength - 1);
-    int least = distances[fromLength - 1][toLength - 1] + (same ? 0 : 1);
-    least =
-        Math.min(
-            least,
-            1 + Math.min(distances[fromLength - 1][toLength], distances[fromLength][toLength - 1]));
-    boolean swapped =
-        fromLength > 1
-            && toLength > 1
-            && from.charAt(fromLength - 1) == to.charAt(toLength - 2)
-            && from.charAt(fromLength - 2) == to.charAt(toLength - 1);
-    return swapped ? Math.min(least, 1 + distances[fromLength - 2][toLength - 2]) : least;
+  private static int editDistance(String one, String other) {
+    return new DamerauLevenshteinDistance()
+        .apply(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
   }
 }

@@ -6,7 +6,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
-import io.kittenfs.http.request.StructuredDictionary;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -14,6 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.greenbytes.http.sfv.ByteSequenceItem;
+import org.greenbytes.http.sfv.ListElement;
+import org.greenbytes.http.sfv.Parser;
 
 /**
  * The digests that a PUT claims for its body (Content-Digest, RFC 9530, and Content-MD5) and for
@@ -71,20 +73,29 @@ public record DigestClaims(List<Claim> ofBody, List<Claim> ofValue) {
 
   private static List<Claim> ofField(Exchange exchange, String field) {
     List<String> lines = exchange.headers(field);
-    Map<String, Optional<byte[]>> members;
+    Map<String, ListElement<?>> members;
     try {
-      members = lines.isEmpty() ? Map.of() : StructuredDictionary.parse(String.join(", ", lines));
+      members =
+          lines.isEmpty()
+              ? Map.of()
+              : Parser.parseDictionary(String.join(", ", lines).strip()).get();
     } catch (IllegalArgumentException e) {
       throw malformed(field);
     }
     List<Claim> claims = new ArrayList<>();
     if (members.containsKey("sha-256")) {
-      claims.add(new Claim(field, "SHA-256", digest(field, 32, members.get("sha-256"))));
+      claims.add(new Claim(field, "SHA-256", digest(field, 32, bytes(members.get("sha-256")))));
     }
     if (members.containsKey("sha-512")) {
-      claims.add(new Claim(field, "SHA-512", digest(field, 64, members.get("sha-512"))));
+      claims.add(new Claim(field, "SHA-512", digest(field, 64, bytes(members.get("sha-512")))));
     }
     return claims;
+  }
+
+  private static Optional<byte[]> bytes(ListElement<?> member) {
+    return member instanceof ByteSequenceItem item
+        ? Optional.of(item.get().array())
+        : Optional.empty();
   }
 
   private static Optional<byte[]> md5(String text) {
