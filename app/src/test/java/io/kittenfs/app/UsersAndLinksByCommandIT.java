@@ -142,7 +142,7 @@ class UsersAndLinksByCommandIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16BE", "UTF-16LE"})
   void aPasswordInAnotherEncodingIsRefused(String encoding) {
     input = "zwölf-Katzen\n".getBytes(Charset.forName(encoding));
 

@@ -23,6 +23,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.OkHttpClient;
+import okhttp3.ResponseBody;
 
 /** The settings of a {@link KittenClient}. */
 public final class ClientBuilder {
@@ -115,8 +116,11 @@ public final class ClientBuilder {
 
   private static void trustOnly(Path file, OkHttpClient.Builder http) {
     try {
-      // Without the byte order mark that some editors write.
-      byte[] pem = Files.readString(file).replace("\uFEFF", "").getBytes(StandardCharsets.UTF_8);
+      // OkHttp decodes by the byte order mark that some editors write, and drops it.
+      byte[] pem =
+          ResponseBody.create(Files.readAllBytes(file), null)
+              .string()
+              .getBytes(StandardCharsets.UTF_8);
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);
       for (Certificate each :

@@ -1,6 +1,5 @@
 package io.kittenfs.commands.accounts;
 
-import com.google.common.base.CharMatcher;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.Credential.Right;
 import io.kittenfs.access.TokenName;
@@ -12,12 +11,11 @@ import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.files.TextFile;
 import io.kittenfs.wire.TokenInfo;
 import io.kittenfs.wire.WireJson;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -126,17 +124,13 @@ public final class UserCommands {
       }
       return new String(first);
     }
-    String line =
-        new BufferedReader(new InputStreamReader(command.context().in(), StandardCharsets.UTF_8))
-            .readLine();
-    if (line == null) {
-      throw command.usageError("Type the password at a terminal, or give it on standard input.");
+    try {
+      return TextFile.readLine(command.context().in(), "The password on standard input")
+          .orElseThrow(() ->
+              command.usageError("Type the password at a terminal, or give it on standard input."));
+    } catch (KittenException e) {
+      throw command.usageError(e.getMessage());
     }
-    if (line.indexOf(0xfffd) >= 0 || line.indexOf(0) >= 0) {
-      throw command.usageError(
-          "The password on standard input is not UTF-8. Send it as UTF-8, or type it at a terminal.");
-    }
-    return CharMatcher.is((char) 0xfeff).trimLeadingFrom(line);
   }
 
   @Command(

@@ -1,14 +1,20 @@
 package io.kittenfs.files;
 
 import io.kittenfs.error.KittenException;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import okhttp3.ResponseBody;
+import okio.Okio;
 
 /**
  * Reads short text files that were saved with any editor. They are UTF-8, unless a byte order mark
- * says UTF-16, which Windows PowerShell writes. The mark is no part of the text.
+ * says UTF-16, which Windows PowerShell writes. The mark is no part of the text. OkHttp's {@link
+ * ResponseBody} decodes by these rules.
  */
 public final class TextFile {
   private static final char UNDECODABLE = '\ufffd';
@@ -21,22 +27,31 @@ public final class TextFile {
    * @throws KittenException INVALID_REQUEST if the file has another encoding
    */
   public static String read(Path file) throws IOException {
-    String text = readLeniently(file);
+    return requireDecoded(readLeniently(file), file.toString());
+  }
+
+  /**
+   * The first line of a stream, which stays open; empty if it has none. Does not wait for the end
+   * of the stream.
+   *
+   * @param name the subject of the error message
+   * @throws KittenException INVALID_REQUEST if the line has another encoding
+   */
+  public static Optional<String> readLine(InputStream in, String name) throws IOException {
+    Reader text = ResponseBody.create(Okio.buffer(Okio.source(in)), null, -1).charStream();
+    return Optional.ofNullable(new BufferedReader(text).readLine())
+        .map(line -> requireDecoded(line, name));
+  }
+
+  private static String requireDecoded(String text, String name) {
     if (text.indexOf(UNDECODABLE) >= 0 || text.indexOf('\0') >= 0) {
-      throw KittenException.invalid(file + " is not text in UTF-8. Save it in that encoding.");
+      throw KittenException.invalid(name + " is not text in UTF-8. Save it in that encoding.");
     }
     return text;
   }
 
   /** The text of a file such as a log, with U+FFFD for each byte that cannot be decoded. */
   public static String readLeniently(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    return startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)
-        ? new String(bytes, StandardCharsets.UTF_16)
-        : new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\ufeff", "");
-  }
-
-  private static boolean startsWith(byte[] bytes, int firstByte, int secondByte) {
-    return bytes.length > 1 && bytes[0] == (byte) firstByte && bytes[1] == (byte) secondByte;
+    return ResponseBody.create(Files.readAllBytes(file), null).string();
   }
 }

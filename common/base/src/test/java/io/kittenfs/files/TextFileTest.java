@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ class TextFileTest {
     Files.writeString(file, mark + "pässwörd123 €🐈\r\n", Charset.forName(encoding));
 
     assertThat(TextFile.read(file)).isEqualTo("pässwörd123 €🐈\r\n");
+    try (InputStream in = Files.newInputStream(file)) {
+      assertThat(TextFile.readLine(in, "input")).contains("pässwörd123 €🐈");
+    }
   }
 
   @ParameterizedTest
