@@ -161,7 +161,10 @@ public final class Buckets {
             : new byte[0];
     if (ObjectRoutes.isCopy(request)
         || request.parameters().text("x-id").equals("PutObject")
-        || (body.length > 0 && !XmlBody.hasRoot(body, "CreateBucketConfiguration"))) {
+        || (body.length > 0
+            && XmlBody.parse(body)
+                .filter(root -> root.name().equals("CreateBucketConfiguration"))
+                .isEmpty())) {
       throw new S3Error(
           400,
           "MalformedXML",

@@ -210,11 +210,12 @@ public final class Deletions {
 
   /** Deletes the objects that the body lists. */
   public void deleteListed(S3Request request, Target bucket) throws IOException {
-    byte[] document = CheckedBody.readListDocument(request, Checks.ofValue(request));
-    boolean isQuiet = XmlBody.isTrue(document, "Quiet");
+    XmlBody.Element document =
+        XmlBody.tree(CheckedBody.readListDocument(request, Checks.ofValue(request)));
+    boolean isQuiet = Boolean.parseBoolean(document.text("Quiet").orElse("").strip());
     List<ListedDeletion> objects =
-        XmlBody.read(
-                document,
+        document
+            .list(
                 "Object",
                 List.of("Key", "VersionId", "ETag", "Size", "LastModifiedTime"),
                 MAX_OBJECTS_PER_REQUEST)

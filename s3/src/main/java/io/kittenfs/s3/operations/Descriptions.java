@@ -79,7 +79,8 @@ public final class Descriptions {
       isPrivate = name.orElse("").equals("private");
     } else {
       isPrivate =
-          XmlBody.read(CheckedBody.readDocument(request), "Grant", List.of("Permission", "ID"), 100)
+          XmlBody.tree(CheckedBody.readDocument(request))
+              .list("Grant", List.of("Permission", "ID"), 100)
               .equals(List.of(Map.of("Permission", FULL_CONTROL, "ID", Listings.OWNER_NAME)));
     }
     if (!isPrivate) {

@@ -1,12 +1,15 @@
 package io.kittenfs.s3.protocol;
 
+import com.google.common.collect.Streams;
+import com.google.common.graph.Traverser;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -20,54 +23,6 @@ public final class XmlBody {
   private static final int MAX_DEPTH = 8;
 
   private XmlBody() {}
-
-  /**
-   * Reads all elements of a name, each as the texts of its children.
-   *
-   * @param childNames the names that matter; each element must have the first of them
-   * @param maxElements how many elements are allowed; one at least is required
-   */
-  public static List<Map<String, String>> read(
-      byte[] document, String elementName, List<String> childNames, int maxElements) {
-
-    List<Map<String, String>> found;
-    try {
-      found = read(open(document), elementName, childNames, maxElements);
-    } catch (XMLStreamException e) {
-      throw malformed();
-    }
-    if (found.isEmpty()
-        || found.size() > maxElements
-        || found.stream().anyMatch(each -> !each.containsKey(childNames.get(0)))) {
-      throw new S3Error(
-          400,
-          "MalformedXML",
-          "List 1 to "
-              + maxElements
-              + " elements "
-              + elementName
-              + " with their "
-              + childNames.get(0)
-              + ".");
-    }
-    return found;
-  }
-
-  private static List<Map<String, String>> read(
-      XMLStreamReader xml, String elementName, List<String> childNames, int maxElements)
-      throws XMLStreamException {
-    List<Map<String, String>> found = new ArrayList<>();
-    while (xml.hasNext() && found.size() <= maxElements) {
-      if (xml.next() == XMLStreamConstants.START_ELEMENT) {
-        if (xml.getLocalName().equals(elementName)) {
-          found.add(new HashMap<>());
-        } else if (!found.isEmpty() && childNames.contains(xml.getLocalName())) {
-          found.get(found.size() - 1).put(xml.getLocalName(), xml.getElementText());
-        }
-      }
-    }
-    return found;
-  }
 
   /** An element with its text, or its children. */
   public record Element(String name, String text, List<Element> children) {
@@ -83,6 +38,46 @@ public final class XmlBody {
 
     public Optional<String> text(String child) {
       return child(child).map(Element::text);
+    }
+
+    /**
+     * All elements of a name, at any depth, each as the texts below it.
+     *
+     * @param textNames the names that matter; each element must have the first of them
+     * @param maxElements how many elements are allowed; one at least is required
+     */
+    public List<Map<String, String>> list(
+        String elementName, List<String> textNames, int maxElements) {
+      List<Map<String, String>> found =
+          all()
+              .filter(it -> it.name.equals(elementName))
+              .limit(maxElements + 1L)
+              .map(it -> it.texts(textNames))
+              .toList();
+      if (found.isEmpty()
+          || found.size() > maxElements
+          || found.stream().anyMatch(each -> !each.containsKey(textNames.getFirst()))) {
+        throw new S3Error(
+            400,
+            "MalformedXML",
+            "List 1 to %d elements %s with their %s."
+                .formatted(maxElements, elementName, textNames.getFirst()));
+      }
+      return found;
+    }
+
+    /** This element and all below it, in the order of the document. */
+    private Stream<Element> all() {
+      return Streams.stream(Traverser.forTree(Element::children).depthFirstPreOrder(this));
+    }
+
+    private Map<String, String> texts(List<String> names) {
+      List<Element> named = all().filter(it -> names.contains(it.name)).toList();
+      if (named.stream().anyMatch(it -> !it.children.isEmpty())) {
+        throw malformed();
+      }
+      return named.stream()
+          .collect(Collectors.toMap(Element::name, Element::text, (_, last) -> last));
     }
 
     /** A child that is true or false; false if it is missing. */
@@ -119,15 +114,34 @@ public final class XmlBody {
 
   /** Reads a whole document of a setting, with this outermost element. */
   public static Element tree(byte[] document, String root) {
-    if (document.length > MAX_TREE_BYTES || !hasRoot(document, root)) {
-      throw new S3Error(400, "MalformedXML", "The body must be a " + root + " of at most 256 KiB.");
+    if (document.length > MAX_TREE_BYTES) {
+      throw wrongDocument(root);
     }
+    Element tree = tree(document);
+    if (!tree.name().equals(root)) {
+      throw wrongDocument(root);
+    }
+    return tree;
+  }
+
+  /** Reads a whole document, whatever its outermost element is. */
+  public static Element tree(byte[] document) {
+    return parse(document).orElseThrow(XmlBody::malformed);
+  }
+
+  /** The outermost element; empty if the bytes are not XML. */
+  public static Optional<Element> parse(byte[] document) {
     try {
       XMLStreamReader xml = open(document);
       xml.nextTag();
-      return element(xml);
+      Element root = element(xml);
+      // The parser refuses a second document only when it reaches it.
+      while (xml.hasNext()) {
+        xml.next();
+      }
+      return Optional.of(root);
     } catch (XMLStreamException e) {
-      throw malformed();
+      return Optional.empty();
     }
   }
 
@@ -145,38 +159,16 @@ public final class XmlBody {
     return new Element(name, text.toString(), children);
   }
 
-  /** Whether a body is a document with this outermost element. */
-  public static boolean hasRoot(byte[] document, String element) {
-    try {
-      XMLStreamReader xml = open(document);
-      xml.nextTag();
-      return xml.getLocalName().equals(element);
-    } catch (XMLStreamException e) {
-      return false;
-    }
-  }
-
-  /** Whether a document has this element with the text {@code true}. */
-  public static boolean isTrue(byte[] document, String element) {
-    try {
-      XMLStreamReader xml = open(document);
-      while (xml.hasNext()) {
-        if (xml.next() == XMLStreamConstants.START_ELEMENT && xml.getLocalName().equals(element)) {
-          return Boolean.parseBoolean(xml.getElementText().strip());
-        }
-      }
-      return false;
-    } catch (XMLStreamException e) {
-      throw malformed();
-    }
-  }
-
   private static XMLStreamReader open(byte[] document) throws XMLStreamException {
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty("jdk.xml.maxElementDepth", MAX_DEPTH + 1);
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     return factory.createXMLStreamReader(new ByteArrayInputStream(document));
+  }
+
+  private static S3Error wrongDocument(String root) {
+    return new S3Error(400, "MalformedXML", "The body must be a " + root + " of at most 256 KiB.");
   }
 
   public static S3Error malformed() {

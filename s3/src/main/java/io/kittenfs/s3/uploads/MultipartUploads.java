@@ -224,12 +224,12 @@ public final class MultipartUploads {
   public void complete(S3Request request, Target target) throws IOException {
     String id = UploadIds.fromRequest(request);
     List<Map<String, String>> wanted =
-        XmlBody.read(
-            CheckedBody.readListDocument(request, Checks.ofBody(request)),
-            "Part",
-            Stream.concat(Stream.of("PartNumber", "ETag"), ObjectChecksum.ELEMENTS.stream())
-                .toList(),
-            UploadState.MAX_PARTS);
+        XmlBody.tree(CheckedBody.readListDocument(request, Checks.ofBody(request)))
+            .list(
+                "Part",
+                Stream.concat(Stream.of("PartNumber", "ETag"), ObjectChecksum.ELEMENTS.stream())
+                    .toList(),
+                UploadState.MAX_PARTS);
 
     Optional<String> done = state.etagOfComplete(id, target);
     if (done.isPresent()) {
