@@ -39,10 +39,12 @@ public final class RestoreFromMinio implements Restore.Importer {
     }
     if (drives.stream().noneMatch(MinioDrives::isDrive)) {
       for (Path directory : drives) {
+        ObjectSearch found = new ObjectSearch(directory);
         Optional<String> refusal =
-            ObjectSearch.anyDriveIn(directory)
+            found
+                .drive()
                 .map(it -> directory + " is no drive of MinIO, but " + it + " is one. Name that.")
-                .or(() -> ObjectSearch.describeObjectsWithoutDrive(directory));
+                .or(found::describeObjectsWithoutDrive);
         if (refusal.isPresent()) {
           throw new CommandFailure(refusal.get());
         }

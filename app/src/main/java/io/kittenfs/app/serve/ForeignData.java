@@ -23,7 +23,9 @@ final class ForeignData {
 
   /** A message if the directory, or one below it, has data of MinIO. */
   static Optional<String> describeMinioData(Path directory) {
-    return ObjectSearch.anyDriveIn(directory)
+    ObjectSearch found = new ObjectSearch(directory);
+    return found
+        .drive()
         .map(it ->
             it
                 + " "
@@ -32,7 +34,7 @@ final class ForeignData {
                   kittenfs serve --minio OLD_DIR...
                   kittenfs serve --minio NEW_DIR --restore OLD_DIR\
                 """)
-        .or(() -> ObjectSearch.describeObjectsWithoutDrive(directory));
+        .or(found::describeObjectsWithoutDrive);
   }
 
   /**
@@ -46,7 +48,7 @@ final class ForeignData {
         throw KittenException.invalid("Nothing was changed: " + found.get());
       }
     } else if (MinioDrives.isDrive(directory)
-        || ObjectSearch.describeObjectsWithoutDrive(directory).isPresent()) {
+        || new ObjectSearch(directory).describeObjectsWithoutDrive().isPresent()) {
       throw KittenException.invalid(
           "Nothing was changed: %s holds data of MinIO beside a store that does not show them. Move MinIO's buckets and .minio.sys to a directory of their own, start again, and import that with kittenfs restore DIR."
               .formatted(directory));

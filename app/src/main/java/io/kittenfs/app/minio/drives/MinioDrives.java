@@ -59,7 +59,8 @@ public final class MinioDrives {
     }
     if (formats.isEmpty()) {
       throw new CommandFailure(
-          ObjectSearch.describeObjectsWithoutDrive(named.get(0))
+          new ObjectSearch(named.get(0))
+              .describeObjectsWithoutDrive()
               .orElse(
                   named.get(0)
                       + " is no drive of MinIO: "

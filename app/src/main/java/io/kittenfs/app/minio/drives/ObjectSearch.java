@@ -16,7 +16,26 @@ public final class ObjectSearch {
   /** Every path through a bucket ends at an object, so the first directories decide. */
   private static final int MAX_DIRECTORIES = 200;
 
-  private ObjectSearch() {}
+  private final Path directory;
+  private final Optional<Path> drive;
+  private final Optional<Path> objectWithoutDrive;
+
+  /** Searches a directory, and those below it. */
+  public ObjectSearch(Path directory) {
+    Optional<Path> near =
+        anyDrive(Stream.concat(Stream.of(directory), foldersIn(directory).stream()));
+    Optional<Path> object = near.isPresent() ? Optional.empty() : anyObjectBelow(directory);
+    Stream<Path> aboveObject =
+        object.stream()
+            .flatMap(it -> Stream.iterate(it, up -> !up.equals(directory), Path::getParent));
+    this.directory = directory;
+    this.drive = near.or(() -> anyDrive(aboveObject));
+    this.objectWithoutDrive = drive.isPresent() ? Optional.empty() : object;
+  }
+
+  private static Optional<Path> anyDrive(Stream<Path> directories) {
+    return directories.filter(MinioDrives::isDrive).findFirst();
+  }
 
   /** The directory of some object in this folder or below it. Follows links. */
   static Optional<Path> anyObjectIn(Path folder) {
@@ -49,28 +68,19 @@ public final class ObjectSearch {
     }
   }
 
-  /** This directory if it is a drive of MinIO, or else a drive below it. */
-  public static Optional<Path> anyDriveIn(Path directory) {
-    return Stream.concat(Stream.of(directory), foldersIn(directory).stream())
-        .filter(MinioDrives::isDrive)
-        .findFirst()
-        .or(() ->
-            anyObjectBelow(directory).stream()
-                .flatMap(it -> Stream.iterate(it, up -> !up.equals(directory), Path::getParent))
-                .filter(MinioDrives::isDrive)
-                .findFirst());
+  /** The directory if it is a drive of MinIO, or else a drive below it. */
+  public Optional<Path> drive() {
+    return drive;
   }
 
   /** A message if the directory has objects of MinIO, but no drive that they belong to. */
-  public static Optional<String> describeObjectsWithoutDrive(Path directory) {
-    return anyObjectBelow(directory)
-        .filter(any -> anyDriveIn(directory).isEmpty())
-        .map(object ->
-            """
-            %s has objects of MinIO, such as %s, but lacks the hidden directory %s, which the import needs. \
-            Copy that directory too. If it is gone, start MinIO on these drives once: it creates a new one, \
-            without users and bucket settings.\
-            """
-                .formatted(directory, directory.relativize(object), MinioDrives.SYSTEM_DIRECTORY));
+  public Optional<String> describeObjectsWithoutDrive() {
+    return objectWithoutDrive.map(object ->
+        """
+        %s has objects of MinIO, such as %s, but lacks the hidden directory %s, which the import needs. \
+        Copy that directory too. If it is gone, start MinIO on these drives once: it creates a new one, \
+        without users and bucket settings.\
+        """
+            .formatted(directory, directory.relativize(object), MinioDrives.SYSTEM_DIRECTORY));
   }
 }
