@@ -22,8 +22,7 @@ public final class ThisProgram {
   private static final String UNQUOTED_PATH_REGEX =
       "[-\\w:.+" + (IS_ON_WINDOWS ? "\\\\" : "/") + "]+";
 
-  private static final String CLASS_ARCHIVE_OPTIONS =
-      "-XX:(SharedArchiveFile|AOTCache)=.*|-Xshare:auto|-Xlog:(cds|aot).*";
+  private static final String CLASS_ARCHIVE_OPTIONS = "-XX:AOTCache=.*|-Xlog:(cds|aot)=off";
 
   private static final Set<String> JVM_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
 
