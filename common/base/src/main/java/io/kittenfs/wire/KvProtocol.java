@@ -76,9 +76,6 @@ public final class KvProtocol {
   /** Makes a list leave out the keys of disks that do not answer, instead of failing. */
   public static final String PARTIAL_PARAMETER = "partial";
 
-  /** Parameter of a PATCH between nodes that replaces the tags with those in its header field. */
-  public static final String TAGS_PARAMETER = "tags";
-
   /** Header field of a request for a list: how many bytes the keys of its page may take. */
   public static final String PAGE_BYTES_HEADER = "Kitten-Page-Bytes";
 
@@ -143,21 +140,6 @@ public final class KvProtocol {
 
   /** Header field between nodes: the name of an {@link io.kittenfs.model.event.EventType}. */
   public static final String EVENT_TYPE_HEADER = "Kitten-Event";
-
-  /**
-   * Header field between nodes that carries a {@link io.kittenfs.model.history.Removal} which is an
-   * ordinary deletion for a key without versions. Any other removal is sent in the query parameter
-   * of the same name.
-   */
-  public static final String REMOVAL_HEADER = "Kitten-Removal";
-
-  /** Parameter between nodes with the change of a lock. */
-  public static final String LOCK_PARAMETER = "lock";
-
-  /**
-   * Parameter beside {@link #LOCK_PARAMETER}: whether a period in governance mode is overridden.
-   */
-  public static final String BYPASS_GOVERNANCE_PARAMETER = "bypass";
 
   /** Header field between nodes: asks for a {@code 102 Processing} as a sign of progress. */
   public static final String REPORT_PROGRESS_HEADER = "Kitten-Report-Progress";
