@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Keeps a worker out of a cluster in which a node is too old. A node that
- * does not answer passes, since such a cluster is upgraded while all its machines are stopped; if
- * it starts later without an upgrade, the masters refuse it. Thread-safe.
+ * Keeps a worker out of a cluster in which a node is too old. A node that does not answer passes,
+ * since such a cluster is upgraded while all its machines are stopped; if it starts later without
+ * an upgrade, the masters refuse it. Thread-safe.
  */
 public final class ReleaseCheck {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
