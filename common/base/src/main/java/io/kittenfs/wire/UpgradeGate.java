@@ -13,6 +13,8 @@ public interface UpgradeGate {
   UpgradeGate OPEN = () -> true;
 
   /**
+   * The gate of a node that learns the format of its cluster.
+   *
    * @param clusterFormat the newest format that all workers read; 0 while it is unknown
    */
   static UpgradeGate of(IntSupplier clusterFormat) {
