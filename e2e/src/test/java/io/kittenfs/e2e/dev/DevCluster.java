@@ -81,8 +81,10 @@ public final class DevCluster implements AutoCloseable {
   private final InstantSource clock;
   private final IntSupplier ports;
   private final Optional<ClusterSecret> secret;
-  private final MasterSettings masterSettings;
   private final DevNode master;
+
+  /** May be changed before the start. */
+  private MasterSettings masterSettings;
 
   /** The first worker, if it shares a server with the master; set before the start. */
   private Optional<WorkerSetup> besideMaster = Optional.empty();
@@ -220,10 +222,12 @@ public final class DevCluster implements AutoCloseable {
    * keep their indices.
    *
    * @param directory has {@code master}, {@code worker-0} and so on
+   * @param change configures the master
    */
-  public static DevCluster open(Path directory, int workers) {
+  public static DevCluster open(Path directory, int workers, UnaryOperator<MasterSettings> change) {
     DevCluster cluster =
         new DevCluster(directory, InstantSource.system(), LeasedPorts::next, 1, REPLACE_AFTER);
+    cluster.masterSettings = change.apply(cluster.masterSettings);
     try {
       cluster.master.start();
       for (int i = 0; i < workers; i++) {
