@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * were chosen at random, in the nestings that a release submits. The classes of that release encoded
  * and applied them, and the file has the outcome of each and a checksum of all rows after it. A name
  * with several formats is a store that was upgraded, with writes between all steps of each upgrade.
- * The releases are 0ed88302 (format 4), 21462f2e (5), 882c5f2f (6) and 163faeac (7).
+ * {@code rare-cases} passes through formats 4 to 7 with cases that chance does not reach. The releases are 61637424 (format 1), 0ed88302 (4), 21462f2e (5), 882c5f2f (6) and 163faeac (7).
  *
  * <p>Users have such logs, so a failure is never a reason to change a file.
  */
@@ -52,6 +52,7 @@ class LogsOfThePastTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "format-1",
         "format-4",
         "format-5",
         "format-6",
@@ -59,7 +60,8 @@ class LogsOfThePastTest {
         "formats-4-5-6-7",
         "formats-4-6",
         "formats-4-7",
-        "formats-5-7"
+        "formats-5-7",
+        "rare-cases"
       })
   void eachCommandHasTheEffectThatItHad(String log) throws IOException {
     List<Entry> entries = read(log);
