@@ -29,10 +29,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * copy applies the rest of its log, and must reach the rows of the copies that did so before.
  *
  * <p>Each file in {@code resources/logs} is the log of one store from its creation on. Its commands
- * were chosen at random, in the nestings that a release submits. The classes of that release encoded
- * and applied them, and the file has the outcome of each and a checksum of all rows after it. A name
- * with several formats is a store that was upgraded, with writes between all steps of each upgrade.
- * {@code rare-cases} passes through formats 4 to 7 with cases that chance does not reach. The releases are 61637424 (format 1), 0ed88302 (4), 21462f2e (5), 882c5f2f (6) and 163faeac (7).
+ * were chosen at random, in the nestings that a release submits. The classes of that release
+ * encoded and applied them, and the file has the outcome of each and a checksum of all rows after
+ * it. A name with several formats is a store that was upgraded, with writes between all steps of
+ * each upgrade. {@code rare-cases} passes through formats 4 to 7 with cases that chance does not
+ * reach. The releases are 61637424 (format 1), 0ed88302 (4), 21462f2e (5), 882c5f2f (6) and
+ * 163faeac (7).
  *
  * <p>Users have such logs, so a failure is never a reason to change a file.
  */

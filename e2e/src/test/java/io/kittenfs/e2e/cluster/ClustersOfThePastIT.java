@@ -76,7 +76,8 @@ class ClustersOfThePastIT {
 
   /**
    * Formats 4 to 7. The third worker was killed halfway through the writes, and the others right
-   * after the last one. So this build applies commands that the release has applied to other copies.
+   * after the last one. So this build applies commands that the release has applied to other
+   * copies.
    */
   @ParameterizedTest
   @ValueSource(strings = {"0ed88302", "21462f2e", "882c5f2f", "163faeac"})
@@ -145,8 +146,7 @@ class ClustersOfThePastIT {
     JsonNode manifest = JSON.readTree(data.resolve("manifest.json").toFile());
     await("all keys can be reached")
         .until(() ->
-            cluster.nodes().stream()
-                .allMatch(node -> node.send("GET", "/ready").status() == 200));
+            cluster.nodes().stream().allMatch(node -> node.send("GET", "/ready").status() == 200));
     for (Map.Entry<String, JsonNode> store : manifest.path("there").properties()) {
       assertThat(present(cluster, store.getKey(), store.getValue()))
           .containsExactlyInAnyOrderEntriesOf(expected(store.getValue()));
@@ -207,8 +207,7 @@ class ClustersOfThePastIT {
     Files.createDirectories(into);
     String file = getClass().getResource("/stores/" + archive + ".tar.gz").getPath();
     EndedProcess tar =
-        EndedProcess.of(
-            List.of("tar", "-xzf", file, "-C", into.toString(), archive + "/" + name));
+        EndedProcess.of(List.of("tar", "-xzf", file, "-C", into.toString(), archive + "/" + name));
     assertThat(tar.exitCode()).as(tar.output()).isZero();
     Path data = into.resolve(archive).resolve(name);
     for (int i = 0; Files.exists(data.resolve("worker-" + (i + 1))); i++) {
