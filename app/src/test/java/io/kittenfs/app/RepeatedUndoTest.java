@@ -78,6 +78,9 @@ class RepeatedUndoTest {
   @Test
   void theUndoOfOneKeyWarnsAgainstARepetition() {
     shell.connectThrough(chain -> {
+      if (chain.request().method().equals("GET")) {
+        return chain.proceed(chain.request());
+      }
       chain.proceed(chain.request()).close();
       throw new IOException("lost");
     });
