@@ -115,7 +115,7 @@ public record Download(
   }
 
   /**
-   * Creates a folder unless it exists. Some releases of Java fail in {@code createDirectories} for
+   * Creates a folder unless it exists. Some versions of Java fail in {@code createDirectories} for
    * a link to a folder.
    */
   private static void createFolder(Path folder) throws IOException {

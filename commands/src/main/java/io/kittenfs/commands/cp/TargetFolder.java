@@ -109,7 +109,7 @@ public final class TargetFolder {
 
   /** Creates the root at the first call only. If it is missing later, its disk was unmounted. */
   synchronized void createRootOnce() throws IOException {
-    // Some releases of Java fail in createDirectories for a link to a folder.
+    // Some versions of Java fail in createDirectories for a link to a folder.
     if (!hasCreatedRoot && !Files.isDirectory(root)) {
       Files.createDirectories(root);
     }

@@ -25,7 +25,7 @@ class TooOldServerIT {
             new "$@" 2>said || status=$?
             cat said
             [ $status = 1 ]
-            [ "$(grep -c 'runs KittenFS 1.2.0, which is too old.*Upgrade the server' said)" = 1 ]
+            [ "$(grep -c 'runs KittenFS 1.2.0.*, which is too old.*Upgrade the server' said)" = 1 ]
           }
           mkdir files && for name in a b c; do echo $name >files/$name; done
           kittenfs bucket create box

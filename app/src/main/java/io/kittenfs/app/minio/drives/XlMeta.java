@@ -169,8 +169,8 @@ record XlMeta(Drive drive, Path file) {
   }
 
   /**
-   * Reads the version entries of format 3. Each entry is parsed only when the iteration reaches it,
-   * since its tree takes far more memory than its bytes.
+   * Reads the version entries of MinIO's layout 3. Each entry is parsed only when the iteration
+   * reaches it, since its tree takes far more memory than its bytes.
    */
   private Iterable<JsonNode> entriesWithHeaders(MessageReader reader) throws IOException {
     long headerFormat = reader.readLong();
