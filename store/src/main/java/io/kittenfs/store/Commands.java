@@ -10,6 +10,7 @@ import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
+import io.kittenfs.model.RequestText;
 import io.kittenfs.store.command.IdempotentChange;
 import io.kittenfs.store.command.LockTimes;
 import io.kittenfs.store.command.RetiringCommand;
@@ -36,7 +37,7 @@ record Commands(
    * A request that changes an existing key.
    *
    * @param content everything that distinguishes the request from another one with the same
-   *     idempotency key. A hash of its text is stored, so the text must be the same in all releases
+   *     idempotency key; see {@link RequestText}
    */
   record Change(Key key, long now, Optional<IdempotencyKey> once, List<?> content) {}
 
@@ -135,7 +136,7 @@ record Commands(
     return new IdempotentChange(
         slotOf(change.key()),
         change.once().get().resultKey(change.key().hash()),
-        Hashing.sha256().hashUnencodedChars(change.content().toString()).asBytes(),
+        Hashing.sha256().hashUnencodedChars(RequestText.of(change.content())).asBytes(),
         change.now(),
         command);
   }

@@ -6,9 +6,9 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.RequestText;
 import io.kittenfs.model.event.EventType;
 import io.kittenfs.model.history.GivenTimes;
-import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.value.StagedValue;
 import java.time.Duration;
 import java.util.Optional;
@@ -75,9 +75,7 @@ public record PutRequest(
     this(value, fields, condition, ttl, Optional.empty(), GivenTimes.NONE, false);
   }
 
-  /**
-   * The digest of this request. It is stored with the result, so it is the same in all releases.
-   */
+  /** The digest of this request, which is stored with its result. It must never change. */
   byte[] digest() {
     Optional<String> fingerprint = once.flatMap(IdempotencyKey::fingerprint);
     if (fingerprint.isPresent()) {
@@ -87,28 +85,15 @@ public record PutRequest(
         .newHasher()
         .putBytes(value.digest())
         .putUnencodedChars(
-            fields
-                .without(RepresentationFields.S3_EXPIRES)
-                .without(RepresentationFields.S3_CHECKSUM)
-                .values()
-                .toString())
-        .putUnencodedChars(condition.toString())
-        .putUnencodedChars(ttl.toString())
-        .putUnencodedChars(
-            times.isEmpty()
-                ? ""
-                : "GivenTimes[modified=%s, expires=%s]%s"
-                    .formatted(
-                        times.modified(),
-                        times.expires(),
-                        times.version().map(PutRequest::text).orElse("")))
+            RequestText.of(
+                fields
+                    .without(RepresentationFields.S3_EXPIRES)
+                    .without(RepresentationFields.S3_CHECKSUM)
+                    .values()))
+        .putUnencodedChars(RequestText.of(condition))
+        .putUnencodedChars(RequestText.of(ttl))
+        .putUnencodedChars(RequestText.of(times))
         .hash()
         .asBytes();
-  }
-
-  private static String text(GivenVersion givenVersion) {
-    return "GivenVersion[id=%s, kind=%s, isNull=%s, ended=%s]"
-        .formatted(
-            givenVersion.id(), givenVersion.kind(), givenVersion.isNull(), givenVersion.ended());
   }
 }

@@ -11,6 +11,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RequestText;
 import io.kittenfs.model.ValueDigests;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.bucket.Usage;
@@ -175,7 +176,7 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
             options
                 .idempotencyKey()
                 .map(once ->
-                    new IdempotencyKey(once.text(), Optional.of(requestIdentity.toString()))),
+                    new IdempotencyKey(once.text(), Optional.of(RequestText.of(requestIdentity)))),
             new GivenTimes(Optional.of(old.metadata().modified()), Optional.empty()),
             false,
             Optional.empty(),

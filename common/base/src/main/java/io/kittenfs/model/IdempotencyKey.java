@@ -39,11 +39,10 @@ public record IdempotencyKey(String text, Optional<String> fingerprint) {
    * This key with a fingerprint for a request that copies an object. The fingerprint covers the
    * request and not the value, because the source may change between two attempts.
    *
-   * @param requestParameters everything that the client asks for. Its text must be the same on all
-   *     nodes, since an attempt may be repeated at another node
+   * @param requestParameters everything that the client asks for, as {@link RequestText} spells it
    */
   public IdempotencyKey forCopy(List<?> requestParameters) {
-    return new IdempotencyKey(text, Optional.of(digest(requestParameters.toString())));
+    return new IdempotencyKey(text, Optional.of(digest(RequestText.of(requestParameters))));
   }
 
   /** The key for one line of a batch that has this key. */
