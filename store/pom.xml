@@ -24,6 +24,14 @@
       <artifactId>kittenfs-log</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-cbor</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.kittenfs</groupId>
       <artifactId>kittenfs-base</artifactId>
       <type>test-jar</type>

@@ -6,13 +6,15 @@ import io.kittenfs.log.LogStatus;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RemoveCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.value.BlobId;
@@ -124,7 +126,9 @@ final class FakeClients {
     int slot = key.hash().slot(SLOTS);
     long now = EPOCH_MILLIS + member.nanos() / 1_000_000 + 100L * member.index;
     return switch (random.nextInt(16)) {
-      case 0, 1, 2 -> new DeleteCommand(slot, key.hash(), condition(), now);
+      case 0, 1, 2 ->
+          new RemoveCommand(
+              slot, key, Removal.OF_PRESENT_VALUE, condition(), now, WriteContext.NONE);
       case 3 -> new ClearCommand(slot);
       case 4 -> new MoveOutCommand.Begin(slot, OTHER_GROUP, now);
       case 5 -> new MoveOutCommand.Freeze(slot, move(member, slot));
@@ -133,17 +137,12 @@ final class FakeClients {
       // The history compares the results of the members.
       case 10 -> new CheckpointCommand(now, false);
       default ->
-          new PutCommand(
-              slot,
-              key,
-              key.hash(),
-              value(member),
-              RepresentationFields.ofType("text/plain"),
-              condition(),
-              random.nextInt(6) == 0
-                  ? Optional.of(Duration.ofMillis(1 + random.nextInt(200)))
-                  : Optional.empty(),
-              now);
+          PutCommand.of(slot, key, value(member), RepresentationFields.ofType("text/plain"), now)
+              .withCondition(condition())
+              .withTtl(
+                  random.nextInt(6) == 0
+                      ? Optional.of(Duration.ofMillis(1 + random.nextInt(200)))
+                      : Optional.empty());
     };
   }
 

@@ -269,7 +269,7 @@ final class FakeCluster {
       Optional<FakeMember> leader = leader();
       if (clients.areAnswered() && leader.isPresent()) {
         if (!history.isStored(last)) {
-          last = clients.submit(leader.get(), new FormatCommand(FakeClients.SLOTS, true));
+          last = clients.submit(leader.get(), new FormatCommand(FakeClients.SLOTS, true, 1));
         } else if (areEqual()) {
           history.end(leader.get().consensus().applied());
           return;

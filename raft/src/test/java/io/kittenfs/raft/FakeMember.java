@@ -15,6 +15,7 @@ import io.kittenfs.log.StateMachine;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.StoreStateMachine;
+import io.kittenfs.store.legacy.LegacyTransaction;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.value.BlobId;
 import java.io.IOException;
@@ -121,6 +122,7 @@ final class FakeMember {
             .faults()
             .machine(
                 new StoreStateMachine(
+                    LegacyTransaction::begin,
                     blob -> {},
                     ids -> later(() -> remove(ids)),
                     (command, answer) -> {},

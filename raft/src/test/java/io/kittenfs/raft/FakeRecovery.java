@@ -18,7 +18,7 @@ final class FakeRecovery implements Leadership {
 
   @Override
   public void leading() {
-    clients.submit(member, new FormatCommand(FakeClients.SLOTS, true));
+    clients.submit(member, new FormatCommand(FakeClients.SLOTS, true, 1));
     StoreView view = new StoreView(member.database()::get);
     for (int slot = 0; slot < FakeClients.SLOTS; slot++) {
       SlotState state = view.slot(slot);

@@ -11,11 +11,11 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RequestText;
-import io.kittenfs.store.command.IdempotentChange;
+import io.kittenfs.store.command.KeyChange;
 import io.kittenfs.store.command.LockTimes;
-import io.kittenfs.store.command.RetiringCommand;
+import io.kittenfs.store.command.RememberedRequest;
 import io.kittenfs.store.command.StoreCommand;
-import io.kittenfs.store.command.TimedCommand;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreClock;
@@ -24,22 +24,15 @@ import io.kittenfs.store.runtime.Submitter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** Wraps and submits the commands that change one key. Thread-safe. */
+/** Submits the commands that change one key. Thread-safe. */
 record Commands(
     StoreOptions options,
     StoreView view,
     StoreReader reader,
     Submitter submitter,
     StoreClock clock) {
-
-  /**
-   * A request that changes an existing key.
-   *
-   * @param content everything that distinguishes the request from another one with the same
-   *     idempotency key; see {@link RequestText}
-   */
-  record Change(Key key, long now, Optional<IdempotencyKey> once, List<?> content) {}
 
   int slotOf(Key key) {
     return key.hash().slot(options.slots());
@@ -66,38 +59,50 @@ record Commands(
   }
 
   /**
-   * Wraps a command with the layer that receives the value that it displaces, and with the times
-   * for locks.
+   * The context of a write that may delete or replace a value.
    *
-   * @param displacedValueLayer as in {@link RetiringCommand}
+   * @param keptIn as in {@link WriteContext}, but {@link Layer#VALUES} for nowhere
    */
-  <R> StoreCommand<R> withRetention(
-      Layer displacedValueLayer, String author, StoreCommand<R> command) {
-    return withLockTimes(
-        new RetiringCommand<>(
-            displacedValueLayer == Layer.KEPT && !keepsValuesForUndo()
-                ? Layer.VALUES
-                : displacedValueLayer,
-            author,
-            command));
+  WriteContext context(String author, Layer keptIn) {
+    boolean keeps = keptIn == Layer.HELD || (keptIn == Layer.KEPT && keepsValuesForUndo());
+    return context().withAuthor(author).withKeptIn(keeps ? Optional.of(keptIn) : Optional.empty());
+  }
+
+  /** A context with only the times by which a command judges locks. */
+  WriteContext context() {
+    if (view.rulesVersion() == 0) {
+      return WriteContext.NONE;
+    }
+    long passed = clock.millisForReleasing().orElse(0);
+    return WriteContext.NONE.withLockTimes(
+        Optional.of(
+            new LockTimes(
+                passed,
+                clock.cautious().getAsLong(),
+                options.buckets().maxRetention().toMillis(),
+                options.keepDeleted().get().map(time -> passed - time.toMillis()).orElse(0L))));
   }
 
   /**
-   * Wraps a command with the times by which it judges locks. A store that never had bucket rules
-   * has no locks, and needs no times.
+   * The request to remember, if it has an idempotency key. None is remembered until the master has
+   * sent the --keep-deleted time, because the janitor would not remove it.
    */
-  <R> StoreCommand<R> withLockTimes(StoreCommand<R> command) {
-    if (view.rulesVersion() == 0) {
-      return command;
-    }
-    long passed = clock.millisForReleasing().orElse(0);
-    return new TimedCommand<>(
-        new LockTimes(
-            passed,
-            clock.cautious().getAsLong(),
-            options.buckets().maxRetention().toMillis(),
-            options.keepDeleted().get().map(time -> passed - time.toMillis()).orElse(0L)),
-        command);
+  Optional<RememberedRequest> remembered(
+      Key key, Optional<IdempotencyKey> once, Supplier<byte[]> digest) {
+    return once.filter(_ -> options.keepDeleted().get().isPresent())
+        .map(it -> new RememberedRequest(it.resultKey(key.hash()), digest.get()));
+  }
+
+  /**
+   * As above, for a request that changes an existing key.
+   *
+   * @param content everything that distinguishes the request from another one with the same
+   *     idempotency key; see {@link RequestText}
+   */
+  Optional<RememberedRequest> rememberedChange(
+      Key key, Optional<IdempotencyKey> once, List<?> content) {
+    return remembered(
+        key, once, () -> Hashing.sha256().hashUnencodedChars(RequestText.of(content)).asBytes());
   }
 
   <R> PreparedWrite<R> prepared(StoreCommand<R> command) {
@@ -107,10 +112,8 @@ record Commands(
     };
   }
 
-  PreparedWrite<Optional<Metadata>> prepared(
-      Change change, StoreCommand<Optional<Metadata>> command) {
-    return expiringIfUnmet(
-        prepared(withIdempotency(change, command)), change.key().hash(), change.now());
+  PreparedWrite<Optional<Metadata>> prepared(Key key, KeyChange command) {
+    return expiringIfUnmet(prepared(command), key.hash(), command.nowMillis());
   }
 
   /**
@@ -126,18 +129,5 @@ record Commands(
         throw e;
       }
     });
-  }
-
-  private StoreCommand<Optional<Metadata>> withIdempotency(
-      Change change, StoreCommand<Optional<Metadata>> command) {
-    if (change.once().isEmpty() || options.keepDeleted().get().isEmpty()) {
-      return command;
-    }
-    return new IdempotentChange(
-        slotOf(change.key()),
-        change.once().get().resultKey(change.key().hash()),
-        Hashing.sha256().hashUnencodedChars(RequestText.of(change.content())).asBytes(),
-        change.now(),
-        command);
   }
 }

@@ -14,11 +14,11 @@ import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.RemoveCommand;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.maintenance.Reclaimer;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
-import io.kittenfs.wire.Releases;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,9 +46,6 @@ final class Removals {
   /** As {@link Store#remove}. */
   PreparedWrite<Optional<Metadata>> prepare(
       Key key, ChangeOptions options, Removal removal, StoreReader.RecordLookup records) {
-    if (removal.kind() == Removal.Kind.PURGE && !view.hasFormat6()) {
-      throw Releases.notUpgraded();
-    }
     if (options.isByLifecycleRule() && !commands.submitter().watch().mayEndRetentionPeriods()) {
       throw new KittenException(
           ErrorCode.UNAVAILABLE, "The clock has jumped, so nothing is removed by it yet.");
@@ -58,24 +55,20 @@ final class Removals {
         removal.isOrdinaryWithoutVersions()
             ? false
             : removal.equals(Removal.FOREVER) ? true : removal.text();
-    Commands.Change change =
-        new Commands.Change(
-            key,
-            commands.submitter().nowMillis(),
-            options.idempotencyKey(),
-            List.of("delete", options.condition(), what));
+    long now = commands.submitter().nowMillis();
+    WriteContext context =
+        commands
+            .context(options.author(), layerFor(key, removal, holds, options.condition(), records))
+            .withOnce(
+                commands.rememberedChange(
+                    key, options.idempotencyKey(), List.of("delete", options.condition(), what)));
     RemoveCommand command =
-        new RemoveCommand(commands.slotOf(key), key, removal, options.condition(), change.now());
+        new RemoveCommand(commands.slotOf(key), key, removal, options.condition(), now, context);
     boolean mayBeMany =
         (removal.kind() == Removal.Kind.FOREVER || removal.kind() == Removal.Kind.HELD)
             && hasManyFormerValues(key);
     return commands
-        .prepared(
-            change,
-            commands.withRetention(
-                layerFor(key, removal, holds, options.condition(), records),
-                options.author(),
-                command))
+        .prepared(key, command)
         .then(result -> {
           Optional<Metadata> removed = result.get();
           if (mayBeMany && removed.isPresent()) {
@@ -154,13 +147,13 @@ final class Removals {
             commands
                 .submitter()
                 .submit(
-                    commands.withLockTimes(
-                        new PurgeCommand(
-                            commands.slotOf(key),
-                            key,
-                            removal,
-                            next,
-                            commands.submitter().nowMillis())));
+                    new PurgeCommand(
+                        commands.slotOf(key),
+                        key,
+                        removal,
+                        next,
+                        commands.submitter().nowMillis(),
+                        commands.context()));
       }
     } catch (KittenException e) {
       throw new KittenException(

@@ -21,8 +21,8 @@ import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.RestoreCommand;
-import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.command.Twins;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.record.BucketShare;
 import io.kittenfs.store.record.HistoryEntry;
 import io.kittenfs.store.record.KeyHistory;
@@ -57,17 +57,16 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
 
   private boolean needsCopy(HistoryEntry entry, String author) {
     return entry.layer() == Layer.VERSIONS
-        && (!commands.view().hasFormat6()
-            || (entry.sharesBytesWithOtherVersions()
-                && commands
-                    .reader()
-                    .entryWithinRead(
-                        entry.metadata().key(),
-                        (history, time) ->
-                            history
-                                .find(new VersionId(entry.id()), KeyHistory.VERSION_LAYERS)
-                                .filter(old -> !Twins.mayRestoreWithoutCopy(history, old, author)))
-                    .isPresent()));
+        && entry.sharesBytesWithOtherVersions()
+        && commands
+            .reader()
+            .entryWithinRead(
+                entry.metadata().key(),
+                (history, time) ->
+                    history
+                        .find(new VersionId(entry.id()), KeyHistory.VERSION_LAYERS)
+                        .filter(old -> !Twins.mayRestoreWithoutCopy(history, old, author)))
+            .isPresent();
   }
 
   /** What an undo would add to its bucket; empty for nothing. */
@@ -121,21 +120,21 @@ record Restores(Commands commands, StoreWriter writer, StagedValues values, Spac
     // A restore must work on a full disk: a stolen token can fill the disk, and making room could
     // remove the very value that is wanted.
     space.awaitHalfOfMinFree(commands.submitter().scheduler());
-    Commands.Change change =
-        new Commands.Change(
-            key, commands.submitter().nowMillis(), options.idempotencyKey(), content);
+    long now = commands.submitter().nowMillis();
     int slot = commands.slotOf(key);
     // The id 0 means the newest former value, so a version that is not found gets at least the id
     // 1, which no entry has.
     long number =
         id.map(any -> wanted.map(HistoryEntry::id).orElse(Math.max(1, any.value()))).orElse(0L);
+    // The present value is kept even without undo, so that a second undo reverts the first.
+    WriteContext context =
+        commands
+            .context()
+            .withAuthor(options.author())
+            .withKeptIn(Optional.of(Layer.KEPT))
+            .withOnce(commands.rememberedChange(key, options.idempotencyKey(), content));
     return commands.prepared(
-        change,
-        commands.withLockTimes(
-            new RetiringCommand<>(
-                Layer.KEPT,
-                options.author(),
-                new RestoreCommand(slot, key, number, options.condition(), change.now()))));
+        key, new RestoreCommand(slot, key, number, options.condition(), now, context));
   }
 
   private boolean hasVersions(Key key) {

@@ -5,39 +5,25 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
-import io.kittenfs.store.command.AddVersionCommand;
-import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.PutCommand;
-import io.kittenfs.store.command.RepairCommand;
-import io.kittenfs.store.command.SavedObjectCommand;
-import io.kittenfs.store.command.StoreCommand;
-import io.kittenfs.store.record.PutOutcome;
-import io.kittenfs.wire.Releases;
+import io.kittenfs.store.command.Repair;
+import io.kittenfs.store.command.SavedObject;
+import io.kittenfs.store.command.SavedVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * Chooses the command for a value that brings its own times, as those of a restore or an import do.
- * Thread-safe.
+ * Completes the command for a value that brings its own times, as those of a restore or an import
+ * do. Thread-safe.
  */
 record SavedValues(Commands commands) {
   private static final long VERSION_IDS_PER_HOUR =
       Duration.ofHours(1).toMillis() * Metadata.VERSIONS_PER_MILLI;
-
-  /** Refuses times that a worker of the previous release could not store. */
-  void requireFormat(GivenTimes times) {
-    if (times.needFormat7() && !hasFormat7()) {
-      throw Releases.notUpgraded();
-    }
-  }
-
-  private boolean hasFormat7() {
-    return commands.options().commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT;
-  }
 
   /**
    * The fields to store. A value that is moved, copied or restored keeps its time of modification,
@@ -51,41 +37,33 @@ record SavedValues(Commands commands) {
             .modified()
             .map(now.truncatedTo(ChronoUnit.DAYS)::isAfter)
             .orElse(times.version().isPresent() && !times.isObject());
-    return isDatedEarlier && commands.options().commonFormat().getAsInt() >= Releases.FORMAT
+    return isDatedEarlier && commands.options().upgrade().isOpen()
         ? fields.with(RepresentationFields.ARRIVED_AT, now.toString())
         : fields.without(RepresentationFields.ARRIVED_AT);
   }
 
-  /** The command that stores a value with given times; the put itself if no times are given. */
-  StoreCommand<PutOutcome> command(GivenTimes times, PutCommand put) {
-    return commandWithGivenTimes(
-        times.version().isEmpty() || commands.view().hasFormat6() ? times : times.withoutOrigin(),
-        put);
-  }
-
-  private StoreCommand<PutOutcome> commandWithGivenTimes(GivenTimes times, PutCommand put) {
+  /** The put with the times that its client gives, and with its place in the history. */
+  PutCommand withGivenTimes(PutCommand put, GivenTimes times) {
     if (times.isEmpty()) {
       return put;
     }
-    Optional<Long> expires = times.expires().map(Instant::toEpochMilli);
-    if (expires.isPresent() && expires.get() <= put.nowMillis()) {
+    if (times.expires().filter(time -> time.toEpochMilli() <= put.nowMillis()).isPresent()) {
       throw new KittenException(
           ErrorCode.GONE, "This value has expired already. Nothing was stored.");
     }
-    if (times.isRepair()) {
-      return new RepairCommand(times.version().orElseThrow().id().value(), put);
-    }
-    if (times.version().isPresent() && !times.isObject()) {
-      return addVersionCommand(times, put);
-    }
-    DatedPutCommand dated =
-        new DatedPutCommand(
-            times.modified().map(Instant::toEpochMilli).orElse(put.nowMillis()),
-            expires.orElse(0L),
-            put);
-    return times.isObject()
-        ? new SavedObjectCommand(times.version().orElseThrow().origin().storedBy(), dated)
-        : dated;
+
+    PutCommand dated =
+        put.withModified(times.modified().orElse(put.modified())).withExpires(times.expires());
+    return times
+        .version()
+        .map(version ->
+            switch (version.kind()) {
+              case REPAIR -> put.withPlacement(Optional.of(new Repair(version.id())));
+              case OBJECT ->
+                  dated.withPlacement(Optional.of(new SavedObject(version.origin().storedBy())));
+              case VERSION, MARKER, HELD -> asSavedVersion(dated, times);
+            })
+        .orElse(dated);
   }
 
   /**
@@ -93,13 +71,10 @@ record SavedValues(Commands commands) {
    * value's own date does not, since a clock that was ahead has then assigned the id. The other ids
    * of that backup lie near it, so the store skips past them as well.
    */
-  private StoreCommand<PutOutcome> addVersionCommand(GivenTimes times, PutCommand put) {
-    if (!hasFormat7()) {
-      return new AddVersionCommand(times.withoutFormat7(), put);
-    }
+  private PutCommand asSavedVersion(PutCommand put, GivenTimes times) {
     GivenVersion place = times.version().orElseThrow();
     long id = place.id().value();
-    Instant limit = Instant.ofEpochMilli(put.nowMillis() + AddVersionCommand.MAX_MILLIS_AHEAD);
+    Instant limit = Instant.ofEpochMilli(put.nowMillis() + SavedVersion.MAX_MILLIS_AHEAD);
     boolean isFuture = Metadata.timeOf(id).isAfter(limit);
     boolean hasWrongDates =
         times.storedAt().orElse(Metadata.timeOf(id)).isAfter(limit)
@@ -115,12 +90,10 @@ record SavedValues(Commands commands) {
           .watch()
           .prepareForVersion(LongMath.saturatedAdd(id, VERSION_IDS_PER_HOUR));
     }
-    return new AddVersionCommand.OfFormat7(
-        times.withoutFormat7(),
-        times.isHeldVersion(),
-        // A later date could lie after the change that replaces this version.
-        stored.isAfter(limit) ? put.nowMillis() : stored.toEpochMilli(),
-        hasWrongDates,
-        put);
+    // A later date could lie after the change that replaces this version.
+    Instant date = stored.isAfter(limit) ? Instant.ofEpochMilli(put.nowMillis()) : stored;
+    GivenOrigin origin = place.origin().withHeld(times.isHeldVersion()).withStoredAt(date);
+    return put.withModified(times.modified().orElse(date))
+        .withPlacement(Optional.of(new SavedVersion(place.with(origin), hasWrongDates)));
   }
 }

@@ -8,7 +8,6 @@ import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.maintenance.GapUpdates;
 import io.kittenfs.store.maintenance.RuleUpdates;
-import io.kittenfs.store.maintenance.UsageCount;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.RowKeys;
@@ -26,21 +25,15 @@ public final class StoreBuckets {
   private final CommandLog log;
   private final RuleUpdates rules;
   private final GapUpdates gaps;
-  private final UsageCount count;
   private final QuotaGuard quotas;
   private final SlotStatesCache slotStates;
 
-  StoreBuckets(
-      RuleUpdates rules,
-      GapUpdates gaps,
-      UsageCount count,
-      QuotaGuard quotas,
-      SlotStatesCache slotStates) {
+  StoreBuckets(RuleUpdates rules, GapUpdates gaps, QuotaGuard quotas, SlotStatesCache slotStates) {
+
     this.database = rules.database();
     this.log = rules.log();
     this.rules = rules;
     this.gaps = gaps;
-    this.count = count;
     this.quotas = quotas;
     this.slotStates = slotStates;
   }
@@ -59,7 +52,6 @@ public final class StoreBuckets {
   public UsagePage usage(String firstBucket, int limit) {
     log.requireLeader();
     rules.catchUp();
-    count.begin();
     // First: a write that ends meanwhile may be counted twice, but is never missed.
     Usage reserved = quotas.reserved(firstBucket);
     return log.read(() -> read(firstBucket, limit, reserved));

@@ -36,9 +36,10 @@ import io.kittenfs.store.feed.Horizons;
 import io.kittenfs.store.feed.QueuedEvents;
 import io.kittenfs.store.feed.RecentChanges;
 import io.kittenfs.store.feed.StoreFeed;
+import io.kittenfs.store.legacy.LegacyTransaction;
+import io.kittenfs.store.legacy.StoreUpgrade;
 import io.kittenfs.store.maintenance.GapUpdates;
 import io.kittenfs.store.maintenance.ImportSilence;
-import io.kittenfs.store.maintenance.IndexBuilder;
 import io.kittenfs.store.maintenance.Janitor;
 import io.kittenfs.store.maintenance.LiveMoves;
 import io.kittenfs.store.maintenance.Reclaimer;
@@ -155,14 +156,14 @@ final class StoreParts implements Closeable {
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.events = new QueuedEvents(database, log, clock.scheduler(), !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
-    IndexBuilder indexes = new IndexBuilder(database, log, space);
-    this.usage = new UsageCount(database, log, space, options.commonFormat());
+    StoreUpgrade upgrade = new StoreUpgrade(database, log, space);
+    this.usage = new UsageCount(database, log, space);
     RuleUpdates rules = new RuleUpdates(database, log, options);
     GapUpdates gaps = new GapUpdates(database, log, options, clock);
     SlotStatesCache slotStates = new SlotStatesCache(options.slots());
     QuotaGuard quotas =
         new QuotaGuard(view, log, new OwnedSlots(slotReader), options, scheduler, random);
-    this.buckets = new StoreBuckets(rules, gaps, usage, quotas, slotStates);
+    this.buckets = new StoreBuckets(rules, gaps, quotas, slotStates);
     ClockWatch watch = new ClockWatch(view, log, options, clock, this::wakeJanitor);
     this.janitor =
         new Janitor(
@@ -173,7 +174,7 @@ final class StoreParts implements Closeable {
             moves,
             silence,
             horizons,
-            indexes,
+            upgrade,
             usage,
             watch,
             space::reportKeptValueErased);
@@ -211,6 +212,7 @@ final class StoreParts implements Closeable {
         database,
         new WatchedMachine(
             new StoreStateMachine(
+                LegacyTransaction::begin,
                 blob -> keeper.committed(BlobContent.of(blob)),
                 reaper::remove,
                 this::onCheckpointReached,

@@ -15,26 +15,23 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Precondition;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
-import io.kittenfs.model.event.EventType;
 import io.kittenfs.store.blob.StagedValues;
 import io.kittenfs.store.command.ClearCommand;
-import io.kittenfs.store.command.IdempotentPut;
-import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
-import io.kittenfs.store.command.NamedPutCommand;
 import io.kittenfs.store.command.PutCommand;
-import io.kittenfs.store.command.StoreCommand;
+import io.kittenfs.store.command.RememberedRequest;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
 import io.kittenfs.store.command.TouchCommand;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.Submitter;
 import io.kittenfs.store.value.StagedValue;
-import io.kittenfs.wire.Releases;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -56,14 +53,12 @@ final class StoreWriter {
   private final SpaceGuard space;
   private final Commands commands;
   private final SavedValues saved;
-  private final Supplier<Optional<Duration>> keepDeleted;
 
   StoreWriter(Commands commands, StagedValues values, SpaceGuard space) {
     this.commands = commands;
     this.saved = new SavedValues(commands);
     this.space = space;
     this.slotCount = commands.options().slots();
-    this.keepDeleted = commands.options().keepDeleted();
     this.view = commands.view();
     this.reader = commands.reader();
     this.values = values;
@@ -85,7 +80,7 @@ final class StoreWriter {
   /** As {@link Store#hasResultFor}. */
   boolean hasResultFor(Key key, IdempotencyKey idempotencyKey) {
     int slot = key.hash().slot(slotCount);
-    long oldest = submitter.nowMillis() - IdempotentPut.RESULT_RETENTION.toMillis();
+    long oldest = submitter.nowMillis() - RememberedRequest.RETENTION.toMillis();
     return view.record(
             Layer.ANSWERS,
             slot,
@@ -153,43 +148,26 @@ final class StoreWriter {
 
   private void checkWritable(Key key, PutRequest request) {
     submitter.requireWritable();
-    saved.requireFormat(request.times());
     request.ttl().ifPresent(StoreWriter::checkTtl);
     view.requireWritable(key.hash().slot(slotCount));
   }
 
-  private StoreCommand<PutOutcome> command(
-      Key key, PutRequest request, boolean holdsOldValue, long now) {
-    KeyHash hash = key.hash();
-    int slot = hash.slot(slotCount);
-    StoreCommand<PutOutcome> plain =
-        saved.command(
-            request.times(),
-            new PutCommand(
-                slot,
-                key,
-                hash,
-                request.value(),
-                saved.withArrival(request.fields(), request.times(), now),
-                request.condition(),
-                request.ttl(),
-                now));
-    StoreCommand<PutOutcome> put =
-        commands.withRetention(holdsOldValue ? Layer.HELD : Layer.KEPT, request.author(), plain);
-    // Remember the result only once the master has sent the --keep-deleted time: until then, the
-    // janitor would not remove it.
-    StoreCommand<PutOutcome> remembered =
-        request.once().isPresent() && keepDeleted.get().isPresent()
-            ? new IdempotentPut(
-                slot, request.once().get().resultKey(hash), request.digest(), now, put)
-            : put;
-    StoreCommand<PutOutcome> joined =
-        request.joins().isPresent() && view.countProgress().hasBegun()
-            ? new JoinCommand(request.joins().get(), key, remembered)
-            : remembered;
-    return request.event() == EventType.PUT || view.eventFilters(key).isEmpty()
-        ? joined
-        : new NamedPutCommand(request.event().name(), joined);
+  private PutCommand command(Key key, PutRequest request, boolean holdsOldValue, long now) {
+    WriteContext context =
+        commands
+            .context(request.author(), holdsOldValue ? Layer.HELD : Layer.KEPT)
+            .withOnce(commands.remembered(key, request.once(), request::digest));
+    RepresentationFields fields = saved.withArrival(request.fields(), request.times(), now);
+    PutCommand put =
+        PutCommand.of(commands.slotOf(key), key, request.value(), fields, now)
+            .with()
+            .condition(request.condition())
+            .ttl(request.ttl())
+            .joins(request.joins())
+            .event(request.event())
+            .context(context)
+            .build();
+    return saved.withGivenTimes(put, request.times());
   }
 
   private static void checkTtl(Duration ttl) {
@@ -227,23 +205,20 @@ final class StoreWriter {
   /** Prepares a {@link KeyCall.Lock}. */
   PreparedWrite<Optional<Metadata>> lock(
       Key key, Optional<VersionId> id, ObjectLock change, boolean bypassesGovernance) {
-    if (change.daysAfter() > 0 && !view.hasFormat6()) {
-      throw Releases.notUpgraded();
-    }
     // Only setting a lock needs space. Ending a lock must work on a full disk, as the first step to
     // freeing room.
     if (change.isHeld() || (change.period().isPresent() && !bypassesGovernance)) {
       values.checkSpace();
     }
     return commands.prepared(
-        commands.withLockTimes(
-            new LockCommand(
-                commands.slotOf(key),
-                key,
-                id.map(VersionId::value).orElse(-1L),
-                change.text(),
-                bypassesGovernance,
-                submitter.nowMillis())));
+        new LockCommand(
+            commands.slotOf(key),
+            key,
+            id.map(VersionId::value).orElse(-1L),
+            change.text(),
+            bypassesGovernance,
+            submitter.nowMillis(),
+            commands.context()));
   }
 
   private Optional<Metadata> touch(
@@ -255,11 +230,13 @@ final class StoreWriter {
     values.checkSpace();
     KeyHash hash = key.hash();
     long now = submitter.nowMillis();
+    WriteContext context =
+        WriteContext.NONE.withOnce(
+            commands.rememberedChange(key, idempotencyKey, List.of("touch", condition, ttl)));
     Optional<Metadata> touched =
         commands
             .prepared(
-                new Commands.Change(key, now, idempotencyKey, List.of("touch", condition, ttl)),
-                new TouchCommand(hash.slot(slotCount), hash, condition, ttl, now))
+                key, new TouchCommand(hash.slot(slotCount), hash, condition, ttl, now, context))
             .run();
     if (touched.isEmpty()) {
       reader.expire(hash, now);

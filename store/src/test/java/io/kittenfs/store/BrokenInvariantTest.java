@@ -10,19 +10,18 @@ import io.kittenfs.leveldb.TestDatabases;
 import io.kittenfs.log.BatchApplier;
 import io.kittenfs.log.LogPosition;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.StoreStateMachine;
+import io.kittenfs.store.legacy.LegacyTransaction;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.value.BlobId;
 import io.kittenfs.store.value.BlobValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,8 +42,13 @@ class BrokenInvariantTest {
         new BatchApplier(
             database,
             new StoreStateMachine(
-                blob -> {}, ids -> {}, (command, answer) -> {}, ChangeListener.NONE));
-    applier.write(applier.apply(new LogPosition(2, 1), List.of(new FormatCommand(1, true))), false);
+                LegacyTransaction::begin,
+                blob -> {},
+                ids -> {},
+                (command, answer) -> {},
+                ChangeListener.NONE));
+    applier.write(
+        applier.apply(new LogPosition(2, 1), List.of(new FormatCommand(1, true, 1))), false);
   }
 
   @AfterEach
@@ -54,15 +58,7 @@ class BrokenInvariantTest {
 
   private static PutCommand put(Key key) {
     BlobValue blob = new BlobValue(new BlobId("a".repeat(BlobId.BYTES)), 1 << 20, new byte[32], 1);
-    return new PutCommand(
-        0,
-        key,
-        key.hash(),
-        blob,
-        RepresentationFields.ofType("text/plain"),
-        new Precondition.None(),
-        Optional.empty(),
-        1);
+    return PutCommand.of(0, key, blob, RepresentationFields.ofType("text/plain"), 1);
   }
 
   @Test

@@ -72,9 +72,8 @@ class ClockJumpsTest {
             TestEngine.choose(EngineChoice.AUTO, directory.resolve("native")),
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
                 .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
-                .withPause(TestStores.PAUSE)
-                .withCommonFormat(format::get),
-            TestStores.log(log -> log),
+                .withPause(TestStores.PAUSE),
+            LogOfAnOldStore.inFormat(format::get),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             new StoreClock(
                 this::clock,
@@ -163,8 +162,8 @@ class ClockJumpsTest {
   }
 
   @Test
-  void aStoreThatThePreviousReleaseLeftInTheFutureRecovers() throws IOException {
-    format.set(Releases.PREVIOUS_FORMAT - 1);
+  void aStoreThatAnEarlierReleaseLeftInTheFutureRecovers() throws IOException {
+    format.set(6);
     open();
     Instant before = put("docs/a", "x");
     put("other/last", "x");

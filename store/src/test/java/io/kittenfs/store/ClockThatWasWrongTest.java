@@ -18,6 +18,7 @@ import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.wire.Releases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +40,7 @@ class ClockThatWasWrongTest {
 
   @TempDir private Path directory;
   private final AtomicReference<Instant> now = new AtomicReference<>(START);
+  private final AtomicInteger format = new AtomicInteger(Releases.FORMAT);
   private Store store;
 
   @BeforeEach
@@ -49,7 +52,7 @@ class ClockThatWasWrongTest {
             StoreOptions.ownStore()
                 .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
                 .withPause(TestStores.PAUSE),
-            TestStores.log(log -> log),
+            LogOfAnOldStore.inFormat(format::get),
             new SpaceGuard(() -> Long.MAX_VALUE, 0),
             new StoreClock(
                 now::get,
@@ -134,6 +137,8 @@ class ClockThatWasWrongTest {
   /** The feed reports a key as expired only when it is removed. */
   @Test
   void aKeyThatListsOmitIsRemovedWithoutARead() {
+    // Leaves the jump uncorrected, as one of less than a minute always is.
+    format.set(6);
     put("earlier", Duration.ofMinutes(30));
     putWhileAnHourAhead();
     put("later", Duration.ofMinutes(20));

@@ -67,7 +67,7 @@ class CommandSizeTest {
 
   private static int checkedSize(Command<?> command) {
     int size = new StoreCodec().encode(command).length;
-    assertThat(command.weight()).isBetween(size, LIMIT_BYTES);
+    assertThat(size).isLessThanOrEqualTo(LIMIT_BYTES);
     return size;
   }
 
@@ -113,14 +113,7 @@ class CommandSizeTest {
     Key key = largest.metadata().key();
     List<String> tags = Collections.nCopies(REQUEST_HEADER_BYTES / "\"\",".length(), "\"\"");
     checkedSize(
-        new PutCommand(
-            0,
-            key,
-            key.hash(),
-            largest.value(),
-            largest.metadata().fields(),
-            new Precondition.Matches(tags),
-            Optional.empty(),
-            0));
+        PutCommand.of(0, key, largest.value(), largest.metadata().fields(), 0)
+            .withCondition(new Precondition.Matches(tags)));
   }
 }

@@ -14,6 +14,7 @@ import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.StoreStateMachine;
+import io.kittenfs.store.legacy.LegacyTransaction;
 import io.kittenfs.store.record.SlotRole;
 import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
@@ -40,13 +41,17 @@ class CommandsBeforeTheFormatTest {
           new BatchApplier(
               database,
               new StoreStateMachine(
-                  blob -> {}, ids -> {}, (command, answer) -> {}, ChangeListener.NONE));
+                  LegacyTransaction::begin,
+                  blob -> {},
+                  ids -> {},
+                  (command, answer) -> {},
+                  ChangeListener.NONE));
       AssignCommand assign = new AssignCommand(5, 1);
       assertThat(refusal(applier, assign))
           .isInstanceOfSatisfying(
               KittenException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
 
-      assertThat(refusal(applier, new FormatCommand(SLOTS, false))).isNull();
+      assertThat(refusal(applier, new FormatCommand(SLOTS, false, 1))).isNull();
       assertThat(refusal(applier, assign)).isNull();
       assertThat(SlotStates.read(database.cursor(), SLOTS).get(5).role()).isEqualTo(SlotRole.OWNED);
       assertThat(SlotStates.read(database.cursor(), SLOTS).get(4).role()).isEqualTo(SlotRole.NONE);

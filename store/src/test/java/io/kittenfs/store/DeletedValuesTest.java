@@ -15,6 +15,8 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Span;
+import io.kittenfs.model.Timeline;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
@@ -134,8 +136,16 @@ class DeletedValuesTest {
     for (Metadata before : List.of(small, large)) {
       Metadata restored = undo(before.key().text()).orElseThrow();
       assertThat(restored.version()).isGreaterThan(before.version());
+      Timeline resumed =
+          new Timeline(
+              List.of(new Span(START.toEpochMilli(), now.get().toEpochMilli())),
+              now.get().toEpochMilli(),
+              Span.NONE,
+              0);
       assertThat(restored.withVersion(before.version()))
-          .isEqualTo(before.withOrigin(before.origin().with(Origin.Trait.RESTORED, true)));
+          .isEqualTo(
+              before.withOrigin(
+                  before.origin().with(Origin.Trait.RESTORED, true).withTimeline(resumed)));
       assertThat(size(before.key().text())).isEqualTo((int) before.size());
     }
     assertThat(deleted("")).isEmpty();

@@ -9,7 +9,6 @@ import com.google.common.io.BaseEncoding;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.PutCommand;
@@ -27,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the formats of the release that kept no header field except the type. */
 class FormatsOfThePastTest {
@@ -80,23 +81,13 @@ class FormatsOfThePastTest {
     assertThat(digest(StoredRecord.decode(bytes(RECORD)))).isEqualTo(DIGEST);
   }
 
-  @Test
-  void anOldNodesStreamIsUnderstood() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"3032", "3039"})
+  void aStreamOfAnotherFormatIsRefused(String format) throws IOException {
+    byte[] other = bytes(STREAM.replaceFirst("3032", format));
     try (Store store = TestStores.open(directory.resolve("store"));
         StoreImport filling = store.startImport(0, false)) {
-      filling.readFrom(new ByteArrayInputStream(bytes(STREAM)));
-      filling.commit(false);
-      assertThat(store.metadata(Key.of("mood")).orElseThrow().contentType())
-          .isEqualTo("text/plain; charset=utf-8");
-    }
-  }
-
-  @Test
-  void aStreamOfALaterReleaseIsRefusedByItsFormat() throws IOException {
-    byte[] later = bytes(STREAM.replaceFirst("3032", "3039"));
-    try (Store store = TestStores.open(directory.resolve("store"));
-        StoreImport filling = store.startImport(0, false)) {
-      assertThatThrownBy(() -> filling.readFrom(new ByteArrayInputStream(later)))
+      assertThatThrownBy(() -> filling.readFrom(new ByteArrayInputStream(other)))
           .isInstanceOf(KittenException.class)
           .hasMessageContaining("format");
     }
@@ -130,7 +121,6 @@ class FormatsOfThePastTest {
   private static PutCommand put(RepresentationFields fields) {
     StoredRecord record = record(fields);
     Key key = record.metadata().key();
-    return new PutCommand(
-        0, key, key.hash(), record.value(), fields, new Precondition.None(), Optional.empty(), 0);
+    return PutCommand.of(0, key, record.value(), fields, 0);
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
 import io.kittenfs.fixture.Seeds;
-import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -38,13 +37,12 @@ class GapsOfAStoreTest {
   private final AtomicReference<Instant> now = new AtomicReference<>(START);
   private final AtomicInteger format = new AtomicInteger(Releases.FORMAT);
 
-  private Store open(boolean owned) {
+  private Store open(boolean owned) throws IOException {
     Store store =
         TestStores.open(
             directory,
-            EngineChoice.AUTO,
-            new StoreOptions(1, owned, StoreOptions.DEFAULT_INLINE_MAX)
-                .withCommonFormat(format::get),
+            new StoreOptions(1, owned, StoreOptions.DEFAULT_INLINE_MAX),
+            LogOfAnOldStore.inFormat(format::get),
             now::get);
     store.slots().gaps().catchUp();
     return store;

@@ -19,8 +19,11 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.blob.ValueWriter;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.HoldingCommand;
+import io.kittenfs.store.command.KeyChange;
+import io.kittenfs.store.command.WriteContext;
+import io.kittenfs.store.legacy.Format4Changes;
+import io.kittenfs.store.legacy.LegacyWrite;
+import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,9 +112,12 @@ class HeldValuesTest {
 
   /** Applies a deletion with safe_write, as it stands in the logs of 1.0.0. */
   private void deleteAsInFormat4() {
-    DeleteCommand delete =
-        new DeleteCommand(KEY.hash().slot(4), KEY.hash(), ALWAYS, now.get().toEpochMilli());
-    assertThat(store.parts.submitter.submit(new HoldingCommand<>(delete))).isPresent();
+    WriteContext holding = WriteContext.NONE.withKeptIn(Optional.of(Layer.HELD));
+    KeyChange delete =
+        new Format4Changes.Delete(
+            KEY.hash().slot(4), KEY.hash(), ALWAYS, now.get().toEpochMilli(), holding);
+    assertThat(store.parts.submitter.submit(new LegacyWrite<>(LegacyWrite.FORMAT_4, delete)))
+        .isPresent();
   }
 
   @Test

@@ -35,7 +35,6 @@ import io.kittenfs.store.maintenance.CountersCheck;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
-import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.VersionsOfKey;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -50,9 +49,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random changes leave the histories that a model predicts, while versioning is turned on and
@@ -83,24 +81,22 @@ class HistoryModelTest {
 
   @TempDir Path directory;
 
-  @ParameterizedTest
-  @ValueSource(ints = {5, Releases.FORMAT})
-  void historiesAreThoseOfTheModel(int format) throws IOException {
+  @Test
+  void historiesAreThoseOfTheModel() throws IOException {
     for (long seed : Effort.seeds(1).toArray()) {
-      try (Store one = open(seed + "a", format);
-          Store other = open(seed + "b", format)) {
+      try (Store one = open(seed + "a");
+          Store other = open(seed + "b")) {
         new Run(new Random(seed), one, other).play("seed " + seed);
       }
     }
   }
 
-  private Store open(String name, int format) {
+  private Store open(String name) {
     return TestStores.open(
         directory.resolve(name),
         EngineChoice.AUTO,
         new StoreOptions(1, false, SlotFixture.INLINE_MAX)
-            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
-            .withCommonFormat(() -> format),
+            .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
         InstantSource.system());
   }
 
@@ -230,10 +226,6 @@ class HistoryModelTest {
           GivenTimes.NONE.with(
               new GivenVersion(
                   new VersionId(wrong.id()), GivenVersion.Kind.REPAIR, false, Optional.empty()));
-      if (!store.parts.view.hasFormat6()) {
-        assertThatThrownBy(() -> put(key, text, place, false)).hasMessageContaining("same release");
-        return;
-      }
       assertThatThrownBy(() -> put(key, text + "+", place, false)).hasMessageContaining("size");
       assertThat(put(key, text, place, false).historyId()).isEqualTo(wrong.id());
       history.repair(wrong, text);
@@ -275,9 +267,8 @@ class HistoryModelTest {
       Optional<Metadata> restored = store.undo(key, ChangeOptions.NONE, id);
       assertThat(restored.isPresent()).isEqualTo(wanted.isPresent());
       wanted.ifPresent(old -> {
-        if (old.isVersion()
-            && store.parts.view.hasFormat6()
-            && history.twins(old) < Twins.MAX_FREE_RESTORES) {
+        if (old.isVersion() && history.twins(old) < Twins.MAX_FREE_RESTORES) {
+
           history.restoreTwin(restored.orElseThrow().historyId(), old, versioning);
           return;
         }

@@ -23,6 +23,7 @@ import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.wire.Releases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ class ListIndexesTest {
         new MemoryEngine(new MemoryEngine.Sizes(64 << 10, 4096, 512)),
         new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
             .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
-        TestStores.log(log -> new LogOfAnOldStore(log, isUpgraded::get)),
+        LogOfAnOldStore.inFormat(() -> isUpgraded.get() ? Releases.FORMAT : 4),
         () -> Instant.ofEpochMilli(now.get()));
   }
 

@@ -10,7 +10,10 @@ import io.kittenfs.log.Command;
 import io.kittenfs.store.command.ChangeListener;
 import io.kittenfs.store.command.StoreCodec;
 import io.kittenfs.store.command.StoreStateMachine;
+import io.kittenfs.store.legacy.LegacyCodec;
+import io.kittenfs.store.legacy.LegacyTransaction;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -89,8 +92,11 @@ class LogsOfThePastTest {
       throws IOException {
     BatchApplier applier =
         new BatchApplier(
-            database, new StoreStateMachine(_ -> {}, _ -> {}, (_, _) -> {}, ChangeListener.NONE));
-    BatchApplier.Batch batch = applier.apply(List.of(new StoreCodec().decode(command)));
+            database,
+            new StoreStateMachine(
+                LegacyTransaction::begin, _ -> {}, _ -> {}, (_, _) -> {}, ChangeListener.NONE));
+    BatchApplier.Batch batch =
+        applier.apply(List.of(new LegacyCodec(new StoreCodec(), UpgradeGate.OPEN).decode(command)));
     applier.write(batch, false);
     return batch;
   }

@@ -3,7 +3,6 @@ package io.kittenfs.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
@@ -14,7 +13,6 @@ import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.UsagePage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,14 +25,12 @@ class OverheadAfterAnUpgradeTest {
 
   @TempDir private Path directory;
 
-  private Store filled(String name, AtomicInteger format) {
+  private Store filled(String name, AtomicInteger format) throws IOException {
     Store store =
         TestStores.open(
             directory.resolve(name),
-            EngineChoice.AUTO,
-            new StoreOptions(1, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .withPause(Duration.ofMillis(50))
-                .withCommonFormat(format::get),
+            new StoreOptions(1, true, StoreOptions.DEFAULT_INLINE_MAX),
+            LogOfAnOldStore.inFormat(format::get),
             InstantSource.system());
     store.slots().gaps().catchUp();
     for (int i = 0; i < OBJECTS; i++) {
@@ -67,7 +63,7 @@ class OverheadAfterAnUpgradeTest {
 
       format.set(Releases.FORMAT);
 
-      assertThat(usage(upgraded)).isEqualTo(usage(restored));
+      await().until(() -> usage(upgraded).equals(usage(restored)));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.kittenfs.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.model.Key;
@@ -9,54 +10,47 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.Span;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.cluster.SlotRange;
-import io.kittenfs.model.history.GivenTimes;
+import io.kittenfs.model.event.EventType;
+import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.model.history.Removal;
-import io.kittenfs.store.command.AddVersionCommand;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.ClockCommand;
 import io.kittenfs.store.command.CountCommand;
-import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.DissolveCommand;
-import io.kittenfs.store.command.EventRulesCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.HoldingCommand;
-import io.kittenfs.store.command.Format4Commands.KeepingCommand;
-import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.HorizonCommand;
-import io.kittenfs.store.command.IdempotentChange;
-import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.IncomingRecord;
-import io.kittenfs.store.command.IndexCommand;
-import io.kittenfs.store.command.JoinCommand;
 import io.kittenfs.store.command.LockCommand;
+import io.kittenfs.store.command.LockTimes;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
-import io.kittenfs.store.command.NamedPutCommand;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RememberedRequest;
 import io.kittenfs.store.command.RemoveCommand;
-import io.kittenfs.store.command.RepairCommand;
+import io.kittenfs.store.command.Repair;
 import io.kittenfs.store.command.RestoreCommand;
-import io.kittenfs.store.command.RetiringCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.SaveRegistryCommand;
-import io.kittenfs.store.command.SavedObjectCommand;
+import io.kittenfs.store.command.SavedObject;
+import io.kittenfs.store.command.SavedVersion;
+import io.kittenfs.store.command.StoreCodec;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TagCommand;
 import io.kittenfs.store.command.TagVersionCommand;
-import io.kittenfs.store.command.TimedCommand;
 import io.kittenfs.store.command.TouchCommand;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.command.WriteRulesCommand;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
@@ -72,7 +66,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Random commands of every kind. */
 public final class RandomCommands {
@@ -83,35 +76,16 @@ public final class RandomCommands {
 
   public RandomCommands(Choices choices) {
     this.choices = choices;
-    add(FormatCommand.class, () -> new FormatCommand(anyInt(), flag()));
+    add(FormatCommand.class, () -> new FormatCommand(anyInt(), flag(), anyLong()));
     add(PutCommand.class, this::put);
-    add(DeleteCommand.class, () -> new DeleteCommand(anyInt(), hash(), condition(), anyLong()));
     add(
         TouchCommand.class,
-        () -> new TouchCommand(anyInt(), hash(), condition(), ttl(), anyLong()));
-    add(KeepingCommand.class, () -> new KeepingCommand<>(put()));
-    add(HoldingCommand.class, () -> new HoldingCommand<>(put()));
+        () ->
+            new TouchCommand(anyInt(), hash(), condition(), ttl(), anyLong(), rememberedContext()));
     add(
         HorizonCommand.class,
         () -> new HorizonCommand(anyInt(), anyInt(), anyInt() > 0, anyLong(), anyLong()));
-    add(
-        MoveInCommand.OwnWatched.class,
-        () -> new MoveInCommand.OwnWatched(anyInt(), anyLong(), anyLong(), anyLong(), anyLong()));
     add(TagCommand.class, () -> new TagCommand(anyInt(), hash(), choices.bytes(32), anyLong()));
-    add(
-        IdempotentPut.class,
-        () -> new IdempotentPut(anyInt(), key(), choices.bytes(32), anyLong(), put()));
-    add(
-        IdempotentChange.class,
-        () ->
-            new IdempotentChange(
-                anyInt(),
-                key(),
-                choices.bytes(32),
-                anyLong(),
-                new UndoCommand(anyInt(), hash(), condition(), anyLong())));
-    add(DatedPutCommand.class, () -> new DatedPutCommand(anyLong(), anyLong(), put()));
-    add(UndoCommand.class, () -> new UndoCommand(anyInt(), hash(), condition(), anyLong()));
     add(
         ForgetCommand.class,
         () -> new ForgetCommand(anyInt(), choices.of(Layer.values()), many(this::hash), anyLong()));
@@ -146,7 +120,7 @@ public final class RandomCommands {
     add(MoveInCommand.Seal.class, () -> new MoveInCommand.Seal(anyInt(), anyLong(), anyLong()));
     add(
         MoveInCommand.Own.class,
-        () -> new MoveInCommand.Own(anyInt(), anyLong(), anyLong(), anyLong()));
+        () -> new MoveInCommand.Own(anyInt(), anyLong(), anyLong(), anyLong(), anyLong()));
     add(
         MoveInCommand.Abandon.class,
         () -> new MoveInCommand.Abandon(anyInt(), anyLong(), anyLong()));
@@ -180,79 +154,31 @@ public final class RandomCommands {
         SweepCommand.Changes.class,
         () -> new SweepCommand.Changes(anyInt(), anyLong(), many(() -> choices.bytes(51))));
     add(SweepCommand.Blobs.class, () -> new SweepCommand.Blobs(many(this::blobId)));
-    add(IndexCommand.Begin.class, IndexCommand.Begin::new);
-    add(IndexCommand.Add.class, () -> new IndexCommand.Add(many(this::key), many(this::key)));
-    add(IndexCommand.End.class, IndexCommand.End::new);
     add(CountCommand.Begin.class, () -> new CountCommand.Begin(flag()));
     add(CountCommand.Step.class, CountCommand.Step::new);
-    add(
-        WriteRulesCommand.class,
-        () -> new WriteRulesCommand(anyLong(), many(this::key), many(() -> choices.bytes(17))));
-    add(
-        EventRulesCommand.class,
-        () ->
-            new EventRulesCommand(
-                many(this::key),
-                many(() -> choices.bytes(17)),
-                new WriteRulesCommand(anyLong(), List.of(), List.of())));
-    add(NamedPutCommand.class, () -> new NamedPutCommand(choices.ascii(0, 30), put()));
-    add(
-        RetiringCommand.class,
-        () ->
-            new RetiringCommand<>(choices.of(Layer.KEPT, Layer.HELD), choices.ascii(0, 80), put()));
+    add(WriteRulesCommand.class, () -> new WriteRulesCommand(anyLong(), rows(), rows()));
     add(
         RemoveCommand.class,
-        () -> new RemoveCommand(anyInt(), key(), removal(), condition(), anyLong()));
+        () ->
+            new RemoveCommand(
+                anyInt(), key(), removal(), condition(), anyLong(), rememberedContext()));
     add(
         PurgeCommand.class,
-        () -> new PurgeCommand(anyInt(), key(), removal(), anyLong(), anyLong()));
+        () -> new PurgeCommand(anyInt(), key(), removal(), anyLong(), anyLong(), context()));
     add(
         RestoreCommand.class,
-        () -> new RestoreCommand(anyInt(), key(), anyLong(), condition(), anyLong()));
-    add(
-        AddVersionCommand.class,
         () ->
-            new AddVersionCommand(
-                new GivenTimes(optional(this::time), optional(this::time))
-                    .with(
-                        new GivenVersion(
-                            version(),
-                            choices.of(
-                                GivenVersion.Kind.VERSION,
-                                GivenVersion.Kind.MARKER,
-                                GivenVersion.Kind.HELD),
-                            flag(),
-                            optional(this::time))),
-                put()));
-    add(
-        AddVersionCommand.OfFormat7.class,
-        () ->
-            new AddVersionCommand.OfFormat7(
-                GivenTimes.NONE.with(
-                    new GivenVersion(
-                        version(), GivenVersion.Kind.VERSION, flag(), optional(this::time))),
-                flag(),
-                anyLong(),
-                flag(),
-                put()));
+            new RestoreCommand(
+                anyInt(), key(), anyLong(), condition(), anyLong(), rememberedContext()));
     add(
         TagVersionCommand.class,
         () -> new TagVersionCommand(anyInt(), key(), anyLong(), choices.bytes(32), anyLong()));
     add(
         LockCommand.class,
-        () -> new LockCommand(anyInt(), key(), anyLong(), choices.ascii(0, 80), flag(), anyLong()));
-    add(
-        TimedCommand.class,
-        () -> new TimedCommand<>(anyLong(), anyLong(), anyLong(), anyLong(), put()));
-    add(RepairCommand.class, () -> new RepairCommand(anyLong(), put()));
-    add(GapsCommand.Recovered.class, () -> new GapsCommand.Recovered(anyLong(), choices.bytes(18)));
-    add(CountCommand.AddOverhead.class, CountCommand.AddOverhead::new);
-    add(
-        SavedObjectCommand.class,
         () ->
-            new SavedObjectCommand(
-                choices.text(0, 20), new DatedPutCommand(anyLong(), anyLong(), put())));
-    add(JoinCommand.class, () -> new JoinCommand(key(), key(), put()));
+            new LockCommand(
+                anyInt(), key(), anyLong(), choices.ascii(0, 80), flag(), anyLong(), context()));
+    add(GapsCommand.Recovered.class, () -> new GapsCommand.Recovered(anyLong(), choices.bytes(18)));
     add(CheckpointCommand.class, () -> new CheckpointCommand(anyLong(), flag()));
   }
 
@@ -262,9 +188,7 @@ public final class RandomCommands {
 
   /** One command of each kind; fails if a kind is missing here. */
   public List<StoreCommand<?>> ofEachKind() {
-    return Stream.of(StoreCommand.class.getPermittedSubclasses())
-        .<StoreCommand<?>>map(this::ofKind)
-        .toList();
+    return StoreCodec.TYPES.values().stream().<StoreCommand<?>>map(this::ofKind).toList();
   }
 
   private StoreCommand<?> ofKind(Class<?> kind) {
@@ -290,10 +214,53 @@ public final class RandomCommands {
     return choices.list(0, choices.of(3, 3, 3, 255), element);
   }
 
+  private Map<String, byte[]> rows() {
+    return Maps.toMap(many(() -> choices.ascii(1, 63)), _ -> choices.bytes(17));
+  }
+
+  private WriteContext context() {
+    return new WriteContext(
+        choices.ascii(0, 80),
+        optional(() -> choices.of(Layer.KEPT, Layer.HELD)),
+        optional(() -> new LockTimes(anyLong(), anyLong(), anyLong(), anyLong())),
+        Optional.empty());
+  }
+
+  private WriteContext rememberedContext() {
+    return context().withOnce(optional(() -> new RememberedRequest(key(), choices.bytes(32))));
+  }
+
   private PutCommand put() {
-    Key key = key();
-    long now = choices.between(0, 2 * CENTURY_MILLIS);
-    return new PutCommand(anyInt(), key, key.hash(), value(), fields(), condition(), ttl(), now);
+    PutCommand put =
+        PutCommand.of(anyInt(), key(), value(), fields(), choices.between(0, 2 * CENTURY_MILLIS))
+            .withCondition(condition())
+            .withTtl(ttl())
+            .withJoins(optional(this::key))
+            .withEvent(choices.of(EventType.values()))
+            .withContext(rememberedContext());
+    PutCommand dated = put.withModified(time()).withExpires(optional(this::time));
+    return choices.of(
+        put,
+        dated,
+        dated.withPlacement(Optional.of(new SavedObject(choices.ascii(0, 20)))),
+        dated.withPlacement(Optional.of(new SavedVersion(givenVersion(), flag()))),
+        put.withPlacement(Optional.of(new Repair(version()))));
+  }
+
+  private GivenVersion givenVersion() {
+    return new GivenVersion(
+        version(),
+        choices.of(GivenVersion.Kind.VERSION, GivenVersion.Kind.MARKER, GivenVersion.Kind.HELD),
+        flag(),
+        optional(this::time),
+        new GivenOrigin(
+            choices.of("", "cat"),
+            choices.of("", "dog"),
+            choices.list(0, 2, () -> new Span(time().toEpochMilli(), time().toEpochMilli())),
+            optional(this::version).map(VersionId::text).orElse(""),
+            flag(),
+            flag(),
+            time()));
   }
 
   private VersionId version() {

@@ -21,6 +21,7 @@ import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.database.ExportPins;
 import io.kittenfs.store.database.PinnedCursor;
 import io.kittenfs.store.database.StoreDatabases;
+import io.kittenfs.store.legacy.LegacyTransaction;
 import io.kittenfs.store.transfer.SnapshotInstall;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import java.io.ByteArrayInputStream;
@@ -82,7 +83,11 @@ class ReplicaEqualityTest {
           new BatchApplier(
               database,
               new StoreStateMachine(
-                  blob -> {}, ids -> {}, (command, answer) -> {}, ChangeListener.NONE));
+                  LegacyTransaction::begin,
+                  blob -> {},
+                  ids -> {},
+                  (command, answer) -> {},
+                  ChangeListener.NONE));
     }
 
     void reopen() throws IOException {

@@ -9,27 +9,26 @@ import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.model.cluster.SlotRange;
+import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.command.AssignCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
-import io.kittenfs.store.command.DatedPutCommand;
 import io.kittenfs.store.command.ExpireCommand;
 import io.kittenfs.store.command.ForgetCommand;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.KeepingCommand;
-import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.command.FormatCommand;
-import io.kittenfs.store.command.IdempotentChange;
-import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.IncomingRecord;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
 import io.kittenfs.store.command.PutCommand;
+import io.kittenfs.store.command.RememberedRequest;
+import io.kittenfs.store.command.RemoveCommand;
+import io.kittenfs.store.command.RestoreCommand;
 import io.kittenfs.store.command.RevokeCommand;
 import io.kittenfs.store.command.StoreCommand;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.command.TouchCommand;
+import io.kittenfs.store.command.WriteContext;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoredRecord;
@@ -53,6 +52,7 @@ final class ScriptedCommands {
   private static final int SLOTS = 6;
   private static final int KEYS = 12;
   private static final int STORE_SLOTS = 1024;
+  private static final WriteContext KEEPING = WriteContext.NONE.withKeptIn(Optional.of(Layer.KEPT));
 
   private final Random random;
   private final long[] moves = new long[SLOTS];
@@ -150,7 +150,7 @@ final class ScriptedCommands {
   StoreCommand<?> next() {
     if (!began) {
       began = true;
-      return new FormatCommand(STORE_SLOTS, false);
+      return new FormatCommand(STORE_SLOTS, false, now);
     }
     now += random.nextInt(400) - 50;
     int slot = random.nextInt(SLOTS);
@@ -161,7 +161,7 @@ final class ScriptedCommands {
       case 2 -> new RevokeCommand(List.of(new SlotRange(slot, slot + 1, epoch())));
       case 3 -> new ClearCommand(slot);
       case 4 -> new ExpireCommand(slotOf(key), List.of(hash(key)), now);
-      case 5, 6 -> new DeleteCommand(slotOf(key), hash(key), condition(), now);
+      case 5, 6 -> delete(key, WriteContext.NONE);
       case 7, 8 -> new MoveOutCommand.Begin(slot, 1, now);
       case 9 -> new MoveOutCommand.FreezeEmpty(slot, 1, now);
       case 10 -> new MoveOutCommand.Freeze(slot, move);
@@ -173,8 +173,8 @@ final class ScriptedCommands {
       case 16 -> new MoveInCommand.BeginEmpty(slot, epoch(), move, 1);
       case 17, 18 -> new MoveInCommand.Write(slot, epoch(), move, arrivals(slot));
       case 19 -> new MoveInCommand.Seal(slot, epoch(), move);
-      case 20 -> new MoveInCommand.Own(slot, epoch(), move, now << 20);
-      case 21 -> new MoveInCommand.OwnWatched(slot, epoch(), move, now << 20, 1);
+      case 20 -> new MoveInCommand.Own(slot, epoch(), move, now << 20, 0);
+      case 21 -> new MoveInCommand.Own(slot, epoch(), move, now << 20, 1);
       case 22 -> new MoveInCommand.Abandon(slot, epoch(), move);
       case 23 -> new ImportCommand.Begin(slot);
       case 24 -> new ImportCommand.Write(slot, generations[slot], arrivals(slot), now);
@@ -186,37 +186,34 @@ final class ScriptedCommands {
           new SweepCommand.Changes(slot, move, List.of(RowKeys.change(slot, move, 5, hash(key))));
       case 30 -> new SweepCommand.Blobs(List.of(BlobId.random(random)));
       case 31, 32 -> new CheckpointCommand(now, false);
-      case 33, 34, 35 -> new TouchCommand(slotOf(key), hash(key), condition(), ttl(), now);
-      case 36, 37, 38, 39, 40 -> new UndoCommand(slotOf(key), hash(key), condition(), now);
+      case 33, 34, 35 ->
+          new TouchCommand(slotOf(key), hash(key), condition(), ttl(), now, WriteContext.NONE);
+      case 36, 37, 38, 39, 40 -> new RestoreCommand(slotOf(key), key, 0, condition(), now, KEEPING);
       case 41 -> new ForgetCommand(slotOf(key), Layer.KEPT, List.of(hash(key)), now - 1_000);
-      case 42 ->
-          new IdempotentChange(
-              slotOf(key),
-              Key.of("change" + random.nextInt(3)),
-              new byte[32],
-              now,
-              new DeleteCommand(slotOf(key), hash(key), condition(), now));
-      case 43, 44, 45, 46 ->
-          new KeepingCommand<>(new DeleteCommand(slotOf(key), hash(key), condition(), now));
-      case 47, 48, 49, 50, 51, 52 -> new KeepingCommand<>(put(key));
-      case 53, 54, 55, 56, 57 -> {
-        Key request = Key.of("request" + random.nextInt(3));
-        yield new IdempotentPut(slotOf(key), request, new byte[32], now, put(key));
-      }
-      case 58 -> new DatedPutCommand(now - 5_000, now + 5_000, put(key));
+      case 42 -> delete(key, once("change"));
+      case 43, 44, 45, 46 -> delete(key, KEEPING);
+      case 47, 48, 49, 50, 51, 52 -> put(key).withContext(KEEPING);
+      case 53, 54, 55, 56, 57 -> put(key).withContext(once("request"));
+      case 58 ->
+          put(key)
+              .withModified(Instant.ofEpochMilli(now - 5_000))
+              .withExpires(Optional.of(Instant.ofEpochMilli(now + 5_000)));
       default -> put(key);
     };
   }
 
+  private WriteContext once(String name) {
+    return WriteContext.NONE.withOnce(
+        Optional.of(new RememberedRequest(Key.of(name + random.nextInt(3)), new byte[32])));
+  }
+
+  private RemoveCommand delete(Key key, WriteContext context) {
+    return new RemoveCommand(slotOf(key), key, Removal.OF_PRESENT_VALUE, condition(), now, context);
+  }
+
   private PutCommand put(Key key) {
-    return new PutCommand(
-        slotOf(key),
-        key,
-        hash(key),
-        value(),
-        RepresentationFields.ofType("text/plain"),
-        condition(),
-        ttl(),
-        now);
+    return PutCommand.of(slotOf(key), key, value(), RepresentationFields.ofType("text/plain"), now)
+        .withCondition(condition())
+        .withTtl(ttl());
   }
 }

@@ -17,7 +17,7 @@ import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.blob.BlobReader;
 import io.kittenfs.store.blob.OutgoingBlob;
-import io.kittenfs.store.command.RetiringCommand;
+import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.value.BlobId;
@@ -174,7 +174,7 @@ public final class StoreCopies implements AutoCloseable {
       // When a test has the result, all copies have the command.
       answers.forEach(answer -> answer.handle((result, failure) -> result).join());
       CompletableFuture<R> answer = super.submit(command);
-      if (answersAreLost && command instanceof RetiringCommand) {
+      if (answersAreLost && command instanceof PutCommand) {
         return answer.thenCompose(_ ->
             CompletableFuture.failedFuture(
                 new KittenException(ErrorCode.OUTCOME_UNKNOWN, "Nobody knows.")));

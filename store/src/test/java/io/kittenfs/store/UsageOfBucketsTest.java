@@ -29,6 +29,7 @@ import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.keys.BodyRules;
 import io.kittenfs.store.keys.StoreKeys;
 import io.kittenfs.store.runtime.StoreOptions;
+import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.ValuePart;
 import io.kittenfs.wire.VersionsOfKey;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class UsageOfBucketsTest {
         new StoreOptions(4, true, 300)
             .withPause(Duration.ofDays(1))
             .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
-        TestStores.log(log -> new LogOfAnOldStore(log, isUpgraded::get)),
+        LogOfAnOldStore.inFormat(() -> isUpgraded.get() ? Releases.FORMAT : 4),
         new SpaceGuard(() -> Long.MAX_VALUE, 0),
         InstantSource.system(),
         new Random(1));

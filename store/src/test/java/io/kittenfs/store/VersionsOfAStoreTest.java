@@ -27,7 +27,6 @@ import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.blob.ValueWriter;
 import io.kittenfs.store.command.PurgeCommand;
 import io.kittenfs.store.runtime.StoreOptions;
-import io.kittenfs.wire.Releases;
 import io.kittenfs.wire.VersionsOfKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,8 +68,7 @@ class VersionsOfAStoreTest {
             directory,
             EngineChoice.AUTO,
             new StoreOptions(4, true, StoreOptions.DEFAULT_INLINE_MAX)
-                .withKeepDeleted(() -> Optional.of(Duration.ofDays(1)))
-                .withCommonFormat(() -> Releases.FORMAT),
+                .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
             now::get,
             new SpaceGuard(free::get, MIN_FREE));
     store.slots().gaps().catchUp();

@@ -8,11 +8,10 @@ package io.kittenfs.log;
  */
 public interface Command<R> {
   /**
-   * An upper bound, in bytes, of this command's size when a {@link CommandCodec} encodes it,
-   * calculated without encoding it. It limits what a log queues and what one batch holds. The
-   * default is enough for a command of a few numbers.
+   * The approximate size of this command in bytes. It limits what a log queues and what one batch
+   * holds. The default suits a command that has no values in it.
    */
   default int weight() {
-    return 64;
+    return 512;
   }
 }

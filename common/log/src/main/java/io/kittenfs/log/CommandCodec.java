@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
  */
 public interface CommandCodec {
   /**
-   * Encodes a command in at most {@link Command#weight} bytes. Commands with the same meaning have
-   * the same bytes.
+   * Encodes a command. Commands with the same meaning have the same bytes.
    *
    * @throws IllegalArgumentException when the state machine has no such command
+   * @throws io.kittenfs.error.Refusal CONFLICT when some node could not read it
    */
   byte[] encode(Command<?> command);
 

@@ -15,8 +15,8 @@ public interface BlobReader extends ReadableByteChannel {
   long size();
 
   /**
-   * Whether the file has a checksum for each block. Files of data format 3 and earlier have none,
-   * and can only be checked as a whole against the SHA-256 in their record.
+   * Whether the file has a checksum for each block. A file without a trailer has none, and can only
+   * be checked as a whole against the SHA-256 in their record.
    */
   boolean hasChecksums();
 

@@ -17,8 +17,8 @@
  *
  * <p><b>Checksums.</b> The value in a file is followed by a CRC-32C for each 256 KiB ({@code
  * BlobTrailer}). Reads check these, also for a range; the daily verification and each transfer
- * between workers check the record's digest, too. Files of format 3 and earlier stay without a
- * trailer, and a read of the whole value checks their SHA-256.
+ * between workers check the record's digest, too. A file that was stored without a trailer stays
+ * so, and a read of the whole value checks its SHA-256.
  *
  * <ul>
  *   <li>For each byte: read. Copies: from the file to a buffer, from there to the socket. Digests:

@@ -39,23 +39,6 @@ public final class CountCommand {
   }
 
   /**
-   * Starts a one-time recount of the usage, so that it also includes the overhead bytes of the
-   * records that were written before format 6.
-   */
-  public record AddOverhead() implements StoreCommand<Void> {
-    @Override
-    public Void apply(StoreTransaction transaction) {
-      if (transaction.view().mayLackOverhead()) {
-        transaction.putOverheadCounted();
-        if (!transaction.isEmpty()) {
-          transaction.putCountProgress(new CountProgress(RowKeys.counters()));
-        }
-      }
-      return null;
-    }
-  }
-
-  /**
    * Takes the next step of a count. The command reads the rows itself, since a list of rows in the
    * command could be outdated.
    */

@@ -36,7 +36,8 @@ public record ExpireCommand(int slot, List<KeyHash> hashes, long nowMillis)
         // The copy of a frozen slot at the destination is already complete. The record stays here,
         // and expires there as well.
         if (state.role() != SlotRole.FROZEN) {
-          new History(transaction, slot, record.get().metadata().key(), record, time)
+          transaction
+              .newHistory(slot, record.get().metadata().key(), record, time, WriteContext.NONE)
               .delete(transaction.view().lastVersion().version());
         }
       } else {

@@ -22,11 +22,7 @@ public record ForgetCommand(int slot, Layer layer, List<KeyHash> hashes, long up
   @Override
   public Void apply(StoreTransaction transaction) {
     SlotState state = transaction.view().requireOwned(slot);
-    // The destination of a move must learn of these removals: its digest covers the history, and it
-    // would send an old event after newer ones.
-    boolean isExact =
-        layer == Layer.EVENTS
-            || (Layer.WITH_FORMER_VALUES.contains(layer) && transaction.view().hasFormat5Rows());
+    boolean isExact = transaction.mustMoveExactly(layer);
     if (isExact && state.role() == SlotRole.FROZEN) {
       return null;
     }

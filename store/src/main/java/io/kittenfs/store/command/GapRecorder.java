@@ -93,7 +93,7 @@ final class GapRecorder {
    * another record.
    */
   void write() {
-    if (removed.isEmpty() || !view.hasFormat6()) {
+    if (removed.isEmpty()) {
       return;
     }
     long now = view.lastVersion().lastChangeMillis();
@@ -117,7 +117,7 @@ final class GapRecorder {
    */
   void recordChangeAtUnknownTime(Key key, Span changeSpan) {
     removed.clear();
-    if (hasHistory(key) && view.hasFormat6()) {
+    if (hasHistory(key)) {
       add(key, changeSpan);
     }
   }
@@ -156,7 +156,11 @@ final class GapRecorder {
     return !key.text().startsWith(PartKey.PREFIX) && !InternalKeys.isMirrorState(key);
   }
 
+  /** Adds a gap. Before {@link GapsCommand.Begin}, the whole past counts as one. */
   void add(Gap gap) {
+    if (view.gapState().isEmpty()) {
+      return;
+    }
     List<Gap> before = view.gaps(gap.prefix());
     List<Gap> after = Gap.add(before, gap);
     if (!after.equals(before)) {

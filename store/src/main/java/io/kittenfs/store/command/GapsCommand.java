@@ -8,13 +8,12 @@ import io.kittenfs.model.history.Gap;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.GapState;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.Releases;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands that turn format 6 on, and keep the gaps of a store correct when data arrives or is
- * lost. A gap is a period for which the history of some keys is incomplete.
+ * The commands that keep the gaps of a store correct when data arrives or is lost. A gap is a
+ * period for which the history of some keys is incomplete.
  */
 public final class GapsCommand {
   private GapsCommand() {}
@@ -65,7 +64,7 @@ public final class GapsCommand {
 
     @Override
     public Void apply(StoreTransaction transaction) {
-      GapState state = transaction.view().gapState().orElseThrow(Releases::notUpgraded);
+      GapState state = transaction.view().gapState().orElseThrow();
       transaction.gaps().put(state.withLoss(state.completeFrom(), recoveries));
       transaction.gaps().addGapsOfRecoveries(GapRows.decode(gaps));
       return null;
@@ -86,7 +85,7 @@ public final class GapsCommand {
      */
     public static Optional<Merge> ofErasure(StoreView store, Key key, Span deleted) {
       Gap gap = Erasures.of(key, deleted);
-      return store.hasFormat6()
+      return store.gapState().isPresent()
               && store.gaps(gap.prefix()).stream().noneMatch(own -> own.encloses(gap))
           ? Optional.of(new Merge(Long.MAX_VALUE, 0, 0, GapRows.encode(List.of(gap))))
           : Optional.empty();
@@ -94,7 +93,7 @@ public final class GapsCommand {
 
     @Override
     public Void apply(StoreTransaction transaction) {
-      GapState own = transaction.view().gapState().orElseThrow(Releases::notUpgraded);
+      GapState own = transaction.view().gapState().orElseThrow();
       StoreGaps other =
           new StoreGaps(founded, completeFrom, undoFrom, GapRows.decode(gaps), List.of());
       transaction.gaps().put(own.plus(other));

@@ -10,7 +10,6 @@ import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.Origin;
 import io.kittenfs.model.Origin.Trait;
-import io.kittenfs.model.Span;
 import io.kittenfs.model.Timeline;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.bucket.Versioning;
@@ -34,10 +33,11 @@ import java.util.Set;
  *
  * <p>The present value is the newest version. Without one, the newest version is a delete marker.
  */
-final class History {
+public class History {
   private final StoreTransaction transaction;
   private final StoreView view;
-  private final Retention retention;
+  private final Timelines timelines;
+  private final WriteContext context;
   private final int slot;
   private final SlotState state;
   private final int generation;
@@ -49,15 +49,17 @@ final class History {
 
   private final Versioning versioning;
 
-  History(
+  protected History(
       StoreTransaction transaction,
       int slot,
       Key key,
       Optional<StoredRecord> row,
-      ExpiryTime time) {
+      ExpiryTime time,
+      WriteContext context) {
     this.transaction = transaction;
     this.view = transaction.view();
-    this.retention = transaction.retention();
+    this.timelines = transaction.timelines();
+    this.context = context;
     this.slot = slot;
     this.state = view.slot(slot);
     this.generation = state.generation();
@@ -71,7 +73,7 @@ final class History {
     boolean hasVersions =
         setting != Versioning.OFF
             || row.filter(record -> record.metadata().hasId()).isPresent()
-            || hasEntryIn(Layer.VERSIONS);
+            || view.hasEntryIn(Layer.VERSIONS, slot, generation, key);
     boolean isLocked = row.filter(record -> !ObjectLock.of(record.metadata()).isNone()).isPresent();
     // Twins are entries that share their bytes, and only versions can be twins. So a present value
     // that is a twin must become an old version when it is displaced, even if it has no version
@@ -89,14 +91,15 @@ final class History {
    * The history of a key in a slot that can be written. If the key has versions, a present value
    * that has expired is deleted first.
    */
-  static History of(StoreTransaction transaction, int slot, Key key, long nowMillis) {
+  public static History of(StoreTransaction transaction, int slot, Key key, long nowMillis) {
     StoreView view = transaction.view();
     ExpiryTime time = view.expiryTime(nowMillis);
     Optional<StoredRecord> row =
         view.record(slot, view.requireWritable(slot).generation(), key.hash());
-    History history = new History(transaction, slot, key, row, time);
+    History history = transaction.newHistory(slot, key, row, time, transaction.context());
     if (row.isPresent() && history.present().isEmpty() && history.hasVersions()) {
-      new History(transaction.withRetention(Retention.NONE), slot, key, row, time)
+      transaction
+          .newHistory(slot, key, row, time, WriteContext.NONE)
           .delete(transaction.nextVersion(time.millis()));
       history.row = Optional.empty();
       transaction.removals().ignoreRemovalsSoFar();
@@ -109,7 +112,7 @@ final class History {
   }
 
   /** The value that readers find. */
-  Optional<StoredRecord> present() {
+  public Optional<StoredRecord> present() {
     return row.filter(record -> !time.hasExpired(record));
   }
 
@@ -133,10 +136,23 @@ final class History {
   }
 
   /**
+   * Refuses a put of a safe_write token that sets a time to live on an existing or restorable key.
+   * Otherwise the token could store the same bytes with a time to live, and nobody would notice the
+   * coming loss until the value that undo could restore is gone, too.
+   */
+  protected void requireSafePut(boolean willExpire) {
+    if (willExpire && (present().isPresent() || entries().newestRestorable(time).isPresent())) {
+      throw new Refusal(
+          ErrorCode.CONFLICT,
+          "The right safe_write sets no time to live on a key that exists, or that undo can bring back. Use a new key. Nothing was changed.");
+    }
+  }
+
+  /**
    * Makes a value the present one, as a new version. The value must carry the version number of
    * this change.
    */
-  StoredRecord store(StoredRecord value, boolean isRestored) {
+  public StoredRecord store(StoredRecord value, boolean isRestored) {
     return store(value, isRestored, Timeline.UNINTERRUPTED);
   }
 
@@ -147,10 +163,7 @@ final class History {
         transaction.withDatesOfCommand(
             newLocks()
                 .lockNewValue(isRestored ? value.with(ObjectLock.NONE) : value)
-                .withOrigin(
-                    newOrigin(version)
-                        .withTimeline(timeline)
-                        .with(Trait.RESTORED, isRestored && !retention.isOfFormat4())));
+                .withOrigin(newOrigin(version, isRestored).withTimeline(timeline)));
     displaceNullVersion(version);
     create(stored);
     if (isRestored) {
@@ -166,13 +179,11 @@ final class History {
   }
 
   private Timeline resumedTimeline(HistoryEntry former, long version) {
-    return view.hasFormat6()
-        ? former.timeline().resumed(former.spansWhenPresent(), transaction.dateOf(version))
-        : Timeline.UNINTERRUPTED;
+    return timelines.resumed(former, transaction.dateOf(version));
   }
 
   /** Restores an old version by adding a new present value that shares its bytes (a twin). */
-  StoredRecord restoreVersion(HistoryEntry old, long version) {
+  protected StoredRecord restoreVersion(HistoryEntry old, long version) {
     if (row.isEmpty()) {
       HistoryEntry marker = entries().newest(Set.of(Layer.VERSIONS)).orElseThrow();
       replace(
@@ -182,7 +193,7 @@ final class History {
         newLocks()
             .lockRestoredVersion(old.record())
             .withVersion(version)
-            .withOrigin(new Origin(version, Set.of(Trait.HAS_ID), retention.author(), ""));
+            .withOrigin(new Origin(version, Set.of(Trait.HAS_ID), context.author(), ""));
     HistoryEntry holder = entries().entryWithBytesOf(old);
     StoredRecord restored =
         twins().moveBytes(holder, twins().joinRing(old, transaction.withDatesOfCommand(copy)));
@@ -196,8 +207,7 @@ final class History {
   }
 
   NewLocks newLocks() {
-    return new NewLocks(
-        view.lockRule(key), transaction.locks().times(), time.millis(), view.hasFormat6());
+    return transaction.newLocks(view.lockRule(key), transaction.locks().times(), time.millis());
   }
 
   /** Replaces the record of an entry, in a way that readers do not notice. */
@@ -241,9 +251,11 @@ final class History {
     }
   }
 
-  private Origin newOrigin(long version) {
-    return new Origin(hasVersions() ? version : 0, Set.of(), retention.author(), "")
-        .with(Trait.HAS_ID, versioning == Versioning.ENABLED);
+  /** The origin of a value that this change makes the present one. */
+  protected Origin newOrigin(long version, boolean isRestored) {
+    return new Origin(hasVersions() ? version : 0, Set.of(), context.author(), "")
+        .with(Trait.HAS_ID, versioning == Versioning.ENABLED)
+        .with(Trait.RESTORED, isRestored);
   }
 
   /**
@@ -256,7 +268,7 @@ final class History {
   }
 
   private void reportRemoval(EventType type, Optional<VersionId> id) {
-    transaction.events().removed(slot, key, type, id, retention.author(), time.millis());
+    transaction.events().removed(slot, key, type, id, context.author(), time.millis());
   }
 
   /** Makes a record the key's present value, and retires the value that it replaces. */
@@ -270,7 +282,7 @@ final class History {
 
   /** Deletes the key, and returns the new delete marker if the key has versions. */
   @CanIgnoreReturnValue
-  Optional<StoredRecord> delete(long version) {
+  public Optional<StoredRecord> delete(long version) {
     displaceNullVersion(version);
     Optional<StoredRecord> deleted = hasVersions() ? row : present();
     boolean hadRow = hasRow();
@@ -311,7 +323,7 @@ final class History {
 
   /** Adds a delete marker as the newest version. */
   StoredRecord addDeleteMarker(long version) {
-    Origin origin = new Origin(version, Set.of(), retention.author(), "");
+    Origin origin = new Origin(version, Set.of(), context.author(), "");
     StoredRecord marker =
         StoredRecord.deleteMarker(
             key,
@@ -336,7 +348,7 @@ final class History {
           .ifPresent(old -> {
             remove(new HistoryEntry(Layer.VERSIONS, old));
             if (!old.metadata().isMarker() && old.metadata().origin().twin() == 0) {
-              retire(withClosedSpans(new HistoryEntry(Layer.VERSIONS, old)), version);
+              retire(timelines.withClosedSpans(new HistoryEntry(Layer.VERSIONS, old)), version);
             }
           });
     }
@@ -350,41 +362,31 @@ final class History {
   private void retire(StoredRecord value, long version) {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
       StoredRecord dated =
-          time.hasExpired(value) ? withClosedSpans(new HistoryEntry(Layer.VALUES, value)) : value;
+          time.hasExpired(value)
+              ? timelines.withClosedSpans(new HistoryEntry(Layer.VALUES, value))
+              : value;
       add(
           Layer.VERSIONS,
           withEndAt(newLocks().lockRetiredValue(dated), version).withExpiry(Optional.empty()));
-    } else if (retention.keeps() && retention.isOfFormat4()) {
-      Format4Commands.keep(
-          transaction, this, slot, value.withOrigin(Origin.NONE).withVersion(version));
-    } else if (retention.keeps()) {
-      add(retention.keptIn().orElseThrow(), withEndAt(value, version));
+    } else if (context.keeps()) {
+      keep(value, version);
     }
   }
 
-  /**
-   * Returns the entry's record with its periods of presence stored explicitly. This is needed for a
-   * value that stopped being present before the change that retires it, because its end cannot be
-   * derived from that change.
-   */
-  private StoredRecord withClosedSpans(HistoryEntry entry) {
-    return view.hasFormat6()
-        ? entry.record().with(entry.timeline().presentOnlyIn(entry.spansWhenPresent()))
-        : entry.record();
+  /** Keeps a displaced value for undo, or holds it. */
+  protected void keep(StoredRecord value, long version) {
+    add(context.keptIn().orElseThrow(), withEndAt(value, version));
   }
 
   private StoredRecord withEndAt(StoredRecord value, long version) {
     Origin origin =
-        value
-            .metadata()
-            .origin()
-            .withIdAndEndedBy(value.metadata().historyId(), retention.author());
+        value.metadata().origin().withIdAndEndedBy(value.metadata().historyId(), context.author());
     return transaction.withDatesOfCommand(
-        value.withOrigin(origin.with(Trait.HELD, retention.holds())).withVersion(version));
+        value.withOrigin(origin.with(Trait.HELD, context.holds())).withVersion(version));
   }
 
   /** Adds a former value. In {@link Layer#KEPT} it replaces the one that is there. */
-  void add(Layer layer, StoredRecord record) {
+  protected void add(Layer layer, StoredRecord record) {
     KeyHash address = layer.addressOf(record.metadata());
     Optional<StoredRecord> displaced = view.record(layer, slot, generation, address);
     verify(
@@ -395,27 +397,11 @@ final class History {
         layer.generationNumber(generation),
         address,
         displaced,
-        displaced.isPresent() && view.hasFormat6()
-            ? withLostSpanOf(new HistoryEntry(layer, displaced.get()), record)
+        displaced.isPresent()
+            ? timelines.withLostSpanOf(new HistoryEntry(layer, displaced.get()), record)
             : record);
     record.blob().ifPresent(transaction::forgetDeadBlob);
     transaction.logChange(slot, state, address);
-  }
-
-  /**
-   * Returns the new record with a note of the period in which the overwritten kept value was
-   * present. Recording a gap instead would mark the history of the whole folder as incomplete, and
-   * cost a database row.
-   */
-  private static StoredRecord withLostSpanOf(HistoryEntry old, StoredRecord record) {
-    return record.with(
-        record
-            .metadata()
-            .origin()
-            .timeline()
-            .withLostSpan(
-                old.spansWhenPresent().stream()
-                    .reduce(old.timeline().lost(), Span::enclosingSpan)));
   }
 
   /**

@@ -71,6 +71,11 @@ public final class ImportCommand {
     }
 
     @Override
+    public int weight() {
+      return StoreCommand.super.weight() + records.stream().mapToInt(IncomingRecord::weight).sum();
+    }
+
+    @Override
     public Stream<BlobValue> blobs() {
       return records.stream().flatMap(incoming -> incoming.blob().stream());
     }

@@ -37,7 +37,7 @@ public record IncomingRecord(KeyHash hash, Optional<StoredRecord> record, Layer 
     return record.flatMap(it -> BlobValue.of(it.value()));
   }
 
-  /** An upper bound of this change's size in a command, in bytes. */
+  /** The approximate size of this change in a command, in bytes. */
   public int weight() {
     return 1 + record.map(it -> Integer.BYTES + it.maxEncodedBytes()).orElse(KeyHash.BYTES);
   }

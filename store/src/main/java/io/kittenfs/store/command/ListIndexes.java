@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
  * never expires. Keys with a time to live are included in advance, because no command runs at the
  * moment at which a value expires.
  */
-record ListIndexes(Transaction txn, StoreView view) {
+public record ListIndexes(Transaction txn, StoreView view) {
 
   /**
    * Updates both indexes for a changed record. Call it after the index of key names has been
@@ -58,7 +58,7 @@ record ListIndexes(Transaction txn, StoreView view) {
   }
 
   /** Adds a key to the index of deleted keys, if it has a former value and counts as deleted. */
-  void indexIfDeleted(Key key) {
+  public void indexIfDeleted(Key key) {
     forEachGeneration(
         RowKeys.formerName(key.utf8()),
         (slot, generation) ->
@@ -70,7 +70,7 @@ record ListIndexes(Transaction txn, StoreView view) {
   }
 
   /** Adds a key to the index of uploads, if its record describes a multipart upload. */
-  void addUpload(Key key) {
+  public void addUpload(Key key) {
     forEachGeneration(
         RowKeys.nameIndexKey(key.utf8()),
         (slot, generation) ->

@@ -19,7 +19,13 @@ import java.util.Optional;
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record LockCommand(
-    int slot, Key key, long id, String change, boolean bypassesGovernance, long nowMillis)
+    int slot,
+    Key key,
+    long id,
+    String change,
+    boolean bypassesGovernance,
+    long nowMillis,
+    WriteContext context)
     implements StoreCommand<Optional<Metadata>> {
   @Override
   public Optional<Metadata> apply(StoreTransaction transaction) {
@@ -37,7 +43,7 @@ public record LockCommand(
     } else {
       history.newLocks().requireValidLock(wanted);
     }
-    boolean isMinimum = wanted.daysAfter() > 0 && transaction.view().hasFormat6();
+    boolean isMinimum = history.newLocks().isMinimum(wanted);
     // Raising a lock to a minimum may change its mode from governance to compliance, which the
     // lock guard only allows with the bypass.
     if (bypassesGovernance || isMinimum) {

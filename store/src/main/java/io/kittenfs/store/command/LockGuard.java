@@ -35,7 +35,7 @@ final class LockGuard {
   /** The locked versions that the command has written, and not removed again. */
   private final Map<Version, LockedEntry> lockedAfter = new HashMap<>();
 
-  private LockTimes times = LockTimes.UNKNOWN;
+  private final LockTimes times;
   private boolean bypassesGovernance;
   private boolean mayReleaseLegalHolds;
   private boolean ignoresAllLocks;
@@ -52,12 +52,9 @@ final class LockGuard {
     }
   }
 
-  LockGuard(StoreView view) {
+  LockGuard(StoreView view, LockTimes times) {
     this.view = view;
-  }
-
-  void setLockTimes(LockTimes commandTimes) {
-    times = commandTimes;
+    this.times = times;
   }
 
   LockTimes times() {

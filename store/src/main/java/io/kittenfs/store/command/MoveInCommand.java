@@ -122,6 +122,11 @@ public final class MoveInCommand {
     }
 
     @Override
+    public int weight() {
+      return StoreCommand.super.weight() + records.stream().mapToInt(IncomingRecord::weight).sum();
+    }
+
+    @Override
     public Stream<BlobValue> blobs() {
       return records.stream().flatMap(incoming -> incoming.blob().stream());
     }
@@ -156,15 +161,13 @@ public final class MoveInCommand {
    * @param epoch the epoch in which this group will own the slot
    * @param move the number of the move at the source
    * @param lastVersion the last version of the source at its release
+   * @param horizon the slot's {@link SlotState#horizon}, the version after which the feed can
+   *     report all its changes; 0 for none
    */
-  public record Own(int slot, long epoch, long move, long lastVersion)
+  public record Own(int slot, long epoch, long move, long lastVersion, long horizon)
       implements StoreCommand<Boolean> {
     @Override
     public Boolean apply(StoreTransaction transaction) {
-      return apply(transaction, 0);
-    }
-
-    private boolean apply(StoreTransaction transaction, long horizon) {
       SlotState state = transaction.view().slot(slot);
       if (state.hasRoleInMove(SlotRole.IMPORTING, move) && state.epoch() == epoch) {
         if (transaction.view().generation(slot, state.generation()).status()
@@ -182,18 +185,6 @@ public final class MoveInCommand {
       }
       fence(transaction, slot, epoch, move);
       return false;
-    }
-  }
-
-  /**
-   * Takes ownership of a slot like {@link Own}, and also sets its {@link SlotState#horizon}, the
-   * version after which the feed can report all changes of the slot.
-   */
-  public record OwnWatched(int slot, long epoch, long move, long lastVersion, long horizon)
-      implements StoreCommand<Boolean> {
-    @Override
-    public Boolean apply(StoreTransaction transaction) {
-      return new Own(slot, epoch, move, lastVersion).apply(transaction, horizon);
     }
   }
 

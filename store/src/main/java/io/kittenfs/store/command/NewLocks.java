@@ -9,22 +9,41 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * Decides which lock a version gets.
- *
- * @param rule the lock rule of the version's bucket
- * @param nowMillis the leader's clock, in milliseconds since 1970
- * @param hasMinimum whether the bucket's lock rule, if it is a renewing one, is the minimum for
- *     every new lock; true from format 6 on
- */
-record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinimum) {
+/** Decides which lock a version gets. */
+public class NewLocks {
+  private final LockRule rule;
+  private final LockTimes times;
+  private final long nowMillis;
+
+  /**
+   * @param rule the lock rule of the version's bucket
+   * @param nowMillis the leader's clock, in milliseconds since 1970
+   */
+  protected NewLocks(LockRule rule, LockTimes times, long nowMillis) {
+    this.rule = rule;
+    this.times = times;
+    this.nowMillis = nowMillis;
+  }
+
   /** Locks a new value with the period that it asks for, or else with the default of its bucket. */
   StoredRecord lockNewValue(StoredRecord value) {
     StoredRecord asked = checkLockFromBackup(value);
+    return rule.renews() ? withRenewingLock(asked) : withDefaultPeriod(asked, 0);
+  }
+
+  /** A rule that renews is the minimum for every new lock. */
+  protected StoredRecord withRenewingLock(StoredRecord asked) {
+    return withAtLeast(asked, lockOf(rule));
+  }
+
+  /** Whether a requested lock is a minimum, to which the lock of a version is raised. */
+  protected boolean isMinimum(ObjectLock wanted) {
+    return wanted.daysAfter() > 0;
+  }
+
+  /** Gives a value without a running period the default period of its bucket, if there is one. */
+  protected StoredRecord withDefaultPeriod(StoredRecord asked, int daysAfter) {
     ObjectLock lock = ObjectLock.of(asked.metadata());
-    if (hasMinimum && rule.renews()) {
-      return withAtLeast(asked, lockOf(rule));
-    }
     if (rule.mode() == null || lock.periodAt(Instant.ofEpochMilli(nowMillis)).isPresent()) {
       return asked;
     }
@@ -34,7 +53,7 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
                 new ObjectLock.RetentionPeriod(
                     rule.mode(), times.endOfNewPeriod(rule.defaultRetention(), nowMillis))),
             lock.legalHold(),
-            rule.renews() ? rule.days() : 0));
+            daysAfter));
   }
 
   private ObjectLock lockOf(LockRule lockRule) {
@@ -68,7 +87,7 @@ record NewLocks(LockRule rule, LockTimes times, long nowMillis, boolean hasMinim
    * Checks the lock of a version from a backup, which keeps that lock. A lock that has ended is
    * dropped if the bucket has no object lock.
    */
-  StoredRecord checkLockFromBackup(StoredRecord value) {
+  public StoredRecord checkLockFromBackup(StoredRecord value) {
     StoredRecord saved = checkLockFromBackupInAnyMode(value);
     requireCompliance(ObjectLock.of(saved.metadata()));
     return saved;

@@ -19,7 +19,8 @@ import java.util.Set;
  * @param below only entries with a lower id, so that entries that were added meanwhile stay
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
-public record PurgeCommand(int slot, Key key, Removal removal, long below, long nowMillis)
+public record PurgeCommand(
+    int slot, Key key, Removal removal, long below, long nowMillis, WriteContext context)
     implements StoreCommand<Long> {
   /** The most entries that one command reads, because it holds up the writes behind it. */
   public static final int MAX_ENTRIES = 128;

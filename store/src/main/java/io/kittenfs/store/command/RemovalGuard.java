@@ -4,8 +4,6 @@ import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.hash.HashCode;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
@@ -19,7 +17,7 @@ import java.util.Set;
  * it sees every record that a command writes or removes, and compares at the end. The manual lists
  * the causes in history.md.
  */
-final class RemovalGuard {
+public final class RemovalGuard {
   /** Why a value may be removed for good. */
   enum Cause {
     /**
@@ -39,10 +37,7 @@ final class RemovalGuard {
           .putAll(
               Cause.ASKED,
               PutCommand.class,
-              DeleteCommand.class,
-              UndoCommand.class,
               RestoreCommand.class,
-              RepairCommand.class,
               RemoveCommand.class,
               PurgeCommand.class,
               ClearCommand.class,
@@ -80,11 +75,8 @@ final class RemovalGuard {
         .map(Metadata::digest);
   }
 
-  /**
-   * Ignores the removals that the command has made so far, because they only removed a value that
-   * had expired.
-   */
-  void ignoreRemovalsSoFar() {
+  /** Ignores the removals that the command has made so far, because they have a cause. */
+  public void ignoreRemovalsSoFar() {
     removed.clear();
   }
 
@@ -98,9 +90,10 @@ final class RemovalGuard {
     return (!dropsSlot && written.containsAll(removed)) || hasCause(command);
   }
 
-  /** Whether a command, or a command that it wraps, may remove values. */
   private static boolean hasCause(StoreCommand<?> command) {
-    return CAUSES.containsKey(command.getClass())
-        || command.wrapped().filter(RemovalGuard::hasCause).isPresent();
+    boolean onlyAdds =
+        command instanceof PutCommand put
+            && put.placement().filter(SavedVersion.class::isInstance).isPresent();
+    return CAUSES.containsKey(command.getClass()) && !onlyAdds;
   }
 }

@@ -22,11 +22,16 @@ import java.util.Set;
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record RemoveCommand(
-    int slot, Key key, Removal removal, Precondition condition, long nowMillis)
-    implements StoreCommand<Optional<Metadata>> {
+    int slot,
+    Key key,
+    Removal removal,
+    Precondition condition,
+    long nowMillis,
+    WriteContext context)
+    implements KeyChange {
 
   @Override
-  public Optional<Metadata> apply(StoreTransaction transaction) {
+  public Optional<Metadata> change(StoreTransaction transaction) {
     History history = History.of(transaction, slot, key, nowMillis);
     if (removal.kind() == Removal.Kind.VERSION) {
       transaction.gaps().recordGapsPerKey();
@@ -38,7 +43,7 @@ public record RemoveCommand(
     if (removal.isOrdinaryWithoutVersions()
         && !(removal.kind() == Removal.Kind.VERSION && history.hasVersions())) {
       result = delete(transaction, history);
-    } else if (transaction.retention().holds()) {
+    } else if (context.holds()) {
       throw new Refusal(
           ErrorCode.FORBIDDEN,
           "The right safe_write removes no version, because that cannot be undone. Nothing was changed.");
@@ -47,7 +52,7 @@ public record RemoveCommand(
           switch (removal.kind()) {
             case FOREVER -> removeKeyAndHistory(transaction, history);
             case HELD ->
-                new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis)
+                new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis, context)
                     .purge(history)
                     .first();
             case PURGE -> purge(transaction.locks(), history);
@@ -68,7 +73,7 @@ public record RemoveCommand(
       // Apply the quota to this delete marker; otherwise markers for keys that never existed could
       // fill the disk.
       transaction.usage().enforceQuotas();
-    } else if (present.isPresent() && !transaction.retention().keeps()) {
+    } else if (present.isPresent() && !context.keeps()) {
       // The deleted value is not kept for undo. Remove the older kept value, too, so that an undo
       // of this deletion does not bring back the wrong value.
       history.entries().newest(Set.of(Layer.KEPT)).ifPresent(history::remove);
@@ -85,7 +90,7 @@ public record RemoveCommand(
     Optional<StoredRecord> present = history.present();
     condition.require(present.map(StoredRecord::metadata));
     PurgeCommand.Step step =
-        new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis).purge(history);
+        new PurgeCommand(slot, key, removal, Long.MAX_VALUE, nowMillis, context).purge(history);
     if (present
         .filter(value -> value.metadata().modified().isBefore(removal.since()))
         .isPresent()) {

@@ -23,11 +23,12 @@ import java.util.Optional;
  * @param condition must hold for the present value, or nothing changes
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
-public record RestoreCommand(int slot, Key key, long id, Precondition condition, long nowMillis)
-    implements StoreCommand<Optional<Metadata>> {
+public record RestoreCommand(
+    int slot, Key key, long id, Precondition condition, long nowMillis, WriteContext context)
+    implements KeyChange {
 
   @Override
-  public Optional<Metadata> apply(StoreTransaction transaction) {
+  public Optional<Metadata> change(StoreTransaction transaction) {
     History history = History.of(transaction, slot, key, nowMillis);
     condition.require(history.present().map(StoredRecord::metadata));
     Optional<HistoryEntry> wanted =
@@ -58,19 +59,12 @@ public record RestoreCommand(int slot, Key key, long id, Precondition condition,
     if (entryToRestore.layer() == Layer.VALUES) {
       return entryToRestore.record();
     }
-    boolean hasFormat6 = transaction.view().hasFormat6();
     if (entryToRestore.isForUndo()) {
-      if (hasFormat6) {
-        transaction.usage().enforceQuotasOfUndo();
-      } else {
-        transaction.usage().enforceQuotas();
-      }
+      transaction.usage().enforceQuotasOfUndo();
       return history.restoreFromUndo(entryToRestore, transaction.nextVersion(nowMillis));
     }
-    if (!hasFormat6
-        || entryToRestore.isMarker()
-        || !Twins.mayRestoreWithoutCopy(
-            history.entries(), entryToRestore, transaction.retention().author())) {
+    if (entryToRestore.isMarker()
+        || !Twins.mayRestoreWithoutCopy(history.entries(), entryToRestore, context.author())) {
       throw changedMeanwhile();
     }
     return history.restoreVersion(entryToRestore, transaction.nextVersion(nowMillis));

@@ -1,197 +1,124 @@
 package io.kittenfs.store.command;
 
-import com.google.common.collect.Maps;
-import com.google.common.reflect.TypeToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Preconditions;
+import com.google.common.collect.ImmutableBiMap;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.CommandCodec;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.HoldingCommand;
-import io.kittenfs.store.command.Format4Commands.KeepingCommand;
-import io.kittenfs.store.command.Format4Commands.UndoCommand;
 import io.kittenfs.store.record.Formats;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**
- * Encodes the commands of a store: version(1) tag(1), then the components of its record in their
- * order, with big-endian numbers. So that order must not change.
+ * Encodes the commands of a store: version(1) tag(1), then the components of its record by name, as
+ * {@link CommandFields} writes them.
  *
- * <p>Data that is not needed to apply a command is left out: the hash of a key if the command
- * contains the key itself, and the time when a blob was staged, which is checked before the command
- * is submitted.
- *
- * <p>Logs contain these bytes and nodes exchange them, so a tag is never reused for another
- * command. The version rises with every change of the format, including a new command. Commands
- * that have not changed keep their version, so that nodes of the previous release can read them. A
- * new one may only be submitted when all workers know it.
+ * <p>Logs contain these bytes and nodes exchange them. So a tag is never reused, and no component
+ * is renamed. A record may gain a component whose default (zero, false or empty) changes nothing;
+ * any other value must wait for the {@link io.kittenfs.wire.UpgradeGate}, as must a new command.
  */
 public final class StoreCodec implements CommandCodec {
-  private static final byte OLDEST_VERSION = 1;
-  private static final byte NEWEST_VERSION = 10;
+  /** The first byte of each command. */
+  public static final byte VERSION = 11;
+
+  /** All commands, by their tags. */
+  public static final ImmutableBiMap<Integer, Class<? extends StoreCommand<?>>> TYPES =
+      ImmutableBiMap.<Integer, Class<? extends StoreCommand<?>>>builder()
+          .put(1, FormatCommand.class)
+          .put(2, PutCommand.class)
+          .put(3, RemoveCommand.class)
+          .put(4, RestoreCommand.class)
+          .put(5, TouchCommand.class)
+          .put(6, TagCommand.class)
+          .put(7, TagVersionCommand.class)
+          .put(8, LockCommand.class)
+          .put(9, PurgeCommand.class)
+          .put(10, ExpireCommand.class)
+          .put(11, ForgetCommand.class)
+          .put(12, ClearCommand.class)
+          .put(13, AssignCommand.class)
+          .put(14, RevokeCommand.class)
+          .put(15, DissolveCommand.class)
+          .put(16, CheckpointCommand.class)
+          .put(17, SaveRegistryCommand.class)
+          .put(18, HorizonCommand.class)
+          .put(19, WriteRulesCommand.class)
+          .put(30, MoveOutCommand.Begin.class)
+          .put(31, MoveOutCommand.Freeze.class)
+          .put(32, MoveOutCommand.FreezeEmpty.class)
+          .put(33, MoveOutCommand.Abandon.class)
+          .put(34, MoveOutCommand.Release.class)
+          .put(35, MoveOutCommand.Confirm.class)
+          .put(36, MoveOutCommand.Reclaim.class)
+          .put(40, MoveInCommand.Begin.class)
+          .put(41, MoveInCommand.BeginEmpty.class)
+          .put(42, MoveInCommand.Write.class)
+          .put(43, MoveInCommand.Seal.class)
+          .put(44, MoveInCommand.Own.class)
+          .put(45, MoveInCommand.Abandon.class)
+          .put(50, ImportCommand.Begin.class)
+          .put(51, ImportCommand.Write.class)
+          .put(52, ImportCommand.Commit.class)
+          .put(53, ImportCommand.Abort.class)
+          .put(60, SweepCommand.Records.class)
+          .put(61, SweepCommand.Generation.class)
+          .put(62, SweepCommand.Changes.class)
+          .put(63, SweepCommand.Blobs.class)
+          .put(70, CountCommand.Begin.class)
+          .put(71, CountCommand.Step.class)
+          .put(80, GapsCommand.Begin.class)
+          .put(81, GapsCommand.Merge.class)
+          .put(82, GapsCommand.Recovered.class)
+          .put(90, ClockCommand.Check.class)
+          .put(91, ClockCommand.Redate.class)
+          .put(92, ClockCommand.Settle.class)
+          .put(93, ClockCommand.Skip.class)
+          .buildOrThrow();
+
   private static final int HEADER_BYTES = 2;
 
-  /**
-   * The encoding of one command.
-   *
-   * @param version the codec version that added or last changed the command. A data directory of
-   *     format 1 can hold codec versions up to 4; each later directory format allows one more
-   *     version
-   */
-  private record Format(int version, int tag, Class<?> type, PartCodec<?> fields) {}
-
-  private static final List<Format> FORMATS =
-      List.of(
-          format(2, 1, FormatCommand.class),
-          new Format(
-              2,
-              2,
-              PutCommand.class,
-              new PartCodec<>(
-                  PutCommand.class,
-                  (out, put) -> put.encode(out),
-                  PutCommand::decode,
-                  PutCommand::weightOfParts)),
-          format(2, 3, DeleteCommand.class),
-          format(2, 4, ExpireCommand.class),
-          format(2, 5, ClearCommand.class),
-          format(2, 6, AssignCommand.class),
-          format(2, 7, RevokeCommand.class),
-          format(2, 8, DissolveCommand.class),
-          format(3, 9, TouchCommand.class),
-          format(2, 10, MoveOutCommand.Begin.class),
-          format(2, 11, MoveOutCommand.Freeze.class),
-          format(2, 12, MoveOutCommand.FreezeEmpty.class),
-          format(2, 13, MoveOutCommand.Abandon.class),
-          format(2, 14, MoveOutCommand.Release.class),
-          format(2, 15, MoveOutCommand.Confirm.class),
-          format(2, 16, MoveOutCommand.Reclaim.class),
-          format(4, 17, KeepingCommand.class),
-          format(4, 18, UndoCommand.class),
-          format(4, 19, ForgetCommand.class),
-          format(2, 20, MoveInCommand.Begin.class),
-          format(2, 21, MoveInCommand.BeginEmpty.class),
-          format(2, 22, MoveInCommand.Write.class),
-          format(2, 23, MoveInCommand.Seal.class),
-          format(2, 24, MoveInCommand.Own.class),
-          format(2, 25, MoveInCommand.Abandon.class),
-          format(4, 26, IdempotentPut.class),
-          format(5, 27, IdempotentChange.class),
-          format(5, 28, DatedPutCommand.class),
-          format(2, 30, ImportCommand.Begin.class),
-          format(2, 31, ImportCommand.Write.class),
-          format(2, 32, ImportCommand.Commit.class),
-          format(2, 33, ImportCommand.Abort.class),
-          format(2, 40, SweepCommand.Records.class),
-          format(2, 41, SweepCommand.Generation.class),
-          format(2, 42, SweepCommand.Changes.class),
-          format(2, 43, SweepCommand.Blobs.class),
-          format(2, 50, CheckpointCommand.class),
-          format(6, 51, SaveRegistryCommand.class),
-          format(6, 52, HoldingCommand.class),
-          format(6, 53, TagCommand.class),
-          format(7, 54, HorizonCommand.class),
-          format(7, 55, MoveInCommand.OwnWatched.class),
-          format(8, 56, IndexCommand.Begin.class),
-          format(8, 57, IndexCommand.Add.class),
-          format(8, 58, IndexCommand.End.class),
-          format(8, 59, CountCommand.Begin.class),
-          format(8, 60, CountCommand.Step.class),
-          format(8, 61, WriteRulesCommand.class),
-          format(8, 62, JoinCommand.class),
-          format(8, 63, RetiringCommand.class),
-          format(8, 64, RemoveCommand.class),
-          format(8, 65, PurgeCommand.class),
-          format(8, 66, RestoreCommand.class),
-          format(8, 67, AddVersionCommand.class),
-          format(8, 68, TagVersionCommand.class),
-          format(8, 69, LockCommand.class),
-          format(8, 70, TimedCommand.class),
-          format(9, 71, GapsCommand.Begin.class),
-          format(9, 72, GapsCommand.Merge.class),
-          format(10, 73, RepairCommand.class),
-          format(10, 74, ClockCommand.Check.class),
-          format(10, 75, ClockCommand.Redate.class),
-          format(10, 76, ClockCommand.Settle.class),
-          format(10, 77, ClockCommand.Skip.class),
-          format(10, 80, GapsCommand.Recovered.class),
-          format(10, 81, CountCommand.AddOverhead.class),
-          format(10, 82, SavedObjectCommand.class),
-          format(10, 83, AddVersionCommand.OfFormat7.class),
-          format(10, 84, EventRulesCommand.class),
-          format(10, 85, NamedPutCommand.class));
-
-  private static final Map<Integer, Format> BY_TAG = Maps.uniqueIndex(FORMATS, Format::tag);
-  private static final Map<Class<?>, Format> BY_TYPE = Maps.uniqueIndex(FORMATS, Format::type);
-
-  private static Format format(int version, int tag, Class<? extends Record> type) {
-    return new Format(version, tag, type, PartCodec.ofRecord(type, StoreCodec::codecForComponent));
-  }
-
-  /** How a component of this type is encoded. */
-  private static PartCodec<?> codecForComponent(Type type) {
-    Class<?> raw = TypeToken.of(type).getRawType();
-    if (raw == List.class) {
-      return PartCodec.ofList(
-          codecForComponent(((ParameterizedType) type).getActualTypeArguments()[0]));
-    }
-    return raw == StoreCommand.class
-        ? new PartCodec<>(
-            StoreCommand.class,
-            (out, inner) -> write(inner, out),
-            StoreCodec::read,
-            inner -> inner.weight())
-        : Objects.requireNonNull(CommandParts.CODECS_BY_TYPE.get(raw), type::toString);
-  }
-
-  /** Returns an upper bound of a command's encoded size in bytes; see {@link Command#weight}. */
-  static int weight(StoreCommand<?> command) {
-    return HEADER_BYTES + BY_TYPE.get(command.getClass()).fields().weigh(command);
-  }
+  /** Shared, because a mapper learns each type by reflection. */
+  private static final ObjectMapper MAPPER = CommandFields.newMapper();
 
   @Override
   public byte[] encode(Command<?> command) {
-    ByteBuffer out = ByteBuffer.allocate(command.weight());
-    write(command, out);
-    return Arrays.copyOf(out.array(), out.position());
-  }
-
-  private static void write(Command<?> command, ByteBuffer out) {
-    Format format = BY_TYPE.get(command.getClass());
-    if (format == null) {
-      throw new IllegalArgumentException("not a store's command: " + command.getClass());
+    Integer tag = TYPES.inverse().get(command.getClass());
+    Preconditions.checkArgument(tag != null, "not a store's command: %s", command.getClass());
+    ByteArrayOutputStream out = new ByteArrayOutputStream(command.weight());
+    out.write(VERSION);
+    out.write(tag);
+    try {
+      MAPPER.writeValue(out, command);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    format.fields().write(out.put((byte) format.version()).put((byte) format.tag()), command);
+    return out.toByteArray();
   }
 
   @Override
   public Command<?> decode(ByteBuffer bytes) {
-    // A slice keeps the caller's position, and is always big-endian.
-    ByteBuffer in = bytes.slice();
-    StoreCommand<?> command = read(in);
-    if (in.hasRemaining()) {
-      throw CommandParts.damaged(null);
+    byte[] all = new byte[bytes.remaining()];
+    bytes.get(bytes.position(), all);
+    if (all.length < HEADER_BYTES) {
+      throw damaged(null);
     }
-    return command;
+    Formats.check(all[0], VERSION);
+    try {
+      return Objects.requireNonNull(
+          MAPPER.readValue(all, HEADER_BYTES, all.length - HEADER_BYTES, TYPES.get((int) all[1])));
+    } catch (IOException | RuntimeException e) {
+      throw damaged(e);
+    }
   }
 
-  private static StoreCommand<?> read(ByteBuffer in) {
-    if (in.remaining() < HEADER_BYTES) {
-      throw CommandParts.damaged(null);
-    }
-    Formats.check(in.get(), OLDEST_VERSION, NEWEST_VERSION);
-    Format format = BY_TAG.get((int) in.get());
-    if (format == null) {
-      throw CommandParts.damaged(null);
-    }
-    try {
-      return (StoreCommand<?>) format.fields().reader().apply(in);
-    } catch (RuntimeException e) {
-      throw CommandParts.damaged(e);
-    }
+  /** The exception for bytes that are not a command. */
+  public static KittenException damaged(Exception cause) {
+    return new KittenException(
+        ErrorCode.INTERNAL, "A command in this disk's log is damaged.", cause);
   }
 }

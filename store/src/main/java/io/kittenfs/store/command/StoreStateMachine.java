@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 
 /** The state machine of a store. Each command implements its own change. */
 public final class StoreStateMachine implements StateMachine {
+  private final StoreTransaction.Factory transactions;
   private final Consumer<BlobValue> onBlobCommitted;
   private final Consumer<List<BlobId>> onBlobsUnreferenced;
   private final Checkpoints checkpoints;
@@ -40,10 +41,12 @@ public final class StoreStateMachine implements StateMachine {
    * @param checkpoints is notified of each checkpoint that is applied
    */
   public StoreStateMachine(
+      StoreTransaction.Factory transactions,
       Consumer<BlobValue> onBlobCommitted,
       Consumer<List<BlobId>> onBlobsUnreferenced,
       Checkpoints checkpoints,
       ChangeListener changes) {
+    this.transactions = transactions;
     this.changes = changes;
     this.onBlobCommitted = onBlobCommitted;
     this.onBlobsUnreferenced = onBlobsUnreferenced;
@@ -53,8 +56,8 @@ public final class StoreStateMachine implements StateMachine {
   @Override
   public <R> R apply(Command<R> command, Transaction txn) {
     if (command instanceof StoreCommand<R> change) {
-      StoreTransaction transaction = new StoreTransaction(txn, changes);
-      if (!(change instanceof FormatCommand)) {
+      StoreTransaction transaction = transactions.begin(change, txn, changes);
+      if (!change.formatsStore()) {
         requireFormat(transaction);
       }
       if (change.takesSlot() && transaction.view().isDissolved()) {

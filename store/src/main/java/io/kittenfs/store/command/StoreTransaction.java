@@ -13,14 +13,17 @@ import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
+import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.model.bucket.WriteRules;
 import io.kittenfs.model.event.EventFilter;
+import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.Checkpoint;
 import io.kittenfs.store.record.CountProgress;
 import io.kittenfs.store.record.Counters;
 import io.kittenfs.store.record.EventRows;
+import io.kittenfs.store.record.ExpiryTime;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.IndexState;
@@ -47,8 +50,17 @@ import java.util.function.BiPredicate;
 /**
  * Typed access to the rows of a store for one command. Changes are added to the command's pending
  * writes, and reads already see them.
+ *
+ * <p>A log must have the effect that it had when it was written. So the package {@code
+ * store.legacy} overrides the protected methods of this class and of the objects that it creates.
  */
-final class StoreTransaction {
+public class StoreTransaction {
+  /** Begins the transaction of a command. */
+  @FunctionalInterface
+  public interface Factory {
+    StoreTransaction begin(StoreCommand<?> command, Transaction txn, ChangeListener listener);
+  }
+
   private final Transaction txn;
   private final StoreView view;
   private final ChangeListener listener;
@@ -58,53 +70,56 @@ final class StoreTransaction {
   private final GapRecorder gaps;
   private final RemovalGuard removals;
   private final EventRecorder events;
-  private final Retention retention;
+  private final WriteContext context;
 
-  StoreTransaction(Transaction txn, ChangeListener listener) {
-    this(
-        txn,
-        listener,
-        new UsageChanges(txn),
-        new LockGuard(new StoreView(txn::get)),
-        new GapRecorder(txn),
-        new RemovalGuard(new StoreView(txn::get)),
-        new EventRecorder(new StoreView(txn::get)),
-        Retention.NONE);
+  public StoreTransaction(Transaction txn, ChangeListener listener, WriteContext context) {
+    this(txn, listener, context, new UsageChanges(txn));
   }
 
-  private StoreTransaction(
-      Transaction txn,
-      ChangeListener listener,
-      UsageChanges usage,
-      LockGuard locks,
-      GapRecorder gaps,
-      RemovalGuard removals,
-      EventRecorder events,
-      Retention retention) {
-    this.events = events;
-    this.removals = removals;
-    this.gaps = gaps;
-    this.locks = locks;
-    this.usage = usage;
-    this.listener = listener;
+  protected StoreTransaction(
+      Transaction txn, ChangeListener listener, WriteContext context, UsageChanges usage) {
     this.txn = txn;
     this.view = new StoreView(txn::get);
-    this.retention = retention;
+    this.listener = listener;
+    this.context = context;
+    this.usage = usage;
+    this.locks = new LockGuard(view, context.lockTimes().orElse(LockTimes.UNKNOWN));
+    this.gaps = new GapRecorder(txn);
+    this.removals = new RemovalGuard(view);
+    this.events = new EventRecorder(view);
+  }
+
+  /** The history of a key whose present record, if any, is {@code row}. */
+  public History newHistory(
+      int slot, Key key, Optional<StoredRecord> row, ExpiryTime time, WriteContext writeContext) {
+    return new History(this, slot, key, row, time, writeContext);
+  }
+
+  protected VersionInsertion newInsertion(PutCommand put, GivenVersion version) {
+    return new VersionInsertion(this, put, version);
+  }
+
+  protected NewLocks newLocks(LockRule rule, LockTimes times, long nowMillis) {
+    return new NewLocks(rule, times, nowMillis);
+  }
+
+  protected Timelines timelines() {
+    return new Timelines();
   }
 
   /**
-   * Returns a view of this transaction with another rule for whether a deleted or replaced value is
-   * dropped, kept for undo, or held.
+   * Whether the destination of a move must learn of each removal from a layer. Its digest covers
+   * the history, and it would send an old event after newer ones.
    */
-  StoreTransaction withRetention(Retention newRetention) {
-    return new StoreTransaction(txn, listener, usage, locks, gaps, removals, events, newRetention);
+  protected boolean mustMoveExactly(Layer layer) {
+    return layer == Layer.EVENTS || Layer.WITH_FORMER_VALUES.contains(layer);
   }
 
-  Retention retention() {
-    return retention;
+  WriteContext context() {
+    return context;
   }
 
-  StoreView view() {
+  public StoreView view() {
     return view;
   }
 
@@ -122,15 +137,15 @@ final class StoreTransaction {
     txn.put(RowKeys.format(), format);
   }
 
-  ListIndexes indexes() {
+  public ListIndexes indexes() {
     return new ListIndexes(txn, view);
   }
 
-  void putIndexes(IndexState state) {
+  public void putIndexes(IndexState state) {
     txn.put(RowKeys.indexState(), state.encode());
   }
 
-  UsageChanges usage() {
+  public UsageChanges usage() {
     return usage;
   }
 
@@ -142,7 +157,7 @@ final class StoreTransaction {
     return gaps;
   }
 
-  RemovalGuard removals() {
+  public RemovalGuard removals() {
     return removals;
   }
 
@@ -150,11 +165,11 @@ final class StoreTransaction {
     return events;
   }
 
-  void putCountProgress(CountProgress progress) {
+  public void putCountProgress(CountProgress progress) {
     txn.put(RowKeys.countProgress(), progress.next());
   }
 
-  void putOverheadCounted() {
+  public void putOverheadCounted() {
     txn.put(RowKeys.overheadCountedMarker(), new byte[0]);
   }
 
@@ -203,7 +218,7 @@ final class StoreTransaction {
   }
 
   /** Whether the store has no record at all. */
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return StoreTotals.of(txn.residentRows()).all().keys() == 0;
   }
 
@@ -234,7 +249,7 @@ final class StoreTransaction {
   }
 
   /** The next version, which is higher than all earlier ones, even if the clock was set back. */
-  long nextVersion(long nowMillis) {
+  public long nextVersion(long nowMillis) {
     LastVersion next = view.lastVersion().next(nowMillis);
     verify(next.version() > view.lastVersion().version(), "versions must rise");
     put(next);
@@ -288,7 +303,7 @@ final class StoreTransaction {
    * If the slot is being moved, logs that a key has changed, so that the change is sent to the
    * destination of the move.
    */
-  void logChange(int slot, SlotState state, KeyHash hash) {
+  public void logChange(int slot, SlotState state, KeyHash hash) {
     if (state.role() == SlotRole.MOVING) {
       txn.put(RowKeys.change(slot, state.move(), txn.index(), hash), new byte[0]);
     }
@@ -363,7 +378,7 @@ final class StoreTransaction {
   }
 
   /** Replaces a record of the generation with one that has the same value. */
-  void writeKeepingValue(
+  public void writeKeepingValue(
       int slot, int generation, KeyHash hash, StoredRecord before, StoredRecord after) {
     verify(before.blob().equals(after.blob()), "a rewritten record must keep its blob");
     GenerationState state = view.generation(slot, generation);
@@ -394,16 +409,6 @@ final class StoreTransaction {
     usage.changed(slot, generation, hash, Optional.of(record), Optional.empty());
   }
 
-  /** Removes the one former value that a key has in format 4. Returns it, if there is one. */
-  @CanIgnoreReturnValue
-  Optional<StoredRecord> removeKept(int slot, int generation, KeyHash hash) {
-    return remove(
-        view.heldInFormat4(slot, generation, hash).isPresent() ? Layer.HELD : Layer.KEPT,
-        slot,
-        generation,
-        hash);
-  }
-
   /** Writes a record to a layer of a generation. */
   void put(Layer layer, int slot, int generation, KeyHash hash, StoredRecord record) {
     write(
@@ -416,7 +421,7 @@ final class StoreTransaction {
 
   /** Removes the record of a key from a layer of a generation. Returns it, if there is one. */
   @CanIgnoreReturnValue
-  Optional<StoredRecord> remove(Layer layer, int slot, int generation, KeyHash hash) {
+  public Optional<StoredRecord> remove(Layer layer, int slot, int generation, KeyHash hash) {
     Optional<StoredRecord> found = view.record(layer, slot, generation, hash);
     found.ifPresent(record -> remove(slot, layer.generationNumber(generation), hash, record));
     return found;

@@ -61,8 +61,8 @@ public record TagCommand(int slot, KeyHash hash, byte[] tags, long nowMillis)
   }
 
   /**
-   * Refuses a header field that is too long for earlier releases. A copy that runs such a release
-   * refuses to tag a value with this field, and all copies of a group must reach the same result.
+   * Refuses a value with a very long header field. Logs have commands that were refused for this,
+   * and each copy must refuse them again.
    */
   private static void requireShortField(String name, String value) {
     if (value.length() > (name.equals(RepresentationFields.METADATA) ? 3072 : 1024)) {

@@ -22,11 +22,16 @@ import java.util.Optional;
  * @param nowMillis the leader's clock, in milliseconds since 1970
  */
 public record TouchCommand(
-    int slot, KeyHash hash, Precondition condition, Optional<Duration> ttl, long nowMillis)
-    implements StoreCommand<Optional<Metadata>> {
+    int slot,
+    KeyHash hash,
+    Precondition condition,
+    Optional<Duration> ttl,
+    long nowMillis,
+    WriteContext context)
+    implements KeyChange {
 
   @Override
-  public Optional<Metadata> apply(StoreTransaction transaction) {
+  public Optional<Metadata> change(StoreTransaction transaction) {
     SlotState state = transaction.view().requireWritable(slot);
     ExpiryTime time = transaction.view().expiryTime(nowMillis);
     Optional<StoredRecord> present =
@@ -38,17 +43,10 @@ public record TouchCommand(
     if (present.isEmpty()) {
       return Optional.empty();
     }
-    StoredRecord touched = present.get().withExpiry(ttl.map(time::expiryAfter));
-    if (transaction.view().hasFormat6()
-        && ttl.isPresent() != present.get().metadata().expires().isPresent()) {
-      touched =
-          touched.with(
-              touched
-                  .metadata()
-                  .origin()
-                  .timeline()
-                  .expiringFrom(ttl.isPresent() ? time.millis() : 0));
-    }
+    StoredRecord touched =
+        transaction
+            .timelines()
+            .withExpiry(present.get(), ttl.map(time::expiryAfter), time.millis());
     if (time.hasExpired(touched)) {
       // The store's time has already passed the new expiry time, because a clock was ahead
       // earlier. Give the record a new version, so that this earlier time does not expire it.

@@ -2,6 +2,7 @@ package io.kittenfs.store.command;
 
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.KeyHash;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.store.record.BucketRows;
@@ -24,7 +25,7 @@ import java.util.function.UnaryOperator;
  * their generation. So a slot that moves counts on both sides until its old copy is swept, and no
  * step of a move needs to know which buckets a slot has.
  */
-final class UsageChanges {
+public class UsageChanges {
   private final Transaction txn;
   private final StoreView view;
 
@@ -40,7 +41,7 @@ final class UsageChanges {
    */
   private long quotaCreditBytes;
 
-  UsageChanges(Transaction txn) {
+  public UsageChanges(Transaction txn) {
     this.txn = txn;
     this.view = new StoreView(txn::get);
   }
@@ -49,7 +50,7 @@ final class UsageChanges {
    * Makes {@link #write} refuse the command if it takes a bucket beyond its quota. Moves never call
    * this.
    */
-  void enforceQuotas() {
+  public void enforceQuotas() {
     enforcesQuotas = true;
   }
 
@@ -57,7 +58,7 @@ final class UsageChanges {
    * Turns the quota check on like {@link #enforceQuotas}, but with the limits that apply to an
    * undo; see {@link io.kittenfs.model.bucket.Quota#allowsUndo}.
    */
-  void enforceQuotasOfUndo() {
+  protected void enforceQuotasOfUndo() {
     isUndo = true;
   }
 
@@ -91,9 +92,10 @@ final class UsageChanges {
     }
   }
 
-  private void countOverhead(StoredRecord record, boolean isAdded) {
+  /** Adds the room that a record takes beside its value, or takes it off. */
+  protected void countOverhead(StoredRecord record, boolean isAdded) {
     Overhead overhead = Overhead.of(record);
-    if (!overhead.bucket().equals(BucketShare.NO_BUCKET) && view.hasFormat6()) {
+    if (!overhead.bucket().equals(BucketShare.NO_BUCKET)) {
       add(overhead.bucket(), isAdded ? overhead.usage() : overhead.usage().negated());
     }
   }
@@ -107,8 +109,8 @@ final class UsageChanges {
       add(share.bucket(), change);
       return;
     }
-    if (isAdded && view.hasFormat6()) {
-      quotaCreditBytes = PartKey.quotaCreditOf(record.metadata().key(), record.metadata().fields());
+    if (isAdded) {
+      quotaCreditBytes = quotaCreditOf(record.metadata());
     }
     add(BucketShare.NO_BUCKET, Usage.of(isAdded ? 1 : -1, 0));
     // A part that arrives after its upload was joined belongs to no object.
@@ -116,6 +118,11 @@ final class UsageChanges {
         share.upload().get(),
         share.bucket(),
         parts -> new UploadUsage(parts.bytes() + change.bytes(), parts.isJoined() && !isAdded));
+  }
+
+  /** See {@link #quotaCreditBytes}. */
+  protected long quotaCreditOf(Metadata part) {
+    return PartKey.quotaCreditOf(part.key(), part.fields());
   }
 
   /**
@@ -158,7 +165,7 @@ final class UsageChanges {
       } else if (enforcesQuotas) {
         view.quota(bucket).require(bucket, before.minus(Usage.of(0, quotaCreditBytes)), change);
       }
-      // At least zero, because records from before format 6 have added no overhead.
+      // At least zero, because the counters may lack the overhead of records until a recount.
       Usage after =
           before
               .plus(change)

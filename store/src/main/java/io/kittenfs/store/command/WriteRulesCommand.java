@@ -1,42 +1,38 @@
 package io.kittenfs.store.command;
 
-import io.kittenfs.model.Key;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import io.kittenfs.model.bucket.WriteRules;
-import io.kittenfs.model.event.EventFilter;
 import io.kittenfs.store.record.BucketRows;
-import java.util.List;
-import java.util.SortedMap;
+import io.kittenfs.store.record.EventRows;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Replaces the {@link WriteRules} of a store, unless it has this version or a later one.
  *
- * @param buckets the names of all buckets that have rules
- * @param rows their rules, in the same order
+ * @param buckets the row of each bucket that has rules, as in {@link BucketRows}
+ * @param events the row of each bucket that has filters for events, as in {@link EventRows}
  */
-public record WriteRulesCommand(long version, List<Key> buckets, List<byte[]> rows)
+public record WriteRulesCommand(
+    long version, Map<String, byte[]> buckets, Map<String, byte[]> events)
     implements StoreCommand<Void> {
-  /** The command for these rules, without their filters for events. */
+  /** The command for these rules. */
   public static WriteRulesCommand of(WriteRules rules) {
     return new WriteRulesCommand(
         rules.version(),
-        rules.buckets().stream().map(Key::of).toList(),
-        rules.buckets().stream().map(bucket -> BucketRows.encode(rules, bucket)).toList());
+        Maps.toMap(rules.buckets(), bucket -> BucketRows.encode(rules, bucket)),
+        ImmutableMap.copyOf(Maps.transformValues(rules.events(), EventRows::encode)));
   }
 
   @Override
   public Void apply(StoreTransaction transaction) {
-    apply(transaction, new TreeMap<>());
-    return null;
-  }
-
-  void apply(StoreTransaction transaction, SortedMap<String, List<EventFilter>> events) {
     if (version > transaction.view().rulesVersion()) {
-      SortedMap<String, byte[]> byBucket = new TreeMap<>();
-      for (int i = 0; i < buckets.size(); i++) {
-        byBucket.put(buckets.get(i).text(), rows.get(i));
-      }
-      transaction.putRules(BucketRows.rules(version, byBucket).withEvents(version, events));
+      transaction.putRules(
+          BucketRows.rules(version, new TreeMap<>(buckets))
+              .withEvents(
+                  version, new TreeMap<>(Maps.transformValues(events, EventRows::filters))));
     }
+    return null;
   }
 }

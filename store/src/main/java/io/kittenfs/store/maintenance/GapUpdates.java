@@ -13,7 +13,6 @@ import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
  */
 public record GapUpdates(
     Database database, CommandLog log, StoreOptions options, StoreClock clock) {
-  private static final int FORMAT_WITH_GAPS = 6;
 
   private StoreView view() {
     return new StoreView(database::get);
@@ -33,15 +31,11 @@ public record GapUpdates(
   }
 
   /**
-   * Turns format 6 on once all workers can read it. If the store has lost data and the time of that
-   * loss is not recorded yet, records the current time.
+   * Begins to record gaps, unless the store does. If it has lost data and the time of that loss is
+   * not recorded yet, records the current time.
    */
   public void catchUp() {
-    catchUp(options.commonFormat().getAsInt() >= FORMAT_WITH_GAPS);
-  }
-
-  private void catchUp(boolean mayBegin) {
-    if (view().gapState().map(state -> state.hasUndatedLoss(recoveries())).orElse(mayBegin)) {
+    if (view().gapState().map(state -> state.hasUndatedLoss(recoveries())).orElse(true)) {
       log.submitAndWait(new GapsCommand.Begin(recoveries(), clock.millisForDating()));
     }
   }
@@ -77,15 +71,10 @@ public record GapUpdates(
         .filter(gap -> clock.millisForDating() - gap.span().to() < periodMillis);
   }
 
-  /**
-   * The gaps that must go along with a slot that moves away; empty if this store has never had a
-   * key.
-   */
-  public Optional<StoreGaps> ofLeavingSlot() {
+  /** The gaps that must go along with a slot that moves away. */
+  public StoreGaps ofLeavingSlot() {
     catchUp();
-    return view().hasFormat6() || view().lastVersion().version() > 0
-        ? Optional.of(gapsUnderPrefix(""))
-        : Optional.empty();
+    return gapsUnderPrefix("");
   }
 
   /**
@@ -93,8 +82,7 @@ public record GapUpdates(
    * store. May be repeated.
    */
   public void merge(StoreGaps other) {
-    // If the source records gaps, all workers can read that format, so this store may begin, too.
-    catchUp(!other.equals(StoreGaps.UNKNOWN));
+    catchUp();
     StoreView view = view();
     List<Gap> news =
         other.gaps().stream()
@@ -107,7 +95,6 @@ public record GapUpdates(
           new GapsCommand.Merge(
               other.founded(), other.completeFrom(), other.undoFrom(), GapRows.encode(news)));
     }
-    // If the source has gaps of recoveries, all workers can read the command that adds them.
     if (!other.ofRecoveries().stream()
         .allMatch(gap -> view.gapsOfRecoveries().stream().anyMatch(own -> own.encloses(gap)))) {
       log.submitAndWait(new GapsCommand.Recovered(0, GapRows.encode(other.ofRecoveries())));

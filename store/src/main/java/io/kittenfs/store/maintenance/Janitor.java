@@ -14,16 +14,17 @@ import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.model.history.SkippedTime;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.command.FormatCommand;
-import io.kittenfs.store.command.IdempotentPut;
 import io.kittenfs.store.command.ImportCommand;
 import io.kittenfs.store.command.MoveInCommand;
 import io.kittenfs.store.command.MoveOutCommand;
+import io.kittenfs.store.command.RememberedRequest;
 import io.kittenfs.store.command.SweepCommand;
 import io.kittenfs.store.database.ExportPins;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.database.SlotReader;
 import io.kittenfs.store.database.SlotStatus;
 import io.kittenfs.store.feed.Horizons;
+import io.kittenfs.store.legacy.StoreUpgrade;
 import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
@@ -80,7 +81,7 @@ public final class Janitor implements Leadership, AutoCloseable {
   private final SlotReader slots;
   private final StoreClock clock;
   private final Horizons horizons;
-  private final IndexBuilder indexes;
+  private final StoreUpgrade upgrade;
   private final UsageCount usage;
   private final RuleUpdates rules;
   private final GapUpdates gaps;
@@ -141,7 +142,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       LiveMoves moves,
       ImportSilence silence,
       Horizons horizons,
-      IndexBuilder indexes,
+      StoreUpgrade upgrade,
       UsageCount usage,
       ClockWatch watch,
       LongConsumer onKeptValuePurged) {
@@ -156,7 +157,7 @@ public final class Janitor implements Leadership, AutoCloseable {
     this.clock = watch.clock();
     this.watch = watch;
     this.horizons = horizons;
-    this.indexes = indexes;
+    this.upgrade = upgrade;
     this.usage = usage;
     this.rules = new RuleUpdates(database, log, options);
     this.gaps = new GapUpdates(database, log, options, clock);
@@ -174,10 +175,12 @@ public final class Janitor implements Leadership, AutoCloseable {
     if (closed) {
       return;
     }
-    submit(new FormatCommand(options.slots(), options.owned()));
+    // Only a new store waits until its clock was compared with others.
+    boolean isNew = database.get(RowKeys.format()) == null;
+    submit(
+        new FormatCommand(options.slots(), options.owned(), isNew ? clock.millisForDating() : 0));
     horizons.invalidateCursorsAfterRecovery();
-    indexes.restart();
-    usage.begin();
+    upgrade.restart();
     abortImports();
     endDeadMoves();
     Job started =
@@ -288,7 +291,7 @@ public final class Janitor implements Leadership, AutoCloseable {
       removeExpiredAndDroppedData(now);
     }
     report();
-    indexes.run(this::isClosed);
+    upgrade.run(this::isClosed);
     usage.run(this::isClosed);
     Job own = task;
     return now == idleAtCommandIndex && own != null ? idle.nextPause(own) : options.pause();
@@ -345,7 +348,7 @@ public final class Janitor implements Leadership, AutoCloseable {
           sweep.removeWrittenUpTo(
               Layer.HELD, clock.millisForReleasing().orElse(0) - retentionTime.toMillis());
       sweep.removeWrittenUpTo(
-          Layer.ANSWERS, skipped.latestDateWithAge(IdempotentPut.RESULT_RETENTION, now));
+          Layer.ANSWERS, skipped.latestDateWithAge(RememberedRequest.RETENTION, now));
       sweep.removeOldMarks(skipped.latestDateWithAge(ChangeMark.LIFETIME, now));
       removedExpiredKeys += sweep.expireByVersion(now, skipped);
       lastOldRecordSearchMillis = now;

@@ -5,7 +5,6 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.WriteRules;
-import io.kittenfs.store.command.EventRulesCommand;
 import io.kittenfs.store.command.WriteRulesCommand;
 import io.kittenfs.store.record.BucketRows;
 import io.kittenfs.store.record.StoreView;
@@ -41,7 +40,6 @@ public record RuleUpdates(Database database, CommandLog log, StoreOptions option
 
   /** Adopts these rules, unless the store has newer ones. */
   public void applyRules(WriteRules rules) {
-    log.submitAndWait(
-        rules.events().isEmpty() ? WriteRulesCommand.of(rules) : EventRulesCommand.of(rules));
+    log.submitAndWait(WriteRulesCommand.of(rules));
   }
 }

@@ -18,10 +18,8 @@ import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.Releases;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,32 +37,17 @@ public final class UsageCount {
   private final StoreView view;
   private final CommandLog log;
   private final SpaceGuard space;
-  private final IntSupplier commonFormat;
   private volatile boolean hasFailed;
 
-  public UsageCount(Database database, CommandLog log, SpaceGuard space, IntSupplier commonFormat) {
-    this.commonFormat = commonFormat;
+  public UsageCount(Database database, CommandLog log, SpaceGuard space) {
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
     this.space = space;
   }
 
-  /** Begins the first count, or the one after an upgrade, unless the disk is full. */
-  public void begin() {
-    if (!view.countProgress().hasBegun() && !space.isFull()) {
-      log.submitAndWait(new CountCommand.Begin(false));
-    }
-    if (commonFormat.getAsInt() >= Releases.PREVIOUS_FORMAT
-        && view.mayLackOverhead()
-        && !space.isFull()) {
-      log.submitAndWait(new CountCommand.AddOverhead());
-    }
-  }
-
   /** Runs a limited number of counting steps, if a count is in progress. */
   void run(BooleanSupplier closed) {
-    begin();
     for (int step = 0; step < STEPS_PER_RUN && isDue() && !closed.getAsBoolean(); step++) {
       try {
         log.submitAndWait(new CountCommand.Step());

@@ -31,7 +31,7 @@ public final class BucketRows {
 
   private BucketRows() {}
 
-  /** The row of a bucket's counters. Without overhead bytes, the row is the same as in format 5. */
+  /** The row of a bucket's counters. Overhead bytes are left out if there are none. */
   public static byte[] encode(Usage usage) {
     ByteBuffer row =
         ByteBuffer.allocate(1 + (usage.overheadBytes() == 0 ? 6 : 7) * Long.BYTES)

@@ -13,7 +13,7 @@ import java.util.Arrays;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record CountProgress(byte[] next) {
-  /** The progress of a store that has never counted, such as one of an earlier release. */
+  /** The progress of a store that has never counted. */
   public static final CountProgress NONE = new CountProgress(new byte[0]);
 
   /** The progress after all rows. */

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The row that says how complete the histories of a store are, from format 6 on. {@code founded},
- * {@code completeFrom} and {@code undoFrom} are times in milliseconds since 1970, and are explained
- * in {@link StoreGaps}. Immutable.
+ * The row that says how complete the histories of a store are. {@code founded}, {@code
+ * completeFrom} and {@code undoFrom} are times in milliseconds since 1970, and are explained in
+ * {@link StoreGaps}. Immutable.
  *
  * @param completeFrom {@link Span#OPEN_END_MILLIS} after a loss, until the leader has dated the
  *     loss

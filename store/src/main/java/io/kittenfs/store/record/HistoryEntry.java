@@ -16,8 +16,8 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
   }
 
   /**
-   * The id of the entry, as {@link Metadata#historyId}. A former value of an earlier release has
-   * only the version of the value that replaced it, so its id is one less.
+   * The id of the entry, as {@link Metadata#historyId}. A former value without an origin has only
+   * the version of the value that replaced it, so its id is one less.
    */
   public long id() {
     return layer != Layer.VALUES && metadata().origin().born() == 0
@@ -79,8 +79,8 @@ public record HistoryEntry(Layer layer, StoredRecord record) {
     if (timeline().since() != 0) {
       return timeline().since();
     }
-    boolean isOfFormat4 = layer != Layer.VALUES && metadata().origin().born() == 0;
-    return (isOfFormat4 ? metadata().modified() : metadata().stored()).toEpochMilli();
+    boolean lacksOrigin = layer != Layer.VALUES && metadata().origin().born() == 0;
+    return (lacksOrigin ? metadata().modified() : metadata().stored()).toEpochMilli();
   }
 
   /** Whether the entry was the present value at a time, in milliseconds since 1970. */

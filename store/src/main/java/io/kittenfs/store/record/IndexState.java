@@ -1,8 +1,8 @@
 package io.kittenfs.store.record;
 
 /**
- * How far a store is with the indexes of deleted keys and of uploads, which stores of earlier
- * releases lack. Commands change it, so it is the same in all copies.
+ * How far a store is with the indexes of deleted keys and of uploads. A new store has them from its
+ * start. Commands change it, so it is the same in all copies.
  */
 public enum IndexState {
   /** The indexes do not exist. */

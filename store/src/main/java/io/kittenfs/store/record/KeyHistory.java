@@ -181,8 +181,8 @@ public final class KeyHistory {
 
   /**
    * The entry of a layer that is stored at a fixed address instead of under its id: the present
-   * value, the kept value, a value held by an earlier release, or the version {@code null}. A layer
-   * has at most one such entry per key.
+   * value, the kept value, a held value without an origin, or the version {@code null}. A layer has
+   * at most one such entry per key.
    */
   private Optional<HistoryEntry> entryAtFixedAddress(Layer layer) {
     if (layer != Layer.VALUES && count(layer) == 0) {

@@ -86,8 +86,8 @@ public enum Layer {
   /**
    * The address (the last part of the database key) under which this layer stores a record. Old
    * versions and held values are stored under the hash of their key combined with their id; the
-   * version {@code null} has the id 0. All other records, including values that an earlier release
-   * has held, are stored under the plain hash.
+   * version {@code null} has the id 0. All other records, including held values without an origin,
+   * are stored under the plain hash.
    */
   public KeyHash addressOf(Metadata record) {
     KeyHash hash = record.key().hash();

@@ -13,9 +13,9 @@ import java.util.Set;
 
 /**
  * Encodes an {@link Origin}, on the disk and between nodes: born(8) traits(1) stored by(1+n) ended
- * by(1+n). With the highest bit of the traits, format 6 adds: earlier spans(1+16n) since(8)
- * lost(16) expiring since(8) twin(8) added by(1+n) added at(8). With the next bit, format 7 adds:
- * stored(8) written(8).
+ * by(1+n). With the highest bit of the traits follow: earlier spans(1+16n) since(8) lost(16)
+ * expiring since(8) twin(8) added by(1+n) added at(8). With the next bit follow: stored(8)
+ * written(8).
  */
 final class OriginFormat {
   /** The traits in the order of their bits, from the lowest. */

@@ -15,8 +15,8 @@ import java.nio.charset.StandardCharsets;
  */
 public record Overhead(String bucket, long bytes) {
   /**
-   * The approximate size in bytes of a record's header and its index rows. The number is part of
-   * format 6, because stored counters depend on it.
+   * The approximate size in bytes of a record's header and its index rows. It must not change,
+   * because stored counters depend on it.
    */
   private static final int FIXED_BYTES_PER_RECORD = 200;
 

@@ -125,13 +125,9 @@ public final class StoreView {
     return read(RowKeys.countProgress(), CountProgress::decode);
   }
 
-  /**
-   * Whether the usage counters may lack the overhead bytes of records that were written before
-   * format 6, so that a recount is needed.
-   */
-  public boolean mayLackOverhead() {
-    return gapState().filter(state -> state.founded() == 0).isPresent()
-        && rowLookup.apply(RowKeys.overheadCountedMarker()) == null;
+  /** Whether a count has begun that was started for the overhead of records. */
+  public boolean hasCountedOverhead() {
+    return rowLookup.apply(RowKeys.overheadCountedMarker()) != null;
   }
 
   /** What a bucket holds here, in all generations. */
@@ -195,16 +191,11 @@ public final class StoreView {
   /** The digest of a generation, by which a move compares its two copies. */
   public SlotDigest digest(int slot, int generation) {
     SlotDigest present = generation(slot, generation).counters().digest();
-    return hasFormat5Rows()
-        ? present.withHistory(
-            Layer.WITH_FORMER_VALUES.stream()
-                .map(layer ->
-                    generation(slot, layer.generationNumber(generation))
-                        .counters()
-                        .digest()
-                        .digest())
-                .collect(Collectors.joining(" ")))
-        : present;
+    return present.withHistory(
+        Layer.WITH_FORMER_VALUES.stream()
+            .map(layer ->
+                generation(slot, layer.generationNumber(generation)).counters().digest().digest())
+            .collect(Collectors.joining(" ")));
   }
 
   /** The version of the bucket rules that writes obey here; 0 if there never were any. */
@@ -212,23 +203,7 @@ public final class StoreView {
     return read(RowKeys.rulesVersion(), row -> row == null ? 0 : Longs.fromByteArray(row));
   }
 
-  /**
-   * Whether this store has rows of format 5. Until it has, commands must act as they did when older
-   * logs were written.
-   */
-  public boolean hasFormat5Rows() {
-    return indexState() != IndexState.NONE || countProgress().hasBegun() || rulesVersion() > 0;
-  }
-
-  /**
-   * Whether the commands of this store act as format 6 defines. A command turns that on, so all
-   * copies agree.
-   */
-  public boolean hasFormat6() {
-    return rowLookup.apply(RowKeys.gapState()) != null;
-  }
-
-  /** How complete the histories of this store are; empty before format 6. */
+  /** How complete the histories of this store are; empty until it records gaps. */
   public Optional<GapState> gapState() {
     return read(RowKeys.gapState(), GapState::decode);
   }
@@ -290,16 +265,6 @@ public final class StoreView {
         .plus(counters(slot, Layer.MARKS))
         .plus(counters(slot, Layer.ANSWERS))
         .plus(counters(slot, Layer.EVENTS));
-  }
-
-  /**
-   * The held value of a key as an earlier release stored it, under the plain hash of the key. Reads
-   * no row if the slot has no held values.
-   */
-  public Optional<StoredRecord> heldInFormat4(int slot, int generation, KeyHash hash) {
-    return generation(slot, Layer.HELD.generationNumber(generation)).counters().keys() == 0
-        ? Optional.empty()
-        : record(Layer.HELD, slot, generation, hash);
   }
 
   /** The record of a key in a generation, even if it has expired. */

@@ -26,12 +26,12 @@ import java.util.Optional;
  * value, because copies may store the value in different places.
  *
  * <pre>
- * format(1) version(8) created(8) modified(8) expires(8) key(2+n) content type(2+n) size(8) digest(32)
- * from format 2 on: further fields(2+n), in format 3: origin
+ * layout(1) version(8) created(8) modified(8) expires(8) key(2+n) content type(2+n) size(8) digest(32)
+ * from layout 2 on: further fields(2+n), in layout 3: origin
  * | kind(1) value(n) or blob id(32)
  * </pre>
  *
- * A record is written in the lowest format that has all of it. The digests of slots are updated
+ * A record is written in the lowest layout that has all of it. The digests of slots are updated
  * with each write, so the digest of a record must be the same before and after an upgrade.
  *
  * @param metadata the metadata of the value

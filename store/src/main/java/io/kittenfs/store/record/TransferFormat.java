@@ -32,12 +32,9 @@ import java.util.Optional;
  *   before a locked version whose value is lost, and does not follow: 126(1)
  * then: 0(1) records(8) bytes(8)
  * </pre>
- *
- * "KITTEN02", which nodes of the previous release send, has no further fields.
  */
 public final class TransferFormat {
   private static final long MAGIC = 0x4b495454454e3033L;
-  private static final long MAGIC_WITHOUT_FURTHER_FIELDS = 0x4b495454454e3032L;
   private static final byte END_CODE = 0;
   private static final byte REMOVAL_CODE = 2;
   private static final byte LOST_VALUE_CODE = 126;
@@ -139,17 +136,15 @@ public final class TransferFormat {
   }
 
   /**
-   * Reads the beginning of a stream; returns whether its headers have further fields.
+   * Reads the beginning of a stream.
    *
    * @throws KittenException BAD_GATEWAY when this release cannot read the format
    * @throws IOException when the stream breaks off
    */
-  public static boolean readStart(DataInputStream in) throws IOException {
-    long magic = in.readLong();
-    if (magic != MAGIC && magic != MAGIC_WITHOUT_FURTHER_FIELDS) {
+  public static void readStart(DataInputStream in) throws IOException {
+    if (in.readLong() != MAGIC) {
       throw unsupportedFormatException();
     }
-    return magic == MAGIC;
   }
 
   static KittenException unsupportedFormatException() {
@@ -162,32 +157,30 @@ public final class TransferFormat {
   /**
    * Reads the next item. After a header, the caller must read the value.
    *
-   * @param hasFurtherFields the result of {@link #readStart}
    * @throws KittenException BAD_GATEWAY when the stream is damaged
    * @throws IOException when it breaks off
    */
-  public static Item read(DataInputStream in, boolean hasFurtherFields) throws IOException {
+  public static Item read(DataInputStream in) throws IOException {
     byte code = in.readByte();
     if (code != LOST_VALUE_CODE) {
-      return read(in, hasFurtherFields, code);
+      return read(in, code);
     }
-    if (read(in, hasFurtherFields, in.readByte()) instanceof Header header) {
+    if (read(in, in.readByte()) instanceof Header header) {
       return new RecordWithLostValue(header);
     }
     throw damaged();
   }
 
-  private static Item read(DataInputStream in, boolean hasFurtherFields, byte code)
-      throws IOException {
+  private static Item read(DataInputStream in, byte code) throws IOException {
     return switch (code) {
       case REMOVAL_CODE -> new Removal(KeyHash.ofBytes(readFully(in, KeyHash.BYTES)));
       case END_CODE -> new End(in.readLong(), in.readLong());
       case ORIGIN_CODE -> {
         Origin origin = origin(readBytes(in));
-        Header header = readHeader(in, hasFurtherFields, layer(in.readByte()));
+        Header header = readHeader(in, layer(in.readByte()));
         yield new Header(header.metadata().withOrigin(origin), header.layer());
       }
-      default -> readHeader(in, hasFurtherFields, layer(code));
+      default -> readHeader(in, layer(code));
     };
   }
 
@@ -207,8 +200,7 @@ public final class TransferFormat {
     }
   }
 
-  private static Header readHeader(DataInputStream in, boolean hasFurtherFields, Layer layer)
-      throws IOException {
+  private static Header readHeader(DataInputStream in, Layer layer) throws IOException {
     Key key = Key.ofUtf8(readBytes(in));
     String contentType = new String(readBytes(in), StandardCharsets.UTF_8);
     long version = in.readLong();
@@ -226,7 +218,7 @@ public final class TransferFormat {
             version,
             created,
             modified,
-            fields(contentType, hasFurtherFields ? readBytes(in) : new byte[0]),
+            fields(contentType, readBytes(in)),
             size,
             digest,
             expires == NEVER_EXPIRES

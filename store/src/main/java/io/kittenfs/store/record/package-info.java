@@ -10,9 +10,9 @@
  * removes the oldest records first.
  *
  * <ul>
- *   <li>The command that replaces a value also keeps it ({@code RetiringCommand}), and the one that
- *       stores a value also stores its result ({@code IdempotentPut}, {@code IdempotentChange}), so
- *       all copies do the same. The file of a large value stays where it is.
+ *   <li>The command that replaces a value also keeps it ({@code WriteContext}), and the one that
+ *       stores a value also stores its result ({@code RememberedRequest}), so all copies do the
+ *       same. The file of a large value stays where it is.
  *   <li>The right safe_write uses a third layer, for held values, which a full disk does not touch.
  *   <li>The master sends the time for which values are kept, and a worker saves it in {@code
  *       identity.json}. Until it has received one, it adds nothing to the layers and removes
@@ -21,14 +21,9 @@
  *
  * <h2>Formats</h2>
  *
- * <p>Each worker reports the format that it reads, and the master returns the lowest. Commands and
- * fields of a new format must wait for that, also with one copy, since records move with their
- * slots. Only the previous release may run beside this one ({@code Releases}), but rows and logs of
- * all formats are read. Format 2 added given times; 3 the registry, held values and tags; 4
- * trailers, joined blobs and the feed; 5 histories, the counters and quotas of buckets, and the two
- * indexes below; 6 timelines, gaps and twins; 7 the repair of imported bytes, and dates apart from
- * versions. Format 6 also changes what older commands do, so each store turns it on by a command in
- * its log ({@code GapsCommand}).
+ * <p>A new kind of row or field must wait for the {@code UpgradeGate}, also with one copy, since
+ * records move with their slots. Stored rows are never rewritten for a new format; {@code
+ * store.legacy} has the reason.
  *
  * <h2>Histories</h2>
  *
@@ -62,9 +57,7 @@
  *
  * <p>Records lie by hash, so each kind of list has an index of names, in which a page reads only
  * what it returns. The indexes of deleted keys and of uploads follow from the records ({@code
- * ListIndexes}), so moves and backups need not carry them. Commands turn them on and build them
- * ({@code IndexCommand}), so all copies have the same {@code IndexState}. A snapshot with them has
- * a format that earlier releases refuse.
+ * ListIndexes}), so moves and backups need not carry them.
  *
  * <h2>Buckets</h2>
  *

@@ -11,7 +11,6 @@ import io.kittenfs.store.record.GapState;
 import io.kittenfs.store.record.JumpState;
 import io.kittenfs.store.record.LastVersion;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.Releases;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,8 +49,7 @@ public record ClockWatch(
   }
 
   private boolean maySubmitClockCommands() {
-    return options.commonFormat().getAsInt() >= Releases.PREVIOUS_FORMAT
-        && clock.objection().get().isEmpty();
+    return clock.objection().get().isEmpty();
   }
 
   /**

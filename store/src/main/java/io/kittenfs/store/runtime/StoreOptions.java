@@ -1,10 +1,10 @@
 package io.kittenfs.store.runtime;
 
 import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.wire.UpgradeGate;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param pause the time after which the store looks for background work again
  * @param keepDeleted how long deleted and replaced values are kept, queried at each use; zero if
  *     they are not; empty while it is unknown: then new ones are not kept, and the others stay
- * @param commonFormat the newest format that all workers of its cluster read; 0 while unknown
+ * @param upgrade closed while some worker of its cluster may not read all that this one writes
  */
 @RecordBuilder
 public record StoreOptions(
@@ -30,7 +30,7 @@ public record StoreOptions(
     Duration pause,
     Supplier<Optional<Duration>> keepDeleted,
     ClusterBuckets buckets,
-    IntSupplier commonFormat)
+    UpgradeGate upgrade)
     implements StoreOptionsBuilder.With {
   /**
    * The default size, in bytes, up to which a value is stored in its record instead of a file. The
@@ -48,7 +48,7 @@ public record StoreOptions(
         Duration.ofSeconds(1),
         () -> Optional.of(Duration.ZERO),
         ClusterBuckets.NONE,
-        () -> 0);
+        UpgradeGate.OPEN);
   }
 
   /** The options of a worker's store of node-local keys. */

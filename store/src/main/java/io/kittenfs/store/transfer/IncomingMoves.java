@@ -126,11 +126,7 @@ public final class IncomingMoves {
     Map<SlotArrival, Boolean> owned =
         submitter.submitAll(
             arrivals,
-            it ->
-                horizon == 0
-                    ? new MoveInCommand.Own(it.slot(), it.epoch(), it.move(), lastVersion)
-                    : new MoveInCommand.OwnWatched(
-                        it.slot(), it.epoch(), it.move(), lastVersion, horizon));
+            it -> new MoveInCommand.Own(it.slot(), it.epoch(), it.move(), lastVersion, horizon));
     // The source drops its copies next, so the slots must be durable, even where writes are not
     // synced at once.
     submitter.makeDurable();

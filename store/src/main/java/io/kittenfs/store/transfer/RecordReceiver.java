@@ -59,10 +59,10 @@ public final class RecordReceiver implements Closeable {
    */
   public void readFrom(InputStream stream) throws IOException {
     DataInputStream in = new DataInputStream(stream);
-    boolean further = TransferFormat.readStart(in);
+    TransferFormat.readStart(in);
     long records = 0;
     long bytes = 0;
-    TransferFormat.Item item = TransferFormat.read(in, further);
+    TransferFormat.Item item = TransferFormat.read(in);
     while (!(item instanceof TransferFormat.End)) {
       if (item instanceof TransferFormat.Header header) {
         StoredRecord record = receive(in, header);
@@ -81,7 +81,7 @@ public final class RecordReceiver implements Closeable {
       } else if (item instanceof TransferFormat.Removal removal) {
         addToBatch(IncomingRecord.removal(removal.hash()));
       }
-      item = TransferFormat.read(in, further);
+      item = TransferFormat.read(in);
     }
     write();
     if (!item.equals(new TransferFormat.End(records, bytes))) {

@@ -6,34 +6,33 @@ import com.google.common.base.Splitter;
 import com.google.common.io.BaseEncoding;
 import com.google.common.io.Resources;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.SameCommands;
+import io.kittenfs.store.legacy.LegacyCodec;
 import io.kittenfs.store.value.BlobId;
 import io.kittenfs.store.value.BlobValue;
 import io.kittenfs.store.value.InlineValue;
 import io.kittenfs.store.value.StagedValue;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The encoding of commands does not change, because logs contain it. A change that breaks this test
- * needs a new version of {@link StoreCodec} that can still read this one, and its own file.
+ * The encoding of commands does not change, because logs contain it. A record may gain a component,
+ * which leaves the bytes of these samples as they are.
  */
 class CommandFormatTest {
   private static final BaseEncoding HEX = BaseEncoding.base16().lowerCase();
 
-  private final StoreCodec codec = new StoreCodec();
+  private final LegacyCodec codec = new LegacyCodec(new StoreCodec(), UpgradeGate.OPEN);
 
-  private static Map<String, String> golden(int version) throws IOException {
+  static Map<String, String> golden(int version) throws IOException {
     String lines =
         Resources.toString(
             Resources.getResource(CommandFormatTest.class, "commands-version-" + version + ".txt"),
@@ -44,13 +43,13 @@ class CommandFormatTest {
   @Test
   void commandsAreWrittenAsEver() throws IOException {
     Map<String, String> written = new LinkedHashMap<>();
-    SampleCommands.ALL.forEach(
-        (name, command) -> written.put(name, HEX.encode(codec.encode(command))));
-    assertThat(written).containsExactlyEntriesOf(golden(10));
+    SampleCommands.present()
+        .forEach((name, command) -> written.put(name, HEX.encode(codec.encode(command))));
+    assertThat(written).containsExactlyEntriesOf(golden(11));
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
   void whatWasWrittenReads(int version) throws IOException {
     golden(version)
         .forEach((name, hex) ->
@@ -71,22 +70,13 @@ class CommandFormatTest {
   }
 
   private byte[] put(Key key, StagedValue value) {
-    return codec.encode(
-        new PutCommand(
-            0,
-            key,
-            key.hash(),
-            value,
-            RepresentationFields.ofType("a/b"),
-            new Precondition.None(),
-            Optional.empty(),
-            0));
+    return codec.encode(PutCommand.of(0, key, value, RepresentationFields.ofType("a/b"), 0));
   }
 
   @Test
   void everyKindOfCommandIsAmongThem() {
     assertThat(SampleCommands.ALL.values())
         .extracting(Object::getClass)
-        .containsAll(Arrays.asList(StoreCommand.class.getPermittedSubclasses()));
+        .containsAll(StoreCodec.TYPES.values());
   }
 }

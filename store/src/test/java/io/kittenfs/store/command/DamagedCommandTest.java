@@ -3,12 +3,20 @@ package io.kittenfs.store.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import com.google.common.primitives.Bytes;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Command;
+import io.kittenfs.store.SameCommands;
+import io.kittenfs.store.legacy.LegacyCodec;
+import io.kittenfs.wire.UpgradeGate;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,10 +26,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Any bytes that are not a command are refused as damaged. */
 class DamagedCommandTest {
-  private final StoreCodec codec = new StoreCodec();
+  private final LegacyCodec codec = new LegacyCodec(new StoreCodec(), UpgradeGate.OPEN);
 
-  static Stream<StoreCommand<?>> samples() {
-    return SampleCommands.ALL.values().stream();
+  /** The bytes of each kind of command, by position and by name. */
+  static Stream<byte[]> samples() throws IOException {
+    return Stream.of(CommandFormatTest.golden(10), CommandFormatTest.golden(11))
+        .flatMap(file -> file.values().stream())
+        .map(HexFormat.of()::parseHex);
   }
 
   private void assertDamaged(byte[] bytes) {
@@ -32,8 +43,7 @@ class DamagedCommandTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void noPartOfACommandIsOne(StoreCommand<?> command) {
-    byte[] whole = codec.encode(command);
+  void noPartOfACommandIsOne(byte[] whole) {
     for (int length = 0; length < whole.length; length++) {
       assertDamaged(Arrays.copyOf(whole, length));
     }
@@ -41,13 +51,12 @@ class DamagedCommandTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void nothingFollowsACommand(StoreCommand<?> command) {
-    byte[] whole = codec.encode(command);
+  void nothingFollowsACommand(byte[] whole) {
     assertDamaged(Arrays.copyOf(whole, whole.length + 1));
   }
 
   @ParameterizedTest
-  @ValueSource(bytes = {0, 11, 127, -1})
+  @ValueSource(bytes = {0, 12, 127, -1})
   void otherVersionsAreRefused(byte version) {
     byte[] bytes = codec.encode(new ClearCommand(1));
     bytes[0] = version;
@@ -65,8 +74,7 @@ class DamagedCommandTest {
   /** Every encoded length begins with one of these four bytes. */
   @ParameterizedTest
   @MethodSource("samples")
-  void noLengthIsBelieved(StoreCommand<?> command) {
-    byte[] whole = codec.encode(command);
+  void noLengthIsBelieved(byte[] whole) {
     for (int length : new int[] {Integer.MAX_VALUE, Integer.MIN_VALUE, -1, whole.length}) {
       for (int at = 2; at <= whole.length - Integer.BYTES; at++) {
         byte[] bytes = whole.clone();
@@ -78,9 +86,8 @@ class DamagedCommandTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void noDamageIsAnythingElse(StoreCommand<?> command) {
+  void noDamageIsAnythingElse(byte[] whole) {
     Random random = new Random(7);
-    byte[] whole = codec.encode(command);
     for (int i = 0; i < 300; i++) {
       byte[] bytes = whole.clone();
       for (int flips = 0; flips <= i % 4; flips++) {
@@ -99,6 +106,17 @@ class DamagedCommandTest {
     }
   }
 
+  /** A copy that ignored a field would diverge from the others. */
+  @Test
+  void aFieldOfALaterReleaseIsRefused() throws IOException {
+    byte[] header = Arrays.copyOf(codec.encode(new ClearCommand(1)), 2);
+    CBORMapper cbor = new CBORMapper();
+    byte[] known = Bytes.concat(header, cbor.writeValueAsBytes(Map.of("slot", 1)));
+    assertThat(codec.decode(ByteBuffer.wrap(known))).isEqualTo(new ClearCommand(1));
+
+    assertDamaged(Bytes.concat(header, cbor.writeValueAsBytes(Map.of("slot", 1, "later", true))));
+  }
+
   @Test
   void onlyTheStoresOwnCommandsAreEncoded() {
     assertThatThrownBy(() -> codec.encode(new Command<Void>() {}))
@@ -107,8 +125,7 @@ class DamagedCommandTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void aCommandIsReadFromAnyPlaceInAnyBuffer(StoreCommand<?> command) {
-    byte[] whole = codec.encode(command);
+  void aCommandIsReadFromAnyPlaceInAnyBuffer(byte[] whole) {
     ByteBuffer among =
         ByteBuffer.allocateDirect(whole.length + 7)
             .order(ByteOrder.LITTLE_ENDIAN)
@@ -117,8 +134,8 @@ class DamagedCommandTest {
             .flip()
             .position(3);
     Command<?> read = codec.decode(among.asReadOnlyBuffer().order(ByteOrder.LITTLE_ENDIAN));
-    assertThat(codec.encode(read)).isEqualTo(whole);
-    assertThat(codec.decode(among)).hasSameClassAs(command);
+    SameCommands.assertSame(read, codec.decode(ByteBuffer.wrap(whole)));
+    SameCommands.assertSame(codec.decode(among), read);
     assertThat(among.position()).isEqualTo(3);
   }
 }

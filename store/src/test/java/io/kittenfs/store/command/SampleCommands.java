@@ -1,6 +1,7 @@
 package io.kittenfs.store.command;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import io.kittenfs.model.Key;
@@ -20,13 +21,12 @@ import io.kittenfs.model.event.EventFilter;
 import io.kittenfs.model.event.EventType;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.model.history.GivenOrigin;
-import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.model.history.Removal;
-import io.kittenfs.store.command.Format4Commands.DeleteCommand;
-import io.kittenfs.store.command.Format4Commands.HoldingCommand;
-import io.kittenfs.store.command.Format4Commands.KeepingCommand;
-import io.kittenfs.store.command.Format4Commands.UndoCommand;
+import io.kittenfs.store.legacy.Format4Changes.Delete;
+import io.kittenfs.store.legacy.Format4Changes.Undo;
+import io.kittenfs.store.legacy.LegacyWrite;
+import io.kittenfs.store.legacy.UpgradeStep;
 import io.kittenfs.store.record.GapRows;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.RowKeys;
@@ -45,12 +45,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** At least one command of every kind, always the same ones, by name. */
-final class SampleCommands {
+/** At least one command of every kind, always the same ones, by their names in the golden files. */
+public final class SampleCommands {
   private static final byte[] PURR = "purr".getBytes(StandardCharsets.UTF_8);
   private static final byte[] DIGEST = Hashing.sha256().hashBytes(PURR).asBytes();
 
-  static final Map<String, StoreCommand<?>> ALL = all();
+  public static final Map<String, StoreCommand<?>> ALL = all();
 
   private SampleCommands() {}
 
@@ -81,55 +81,39 @@ final class SampleCommands {
     long move = 0x1112131415161718L;
 
     Map<String, StoreCommand<?>> all = new LinkedHashMap<>();
-    all.put("FormatCommand", new FormatCommand(1024, false));
-    all.put("FormatCommand.owned", new FormatCommand(1, true));
-    all.put(
-        "PutCommand",
-        new PutCommand(
-            513, key, hash, inline, type, new Precondition.None(), Optional.empty(), now));
+    all.put("FormatCommand", new UpgradeStep.FormatSlots(1024, false));
+    all.put("FormatCommand.owned", new UpgradeStep.FormatSlots(1, true));
+    all.put("FormatCommand.present", new FormatCommand(1024, true, now));
+    PutCommand put = PutCommand.of(513, key, inline, type, now);
+    WriteContext none = WriteContext.NONE;
+    WriteContext keeping = none.withKeptIn(Optional.of(Layer.KEPT));
+    WriteContext holding = none.withKeptIn(Optional.of(Layer.HELD));
+    Optional<RememberedRequest> once = Optional.of(new RememberedRequest(Key.of("id"), DIGEST));
+    Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
+    all.put("PutCommand", put);
     all.put(
         "PutCommand.fields.absent.ttl",
-        new PutCommand(
-            513,
-            key,
-            hash,
-            inline,
-            fields,
-            new Precondition.Absent(),
-            Optional.of(Duration.ofMinutes(1)),
-            now));
+        put.withFields(fields).withCondition(new Precondition.Absent()).withTtl(minute));
     all.put(
         "PutCommand.blob.matches",
-        new PutCommand(
-            513,
-            key,
-            hash,
-            large,
-            type,
-            new Precondition.Matches(List.of("\"4f2a\"", "\"é\"")),
-            Optional.empty(),
-            now));
-    all.put("DeleteCommand", new DeleteCommand(513, hash, new Precondition.None(), now));
-    all.put("DeleteCommand.present", new DeleteCommand(513, hash, new Precondition.Present(), now));
+        put.withValue(large).withCondition(new Precondition.Matches(List.of("\"4f2a\"", "\"é\""))));
+    all.put("DeleteCommand", ofFormat4(new Delete(513, hash, new Precondition.None(), now, none)));
+    all.put(
+        "DeleteCommand.present",
+        ofFormat4(new Delete(513, hash, new Precondition.Present(), now, none)));
     all.put(
         "TouchCommand",
-        new TouchCommand(513, hash, new Precondition.None(), Optional.empty(), now));
+        new TouchCommand(513, hash, new Precondition.None(), Optional.empty(), now, none));
     all.put(
         "TouchCommand.present.ttl",
-        new TouchCommand(
-            513, hash, new Precondition.Present(), Optional.of(Duration.ofMinutes(1)), now));
+        new TouchCommand(513, hash, new Precondition.Present(), minute, now, none));
     all.put("ExpireCommand", new ExpireCommand(513, List.of(hash, other), now));
     all.put(
         "KeepingCommand",
-        new KeepingCommand<>(new DeleteCommand(513, hash, new Precondition.Present(), now)));
-    PutCommand put =
-        new PutCommand(
-            513, key, hash, inline, type, new Precondition.None(), Optional.empty(), now);
-    all.put("OnceCommand", new IdempotentPut(513, Key.of("id"), DIGEST, now, put));
-    all.put(
-        "OnceCommand.keeping",
-        new IdempotentPut(513, Key.of("id"), DIGEST, now, new KeepingCommand<>(put)));
-    all.put("UndoCommand", new UndoCommand(513, hash, new Precondition.Absent(), now));
+        ofFormat4(new Delete(513, hash, new Precondition.Present(), now, keeping)));
+    all.put("OnceCommand", put.withContext(none.withOnce(once)));
+    all.put("OnceCommand.keeping", ofFormat4(put.withContext(keeping.withOnce(once))));
+    all.put("UndoCommand", ofFormat4(new Undo(513, hash, new Precondition.Absent(), now, keeping)));
     all.put("ForgetCommand", new ForgetCommand(513, Layer.ANSWERS, List.of(hash, other), now));
     all.put("ClearCommand", new ClearCommand(513));
     all.put("AssignCommand", new AssignCommand(513, epoch));
@@ -150,7 +134,7 @@ final class SampleCommands {
         new MoveInCommand.Write(
             513, epoch, move, List.of(IncomingRecord.of(Layer.KEPT, record(key, type, inline)))));
     all.put("MoveInCommand.Seal", new MoveInCommand.Seal(513, epoch, move));
-    all.put("MoveInCommand.Own", new MoveInCommand.Own(513, epoch, move, 0x2122232425262728L));
+    all.put("MoveInCommand.Own", new MoveInCommand.Own(513, epoch, move, 0x2122232425262728L, 0));
     all.put("MoveInCommand.Abandon", new MoveInCommand.Abandon(513, epoch, move));
     all.put("ImportCommand.Begin", new ImportCommand.Begin(513));
     all.put("ImportCommand.Write", new ImportCommand.Write(513, 3, arrivals, now));
@@ -169,30 +153,29 @@ final class SampleCommands {
     all.put("CheckpointCommand", new CheckpointCommand(move, true));
     all.put(
         "OnceChangeCommand",
-        new IdempotentChange(
-            513,
-            Key.of("id"),
-            DIGEST,
-            now,
-            new UndoCommand(513, hash, new Precondition.Absent(), now)));
-    all.put("DatedPutCommand", new DatedPutCommand(epoch, move, put));
+        ofFormat4(new Undo(513, hash, new Precondition.Absent(), now, keeping.withOnce(once))));
+    all.put(
+        "DatedPutCommand",
+        put.withModified(Instant.ofEpochMilli(epoch))
+            .withExpires(Optional.of(Instant.ofEpochMilli(move))));
     all.put("SaveRegistryCommand", new SaveRegistryCommand(epoch, move, PURR));
-    all.put("HoldingCommand", new HoldingCommand<>(put));
+    all.put("HoldingCommand", ofFormat4(put.withContext(holding)));
     all.put("TagCommand", new TagCommand(513, hash, PURR, now));
     all.put("HorizonCommand", new HorizonCommand(1, 513, true, 2, now));
-    all.put("MoveInCommand.OwnWatched", new MoveInCommand.OwnWatched(513, 3, 4, 5, 6));
-    all.put("IndexCommand.Begin", new IndexCommand.Begin());
-    all.put("IndexCommand.Add", new IndexCommand.Add(List.of(key), List.of(Key.of("other"))));
-    all.put("IndexCommand.End", new IndexCommand.End());
+    all.put("MoveInCommand.OwnWatched", new MoveInCommand.Own(513, 3, 4, 5, 6));
+    all.put("IndexCommand.Begin", new UpgradeStep.BeginIndexes());
+    all.put(
+        "IndexCommand.Add", new UpgradeStep.AddToIndexes(List.of(key), List.of(Key.of("other"))));
+    all.put("IndexCommand.End", new UpgradeStep.EndIndexes());
     all.put("CountCommand.Begin", new CountCommand.Begin(true));
     all.put("CountCommand.Step", new CountCommand.Step());
     all.put(
         "WriteRulesCommand",
         new WriteRulesCommand(
             epoch,
-            List.of(Key.of("box")),
-            List.of(HexFormat.of().parseHex("0100000000000000057fffffffffffffff"))));
-    all.put("JoinCommand", new JoinCommand(Key.of("other"), key, put));
+            Map.of("box", HexFormat.of().parseHex("0100000000000000057fffffffffffffff")),
+            Map.of()));
+    all.put("JoinCommand", put.withJoins(Optional.of(Key.of("other"))));
     all.put(
         "WriteRulesCommand.versioning",
         WriteRulesCommand.of(
@@ -200,25 +183,36 @@ final class SampleCommands {
                 epoch,
                 ImmutableSortedMap.of(),
                 ImmutableSortedMap.of("box", Versioning.SUSPENDED))));
-    all.put("RetiringCommand", new RetiringCommand<>(Layer.HELD, "cat (0123)", put));
+    all.put("RetiringCommand", put.withContext(holding.withAuthor("cat (0123)")));
     Instant then = Instant.ofEpochMilli(now);
     all.put(
         "RemoveCommand",
         new RemoveCommand(
-            513, key, Removal.ofVersion(new VersionId(move)), new Precondition.Present(), now));
-    all.put("PurgeCommand", new PurgeCommand(513, key, Removal.FOREVER.onlySince(then), move, now));
-    all.put("RestoreCommand", new RestoreCommand(513, key, move, new Precondition.Absent(), now));
+            513,
+            key,
+            Removal.ofVersion(new VersionId(move)),
+            new Precondition.Present(),
+            now,
+            none));
+    all.put(
+        "PurgeCommand",
+        new PurgeCommand(513, key, Removal.FOREVER.onlySince(then), move, now, none));
+    all.put(
+        "RestoreCommand", new RestoreCommand(513, key, move, new Precondition.Absent(), now, none));
+    Instant timeOfId = Metadata.timeOf(move);
+    GivenOrigin dated = GivenOrigin.NONE.withStoredAt(timeOfId);
     all.put(
         "AddVersionCommand",
-        new AddVersionCommand(
-            new GivenTimes(Optional.of(then), Optional.empty())
-                .with(
-                    new GivenVersion(
-                        new VersionId(move),
-                        GivenVersion.Kind.HELD,
-                        true,
-                        Optional.of(then.plusSeconds(1)))),
-            put));
+        new LegacyWrite<>(
+            6,
+            asVersion(
+                put,
+                new GivenVersion(
+                    new VersionId(move),
+                    GivenVersion.Kind.HELD,
+                    true,
+                    Optional.of(then.plusSeconds(1)),
+                    dated))));
     all.put("TagVersionCommand", new TagVersionCommand(513, key, move, PURR, now));
     all.put(
         "MoveInCommand.Write.version",
@@ -236,20 +230,16 @@ final class SampleCommands {
                                 Set.of(Origin.Trait.HAS_ID, Origin.Trait.HELD),
                                 "cat",
                                 "dog"))))));
-    all.put("LockCommand", new LockCommand(513, key, move, "legal-hold=on", true, now));
+    all.put("LockCommand", new LockCommand(513, key, move, "legal-hold=on", true, now, none));
     all.put(
         "TimedCommand",
-        new TimedCommand<>(
-            1,
-            2,
-            3,
-            4,
-            new RemoveCommand(
-                513,
-                key,
-                Removal.ofVersion(new VersionId(move)).bypassingGovernance(true),
-                new Precondition.None(),
-                now)));
+        new RemoveCommand(
+            513,
+            key,
+            Removal.ofVersion(new VersionId(move)).bypassingGovernance(true),
+            new Precondition.None(),
+            now,
+            none.withLockTimes(Optional.of(new LockTimes(1, 2, 3, 4)))));
     all.put(
         "WriteRulesCommand.lock",
         WriteRulesCommand.of(
@@ -267,18 +257,20 @@ final class SampleCommands {
     all.put(
         "RemoveCommand.purge",
         new RemoveCommand(
-            513, key, Removal.purging(new VersionId(move)), new Precondition.None(), now));
+            513, key, Removal.purging(new VersionId(move)), new Precondition.None(), now, none));
     all.put(
         "AddVersionCommand.origin",
-        new AddVersionCommand(
-            GivenTimes.NONE.with(
+        new LegacyWrite<>(
+            6,
+            asVersion(
+                put.withModified(timeOfId),
                 new GivenVersion(
                     new VersionId(move),
                     GivenVersion.Kind.MARKER,
                     false,
                     Optional.empty(),
-                    new GivenOrigin("one", "other", List.of(span), new VersionId(7).text(), true))),
-            put));
+                    new GivenOrigin("one", "other", List.of(span), new VersionId(7).text(), true)
+                        .withStoredAt(timeOfId)))));
     Origin origin =
         new Origin(
             70,
@@ -299,7 +291,7 @@ final class SampleCommands {
                 IncomingRecord.of(
                     Layer.VERSIONS,
                     record(key, type, inline).withOrigin(origin).asLinkWithoutBytes()))));
-    all.put("RepairCommand", new RepairCommand(move, put));
+    all.put("RepairCommand", put.withPlacement(Optional.of(new Repair(new VersionId(move)))));
     all.put("ClockCommand.Check", new ClockCommand.Check(now, true));
     all.put(
         "ClockCommand.Redate", new ClockCommand.Redate(513, Layer.KEPT, List.of(key.hash()), now));
@@ -316,24 +308,21 @@ final class SampleCommands {
     all.put(
         "GapsCommand.Recovered",
         new GapsCommand.Recovered(2, GapRows.encode(List.of(Gap.of("", span)))));
-    all.put("CountCommand.AddOverhead", new CountCommand.AddOverhead());
-    all.put("SavedObjectCommand", new SavedObjectCommand("one", new DatedPutCommand(now, 0, put)));
+    all.put("CountCommand.AddOverhead", new UpgradeStep.CountOverhead());
+    all.put("SavedObjectCommand", put.withPlacement(Optional.of(new SavedObject("one"))));
     all.put(
         "AddVersionCommand.OfFormat7",
-        new AddVersionCommand.OfFormat7(
-            GivenTimes.NONE.with(
-                new GivenVersion(
-                    new VersionId(move),
-                    GivenVersion.Kind.VERSION,
-                    false,
-                    Optional.of(Instant.ofEpochMilli(now)))),
-            true,
-            now,
-            false,
-            put));
+        asVersion(
+            put,
+            new GivenVersion(
+                new VersionId(move),
+                GivenVersion.Kind.VERSION,
+                false,
+                Optional.of(then),
+                GivenOrigin.NONE.withHeld(true).withStoredAt(then))));
     all.put(
         "EventRulesCommand",
-        EventRulesCommand.of(
+        WriteRulesCommand.of(
             new WriteRules(epoch, ImmutableSortedMap.of())
                 .withEvents(
                     epoch,
@@ -345,8 +334,30 @@ final class SampleCommands {
                                 Set.of(EventType.COPY, EventType.DELETE),
                                 "in/",
                                 ".jpg"))))));
-    all.put("NamedPutCommand", new NamedPutCommand("COPY", put));
+    all.put("NamedPutCommand", put.withEvent(EventType.COPY));
+    all.put(
+        "RemoveCommand.scanned",
+        new RemoveCommand(
+            513,
+            key,
+            Removal.OF_PRESENT_VALUE,
+            new Precondition.AsScanned("\"4f2a\"", "a=b", now, 2, move),
+            now,
+            keeping.withOnce(once)));
     return all;
+  }
+
+  /** The commands that this release encodes with named fields. */
+  public static Map<String, StoreCommand<?>> present() {
+    return Maps.filterValues(ALL, command -> StoreCodec.TYPES.containsValue(command.getClass()));
+  }
+
+  private static StoreCommand<?> ofFormat4(StoreCommand<?> command) {
+    return new LegacyWrite<>(LegacyWrite.FORMAT_4, command);
+  }
+
+  private static PutCommand asVersion(PutCommand put, GivenVersion version) {
+    return put.withPlacement(Optional.of(new SavedVersion(version, false)));
   }
 
   private static StoredRecord record(Key key, RepresentationFields fields, StagedValue value) {

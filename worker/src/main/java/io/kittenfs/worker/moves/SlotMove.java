@@ -224,7 +224,7 @@ final class SlotMove {
     if (rules.version() > 0) {
       destination.applyRules(rules);
     }
-    slots.gaps().ofLeavingSlot().ifPresent(destination::merge);
+    destination.merge(slots.gaps().ofLeavingSlot());
     List<SlotArrival> owned = new ArrayList<>();
     Multimaps.index(frozen, arrival -> slots.horizon(arrival.slot()))
         .asMap()

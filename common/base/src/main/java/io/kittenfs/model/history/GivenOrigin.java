@@ -72,7 +72,7 @@ public record GivenOrigin(
     }
   }
 
-  /** An origin with only what format 6 has. */
+  /** The origin of a version that is not held, and was stored at the time in its id. */
   public GivenOrigin(
       String storedBy, String endedBy, List<Span> spans, String sameAs, boolean undone) {
     this(storedBy, endedBy, spans, sameAs, undone, false, null);
@@ -122,10 +122,6 @@ public record GivenOrigin(
   /** Replaces the names of the tokens. */
   public GivenOrigin withTokenNames(String storingTokenName, String deletingTokenName) {
     return with().storedBy(storingTokenName).endedBy(deletingTokenName).build();
-  }
-
-  GivenOrigin withoutFormat7() {
-    return new GivenOrigin(storedBy, endedBy, spans, sameAs, undone);
   }
 
   /**

@@ -27,11 +27,6 @@ public record GivenTimes(
     return new GivenTimes(modified, expires, Optional.of(givenVersion));
   }
 
-  /** A copy without the origin of the version, which data format 5 cannot store. */
-  public GivenTimes withoutOrigin() {
-    return new GivenTimes(modified, expires, version.map(place -> place.with(GivenOrigin.NONE)));
-  }
-
   /** The parameters of a PUT that sends these times and the version. */
   public Map<String, String> parameters() {
     Map<String, String> parameters =
@@ -65,25 +60,11 @@ public record GivenTimes(
   }
 
   /**
-   * A copy without the two things that data format 6 cannot store: that a version is held, and a
-   * storage time that differs from the time in its id.
-   */
-  public GivenTimes withoutFormat7() {
-    return new GivenTimes(
-        modified, expires, version.map(place -> place.with(place.origin().withoutFormat7())));
-  }
-
-  /**
    * When the version was originally stored, if the client gave that time; see {@link
    * GivenOrigin#storedAt}.
    */
   public Optional<Instant> storedAt() {
     return version.map(place -> place.origin().storedAt());
-  }
-
-  /** Whether only format 7 can store these times and this version. */
-  public boolean needFormat7() {
-    return isRepair() || isObject() || isHeldVersion() || storedAt().isPresent();
   }
 
   /** Whether no time is given. */

@@ -4,6 +4,7 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.BatchApplier;
+import io.kittenfs.log.CommandCodec;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.log.LogStatus;
 import io.kittenfs.log.StateMachine;
@@ -21,7 +22,9 @@ import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobPeers;
 import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.StoreCodec;
+import io.kittenfs.store.legacy.LegacyCodec;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -182,8 +185,9 @@ public final class ReplicaStorage {
     StoreOpener stores = nodes.stores();
     LogRuntime runtime =
         new LogRuntime(stores.scheduler(), stores.random(), stores.commits().of("groups"));
+    CommandCodec codec = new LegacyCodec(new StoreCodec(), UpgradeGate.of(stores.commonFormat()));
     return RaftLog.open(
-        group, database, machine, new StoreCodec(), consensus, source, divergence(group), runtime);
+        group, database, machine, codec, consensus, source, divergence(group), runtime);
   }
 
   /**

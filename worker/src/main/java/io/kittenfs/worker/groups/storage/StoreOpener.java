@@ -15,6 +15,7 @@ import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.StoreResync;
 import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.wire.UpgradeGate;
 import io.kittenfs.worker.registration.CautiousClock;
 import io.kittenfs.worker.registration.WorkerClock;
 import java.io.IOException;
@@ -91,7 +92,7 @@ public record StoreOpener(
     return StoreOptions.clusterStore()
         .withKeepDeleted(keepDeleted)
         .withBuckets(buckets)
-        .withCommonFormat(commonFormat);
+        .withUpgrade(UpgradeGate.of(commonFormat));
   }
 
   /** Replaces the database of a copy that is not open. */

@@ -15,22 +15,22 @@ import io.kittenfs.store.value.BlobId;
 import io.kittenfs.store.value.BlobValue;
 import io.kittenfs.store.value.InlineValue;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Saves and finds the result of a request with an idempotency key, so that a repeat of the request
- * gets the same result. Results are stored in {@link Layer#ANSWERS}.
+ * A request with an idempotency key. Its result is stored in {@link Layer#ANSWERS}, so that a
+ * repeat gets the same result, whatever has happened to the key since. Only successful requests are
+ * remembered.
  *
- * @param slot the slot of the key
- * @param request identifies the request together with its key; the result is stored under it
+ * @param name identifies the request together with its key; the result is stored under it
  * @param digest of everything that the request contains, 32 bytes
- * @param nowMillis the leader's clock, in milliseconds since 1970
  */
-record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
-  /** The maximum size of a result without the fields of its value. */
-  static final int MAX_BYTES = 2 * Key.MAX_BYTES + 1024;
+public record RememberedRequest(Key name, byte[] digest) {
+  /** How long the result of a request is remembered. */
+  public static final Duration RETENTION = Duration.ofMinutes(10);
 
   private static final int DIGEST_BYTES = 32;
 
@@ -45,13 +45,12 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
    *
    * @throws Refusal KEY_REUSED when a different request used the same idempotency key
    */
-  Optional<PutOutcome> find(StoreTransaction transaction) {
+  Optional<PutOutcome> findResult(StoreTransaction transaction, int slot, long nowMillis) {
     int generation = transaction.view().requireWritable(slot).generation();
     return transaction
         .view()
-        .record(Layer.ANSWERS, slot, generation, request.hash())
-        .filter(it ->
-            it.metadata().written().plus(IdempotentPut.RESULT_RETENTION).toEpochMilli() > nowMillis)
+        .record(Layer.ANSWERS, slot, generation, name.hash())
+        .filter(it -> it.metadata().written().plus(RETENTION).toEpochMilli() > nowMillis)
         .map(it -> (InlineValue) it.value())
         .map(result -> decode(ByteBuffer.wrap(result.array(), result.offset(), result.length())));
   }
@@ -60,18 +59,19 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
    * Stores the result. Its age is later derived from {@code version}, so that must be a version
    * from the time of the request.
    */
-  void save(StoreTransaction transaction, PutOutcome result, long version) {
+  void saveResult(
+      StoreTransaction transaction, int slot, long nowMillis, PutOutcome result, long version) {
     SlotState state = transaction.view().requireWritable(slot);
     transaction.put(
         Layer.ANSWERS,
         slot,
         state.generation(),
-        request.hash(),
-        transaction.withDatesOfCommand(record(result, version)));
-    transaction.logChange(slot, state, request.hash());
+        name.hash(),
+        transaction.withDatesOfCommand(record(result, version, nowMillis)));
+    transaction.logChange(slot, state, name.hash());
   }
 
-  private StoredRecord record(PutOutcome stored, long version) {
+  private StoredRecord record(PutOutcome stored, long version, long nowMillis) {
     Metadata of = stored.metadata();
     byte[] metadata =
         new StoredRecord(of, new BlobValue(NO_VALUE, of.size(), of.digest().asBytes(), 0)).encode();
@@ -85,7 +85,7 @@ record RememberedResult(int slot, Key request, byte[] digest, long nowMillis) {
     Instant now = Instant.ofEpochMilli(nowMillis);
     return new StoredRecord(
         new Metadata(
-            request,
+            name,
             version,
             now,
             now,

@@ -1,6 +1,5 @@
 package io.kittenfs.store.command;
 
-import com.google.common.base.Preconditions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.model.Metadata;
@@ -11,34 +10,22 @@ import io.kittenfs.store.record.KeyHistory;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.PutOutcome;
 import io.kittenfs.store.record.StoredRecord;
-import io.kittenfs.store.value.BlobValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Replaces the bytes of an entry in the history of a key with others of the same size. Its id,
  * times, lock and headers stay, and the former bytes are gone. Twins share the new bytes.
  *
- * <p>The command ignores object locks, so the routes that submit it require the cluster's secret
- * while any bucket has object lock.
- *
- * @param id the value of the entry's {@link VersionId}
- * @param put a {@link PutCommand}, of whose fields only the MD5 and the checksum are used
+ * <p>Of the new fields, only the MD5 and the checksum are used. A repair ignores object locks, so
+ * its routes require the cluster's secret while any bucket has object lock.
  */
-public record RepairCommand(long id, StoreCommand<PutOutcome> put)
-    implements StoreCommand<PutOutcome> {
-  /** Checks what is read from a log. */
-  public RepairCommand {
-    Preconditions.checkArgument(put instanceof PutCommand, "only a put has bytes");
-  }
-
+public record Repair(VersionId id) implements Placement {
   @Override
-  public PutOutcome apply(StoreTransaction transaction) {
-    PutCommand right = (PutCommand) put;
+  public PutOutcome store(PutCommand right, StoreTransaction transaction) {
     History history = History.of(transaction, right.slot(), right.key(), right.nowMillis());
     KeyHistory entries = history.entries();
     HistoryEntry entry = find(entries);
@@ -68,7 +55,7 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
 
   private HistoryEntry find(KeyHistory entries) {
     return entries
-        .find(new VersionId(id), KeyHistory.ALL_LAYERS)
+        .find(id, KeyHistory.ALL_LAYERS)
         .filter(entry -> !entry.isMarker())
         .orElseThrow(() ->
             new Refusal(ErrorCode.NOT_FOUND, "The key has no such version. Nothing was stored."));
@@ -84,10 +71,5 @@ public record RepairCommand(long id, StoreCommand<PutOutcome> put)
             entryToRepair.metadata().withFields(new RepresentationFields(fields)),
             entryToRepair.record().value());
     return entryToRepair.isLink() ? described : described.withBytes(correctPut.value());
-  }
-
-  @Override
-  public Stream<BlobValue> blobs() {
-    return put.blobs();
   }
 }

@@ -1,4 +1,4 @@
-package io.kittenfs.store.maintenance;
+package io.kittenfs.store.legacy;
 
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -8,7 +8,7 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.UploadName;
-import io.kittenfs.store.command.IndexCommand;
+import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.RowKeys;
@@ -23,12 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the indexes that a store of an earlier release lacks. The janitor of the leader runs it, a
- * few steps at a time. A new leader begins anew. Not thread-safe.
+ * Adds the indexes and counters that a store of an earlier release lacks. The janitor of the leader
+ * runs it, a few steps at a time. A new leader begins anew. Not thread-safe.
  */
-public final class IndexBuilder {
+public final class StoreUpgrade {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(IndexBuilder.class);
+  private static final Logger LOGGER = LoggerFactory.getLogger(StoreUpgrade.class);
 
   /** Limits a run, so that the janitor's other work and the writes of clients get their turns. */
   private static final int STEPS_PER_RUN = 20;
@@ -43,7 +43,7 @@ public final class IndexBuilder {
 
   private boolean hasFailed;
 
-  public IndexBuilder(Database database, CommandLog log, SpaceGuard space) {
+  public StoreUpgrade(Database database, CommandLog log, SpaceGuard space) {
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
@@ -51,19 +51,28 @@ public final class IndexBuilder {
   }
 
   /** Starts the scans from the beginning. Call this when this copy becomes the leader. */
-  void restart() {
+  public void restart() {
     hasFailed = false;
     walks.clear();
     walks.add(new RowWalk(database, RowKeys.formerNames()));
     walks.add(
         new RowWalk(
             database, RowKeys.nameIndexKey(PartKey.PREFIX.getBytes(StandardCharsets.UTF_8))));
-    begin();
+    if (!space.isFull()) {
+      begin();
+    }
   }
 
   private void begin() {
+    // Also on a full disk, because moves are exact only after this; see LegacyTransaction.
+    if (!view.countProgress().hasBegun()) {
+      log.submitAndWait(new CountCommand.Begin(false));
+    }
     if (view.indexState() == IndexState.NONE && !space.isFull()) {
-      log.submitAndWait(new IndexCommand.Begin());
+      log.submitAndWait(new UpgradeStep.BeginIndexes());
+    }
+    if (UpgradeStep.CountOverhead.isDue(view) && !space.isFull()) {
+      log.submitAndWait(new UpgradeStep.CountOverhead());
     }
   }
 
@@ -71,14 +80,14 @@ public final class IndexBuilder {
    * Runs a limited number of steps of building the indexes, unless they are complete or the disk is
    * full.
    */
-  void run(BooleanSupplier closed) {
+  public void run(BooleanSupplier closed) {
     begin();
     for (int step = 0; step < STEPS_PER_RUN && !hasFailed; step++) {
       if (view.indexState() != IndexState.BUILDING || closed.getAsBoolean() || space.isFull()) {
         return;
       }
       if (walks.isEmpty()) {
-        log.submitAndWait(new IndexCommand.End());
+        log.submitAndWait(new UpgradeStep.EndIndexes());
       } else {
         tryStep();
       }
@@ -114,7 +123,7 @@ public final class IndexBuilder {
       }
       return true;
     });
-    log.submitAndWait(new IndexCommand.Add(former, uploads));
+    log.submitAndWait(new UpgradeStep.AddToIndexes(former, uploads));
     walks.remove();
     if (!walk.hasEnded()) {
       walks.addFirst(walk);
