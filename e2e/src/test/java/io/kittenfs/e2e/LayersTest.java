@@ -19,10 +19,16 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.Command;
 import io.kittenfs.log.LocalLog;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which packages and libraries each package may use. */
 class LayersTest {
@@ -48,8 +54,8 @@ class LayersTest {
                 http.server
               keys keys.folders cluster.local cluster.map cluster feed
               cli launch machine
-              store.value store.record store.command store.database store.runtime store.blob
-                store.feed store.maintenance store.transfer store store.keys
+              store.value store.record store.command store.database store.legacy store.runtime
+                store.blob store.feed store.maintenance store.transfer store store.keys
               raft raft.ratis
               kv.watch kv.past kv.request kv.zip kv
               s3.protocol s3.body s3.rules s3.signature access.admin access.signon s3.operations
@@ -69,6 +75,19 @@ class LayersTest {
               junit
               """);
 
+  private static final Pattern MAY_NAME_FORMATS =
+      Pattern.compile(".*/(legacy/[^/]+|wire/(Releases|UpgradeGate)\\.java)");
+
+  private static final Pattern FORMAT_OR_RELEASE =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(?i:formats?[ _]?\\d+)",
+              "Releases\\.\\w*FORMAT",
+              "[fF]ormat(Version)?(\\(\\))?(\\.getAsInt\\(\\))? [<>=!]=? \\d",
+              "(?<![\\d.])[012]\\.\\d\\.\\d(?!\\.?\\d)",
+              "(?i:\\b(earlier|older|old|previous|former|last|all) (releases?|builds?))"));
+
   private static int layerOf(JavaClass type) {
     // The public and the hidden half of the Java client use each other.
     return LAYERS.indexOf(type.getPackageName().replace(ROOT, "").replace(".internal", ""));
@@ -81,6 +100,41 @@ class LayersTest {
         .filteredOn(use -> layerOf(use.getTargetClass()) > layerOf(use.getOriginClass()))
         .map(Dependency::getDescription)
         .isEmpty();
+  }
+
+  /** Comments and messages are included, so this reads the sources. */
+  @Test
+  void onlyLegacyPackagesAndTheGateNameAFormatOrARelease() throws Exception {
+    List<String> mentions = new ArrayList<>();
+    for (Path file : Repository.mainSources()) {
+      if (!MAY_NAME_FORMATS.matcher(file.toString().replace('\\', '/')).matches()) {
+        String text =
+            Files.readString(Repository.ROOT.resolve(file))
+                .replaceAll("\\s*\\n\\s*(\\*|//)?\\s*", " ");
+        FORMAT_OR_RELEASE
+            .matcher(text)
+            .results()
+            .forEach(it -> mentions.add(file + ": " + it.group()));
+      }
+    }
+    assertThat(mentions).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "view.hasFormat6()",
+        "FORMAT_7",
+        "since data format 8",
+        "Releases.FORMAT",
+        "node.commonFormat() >= 7",
+        "heartbeat.format() < 8",
+        "as 1.2.0 wrote it",
+        "in earlier releases",
+        "The previous release"
+      })
+  void suchAMentionIsFound(String text) {
+    assertThat(text).containsPattern(FORMAT_OR_RELEASE);
   }
 
   @Test

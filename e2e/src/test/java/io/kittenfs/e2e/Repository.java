@@ -34,4 +34,13 @@ final class Repository {
     List<String> command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();
     return EndedProcess.of(new ProcessBuilder(command).directory(ROOT.toFile()));
   }
+
+  /** The Java files of the product, relative to {@link #ROOT}. */
+  public static List<Path> mainSources() throws IOException, InterruptedException {
+    return git("ls-files", "*/src/main/*.java", ":!examples")
+        .output()
+        .lines()
+        .map(Path::of)
+        .toList();
+  }
 }

@@ -11,7 +11,6 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,22 +26,15 @@ class SizesTest {
   private static final int MAX_LINES = 80;
 
   /**
-   * The commands of a store implement one sealed interface, which needs them in one package. That
-   * also keeps all other code away from their transaction.
+   * The commands of a store are in one package, which keeps all other code away from most of their
+   * transaction.
    */
   private static final String COMMANDS = "store/src/main/java/io/kittenfs/store/command";
 
-  private static List<Path> mainSources() throws IOException, InterruptedException {
-    return Repository.git("ls-files", "*/src/main/*.java", ":!examples")
-        .output()
-        .lines()
-        .map(Path::of)
-        .toList();
-  }
-
   @Test
   void noPackageHasTooManyFiles() throws Exception {
-    Multiset<Path> packages = HashMultiset.create(Lists.transform(mainSources(), Path::getParent));
+    Multiset<Path> packages =
+        HashMultiset.create(Lists.transform(Repository.mainSources(), Path::getParent));
     assertThat(packages.elementSet())
         .filteredOn(it -> packages.count(it) > MAX_FILES)
         .containsExactly(Path.of(COMMANDS));
@@ -56,7 +48,7 @@ class SizesTest {
         compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
       var sources =
           files.getJavaFileObjectsFromPaths(
-              Lists.transform(mainSources(), Repository.ROOT::resolve));
+              Lists.transform(Repository.mainSources(), Repository.ROOT::resolve));
       JavacTask task =
           (JavacTask)
               compiler.getTask(null, files, any -> {}, List.of("-proc:none"), null, sources);
