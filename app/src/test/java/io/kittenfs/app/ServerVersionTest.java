@@ -59,13 +59,20 @@ class ServerVersionTest {
         };
   }
 
-  @Test
-  void aServerThatIsTooOldIsRefusedBeforeTheFirstChange() {
-    answerWhoAmI(200, "{\"kind\":\"anybody\",\"version\":\"1.1.0\"}");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {"kind":"anybody","version":"1.2.0+882c5f2f"} | 1.2.0+882c5f2f
+          {"kind":"anybody"}                            | without a version number
+          """)
+  void aServerThatIsTooOldIsRefusedBeforeTheFirstChange(String body, String version) {
+    answerWhoAmI(200, body);
 
     assertThat(command.run("rm", "kv:box/a")).isOne();
 
-    assertThat(command.messages).contains("runs KittenFS 1.1.0, which is too old");
+    assertThat(command.messages).contains("runs KittenFS " + version + ", which is too old");
     assertThat(machine.get("box/a")).isEqualTo("a");
   }
 

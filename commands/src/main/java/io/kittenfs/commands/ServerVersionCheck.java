@@ -8,6 +8,7 @@ import io.kittenfs.client.internal.RequestFailure.Kind;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.wire.Releases;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,8 +17,8 @@ import okhttp3.HttpUrl;
 /**
  * Keeps a command from using a server that is {@linkplain Releases#isTooOld too old}. No response
  * has the version in a header, so each server is asked for it once. Plain reads of objects and
- * lists work with any server, and do not pay for that request. A server that does not reveal its
- * version passes, since a proxy may block the route. Thread-safe.
+ * lists work with any server, and do not pay for that request. A server passes if the answer is not
+ * one of KittenFS, since a proxy may block the route. Thread-safe.
  */
 final class ServerVersionCheck implements NodeCheck {
   /** The HTTP status that stands for the refusal. */
@@ -26,8 +27,8 @@ final class ServerVersionCheck implements NodeCheck {
   private static final Set<String> PLAIN_READ_PARAMETERS =
       Set.of("key", "prefix", "delimiter", "after", "limit");
 
-  /** The servers that were asked. The value is empty if a server has not revealed its version. */
-  private final Map<HttpUrl, Optional<String>> versions = new ConcurrentHashMap<>();
+  /** The servers that were asked, each with its version if that is too old. */
+  private final Map<HttpUrl, Optional<String>> tooOldVersions = new ConcurrentHashMap<>();
 
   /** A part of a master's answer to {@code GET /whoami}. */
   record Sender(String kind, String version) {
@@ -45,11 +46,10 @@ final class ServerVersionCheck implements NodeCheck {
 
   @Override
   public void require(HttpUrl node, Call call, Reader reader) {
-    if (!versions.containsKey(node) && !isPlainRead(call)) {
+    if (!tooOldVersions.containsKey(node) && !isPlainRead(call)) {
       ask(node, reader);
     }
-    Optional<String> tooOld =
-        versions.getOrDefault(node, Optional.empty()).filter(Releases::isTooOld);
+    Optional<String> tooOld = tooOldVersions.getOrDefault(node, Optional.empty());
     if (tooOld.isPresent()) {
       throw RequestFailure.ofStatus(
           Kind.REFUSED,
@@ -68,7 +68,7 @@ final class ServerVersionCheck implements NodeCheck {
 
   private void ask(HttpUrl node, Reader reader) {
     try {
-      versions.put(node, version(reader));
+      tooOldVersions.put(node, tooOldVersion(reader));
     } catch (RequestFailure e) {
       if (e.kind() != Kind.REFUSED && e.kind() != Kind.FOREIGN) {
         throw e;
@@ -76,23 +76,29 @@ final class ServerVersionCheck implements NodeCheck {
       // Some requests, such as a takeover, are meant for a server that is unavailable otherwise.
       // They pass, and the next request asks again.
       if (!e.isOutage()) {
-        versions.put(node, Optional.empty());
+        tooOldVersions.put(node, Optional.empty());
       }
     }
   }
 
-  private static Optional<String> version(Reader reader) {
+  private static Optional<String> tooOldVersion(Reader reader) {
     try {
       return Optional.of(reader.get("/whoami", Sender.class))
           .filter(Sender::isFromKittenFs)
-          .map(Sender::version);
+          .flatMap(sender -> ifTooOld(sender.version()));
     } catch (RequestFailure e) {
       if (e.kind() != Kind.REFUSED || e.code() != ErrorCode.NOT_FOUND.status()) {
         throw e;
       }
       return Optional.of(reader.get("/", Worker.class))
           .filter(Worker::isFromKittenFs)
-          .map(Worker::version);
+          .flatMap(worker -> ifTooOld(worker.version()));
     }
+  }
+
+  private static Optional<String> ifTooOld(String reportedVersion) {
+    return Releases.isTooOld(reportedVersion)
+        ? Optional.of(Objects.requireNonNullElse(reportedVersion, "without a version number"))
+        : Optional.empty();
   }
 }
