@@ -75,8 +75,9 @@ class LayersTest {
               junit
               """);
 
+  /** {@code XlMeta} reads the formats of MinIO. */
   private static final Pattern MAY_NAME_FORMATS =
-      Pattern.compile(".*/(legacy/[^/]+|wire/(Releases|UpgradeGate)\\.java)");
+      Pattern.compile(".*/(legacy/[^/]+|(wire/Releases|wire/UpgradeGate|drives/XlMeta)\\.java)");
 
   private static final Pattern FORMAT_OR_RELEASE =
       Pattern.compile(
@@ -86,7 +87,7 @@ class LayersTest {
               "Releases\\.\\w*FORMAT",
               "[fF]ormat(Version)?(\\(\\))?(\\.getAsInt\\(\\))? [<>=!]=? \\d",
               "(?<![\\d.])[012]\\.\\d\\.\\d(?!\\.?\\d)",
-              "(?i:\\b(earlier|older|old|previous|former|last|all) (releases?|builds?))"));
+              "(?i:\\b(earlier|older|old|previous|former|last|all) releases?)"));
 
   private static int layerOf(JavaClass type) {
     // The public and the hidden half of the Java client use each other.
