@@ -12,6 +12,7 @@ import io.kittenfs.store.command.StoreCodec;
 import io.kittenfs.store.command.StoreStateMachine;
 import io.kittenfs.store.legacy.LegacyCodec;
 import io.kittenfs.store.legacy.LegacyTransaction;
+import io.kittenfs.store.legacy.LegacyWrite;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.wire.UpgradeGate;
 import java.io.BufferedInputStream;
@@ -21,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,13 +71,30 @@ class LogsOfThePastTest {
         "rare-cases"
       })
   void eachCommandHasTheEffectThatItHad(String log) throws IOException {
+    replay(log, UnaryOperator.identity());
+  }
+
+  /** Neither the named fields nor the wrappers for a rolling upgrade lose anything. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCommandThatThisReleaseWritesAgainHasTheSameEffect(boolean isUpgraded) throws IOException {
+    LegacyCodec codec = new LegacyCodec(new StoreCodec(), () -> isUpgraded);
+    replay(
+        "format-7",
+        bytes -> {
+          Command<?> command = codec.decode(bytes);
+          return command instanceof LegacyWrite ? bytes : ByteBuffer.wrap(codec.encode(command));
+        });
+  }
+
+  private void replay(String log, UnaryOperator<ByteBuffer> rewrite) throws IOException {
     List<Entry> entries = read(log);
     assertThat(entries).isNotEmpty();
     MemoryEngine engine = new MemoryEngine(new MemoryEngine.Sizes(4 << 20, 32 << 10, 4 << 10));
     try (Database database = Database.open(directory, engine, RowKeys.residentFamilies())) {
       for (int i = 0; i < entries.size(); i++) {
         Entry entry = entries.get(i);
-        BatchApplier.Batch batch = apply(entry.command(), database);
+        BatchApplier.Batch batch = apply(rewrite.apply(entry.command()), database);
         Command<?> command = batch.commands().getFirst();
         BatchApplier.Outcome outcome = batch.outcomes().getFirst();
         assertThat(outcome.refusal() == null ? APPLIED : outcome.refusal().code().name())
