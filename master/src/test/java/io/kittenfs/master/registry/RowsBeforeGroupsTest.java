@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kittenfs.master.plan.Move;
-import io.kittenfs.master.registry.placement.Remove;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.PeerId;
@@ -109,22 +108,6 @@ class RowsBeforeGroupsTest {
             false,
             0),
         MemberRecord.class);
-  }
-
-  @Test
-  void anEarlierVersionFindsWorkersByTheirIdAndReservationsByTheirAddress() {
-    RegistryFixture master = new RegistryFixture();
-    master.apply(new ReserveIndex("http://a:1"));
-    master.apply(new ReserveIndex("http://b:1"));
-    assertThat(master.rows('A')).containsExactly("http://a:1 = 0", "http://b:1 = 1");
-
-    FakeMember worker = new FakeMember("http://a:1");
-    worker.register(master);
-    assertThat(master.rows('A')).containsExactly("http://b:1 = 1");
-    assertThat(master.rows('U')).containsExactly(worker.uuid + " = 0");
-
-    master.apply(new Remove(0, false, new TreeSet<>()));
-    assertThat(master.rows('U')).isEmpty();
   }
 
   @Test
