@@ -17,10 +17,6 @@ import org.junit.jupiter.api.Test;
 class ScriptsTest {
   private static final Path ROOT = Repository.ROOT;
 
-  /** Links into {@code tests}, because a published manual shows these paths. */
-  private static final List<String> LINKS =
-      List.of("minio-tests.sh", "s3-tests.sh", "simulate.sh", "torture.sh");
-
   private static List<Path> entries(String directory) throws IOException {
     try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
       return new ArrayList<>(files.toList());
@@ -46,7 +42,7 @@ class ScriptsTest {
   void eachFileIsNamedInTheManualOrNeededByOneThatIs() throws IOException {
     String manual = manual();
     List<Path> unexplained = entries("scripts");
-    unexplained.removeIf(file -> LINKS.contains(file.getFileName().toString()));
+
     Queue<Path> used =
         new ArrayDeque<>(List.of(ROOT.resolve("kittenfs"), ROOT.resolve("kittenfs.cmd")));
     unexplained.stream()
@@ -62,13 +58,5 @@ class ScriptsTest {
     }
 
     assertThat(unexplained).as("name these in the manual, or move them to tests/").isEmpty();
-  }
-
-  @Test
-  void eachLinkLeadsToItsTest() throws IOException {
-    for (String name : LINKS) {
-      assertThat(ROOT.resolve("scripts/" + name).toRealPath())
-          .isEqualTo(ROOT.resolve("tests/" + name).toRealPath());
-    }
   }
 }

@@ -1,1 +1,0 @@
-../tests/minio-tests.sh

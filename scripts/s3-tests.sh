@@ -1,1 +1,0 @@
-../tests/s3-tests.sh

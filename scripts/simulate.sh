@@ -1,1 +1,0 @@
-../tests/simulate.sh

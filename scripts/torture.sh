@@ -1,1 +1,0 @@
-../tests/torture.sh
