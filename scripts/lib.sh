@@ -47,7 +47,9 @@ curl() {
   set -- --noproxy '*' "$@"
   ! has_tls || set -- --cacert "$KITTEN_HOME/tls/ca.pem" "$@"
   if [ -f "$(secret_file)" ]; then
-    secret=$(cat "$(secret_file)") || return
+    # Without the byte order mark and the line end that an editor may add.
+    secret=$(tr -d '\r' <"$(secret_file)") || return
+    secret=${secret#$'\xef\xbb\xbf'}
     secret=${secret//\\/\\\\}
     secret=${secret//\"/\\\"}
     printf 'header = "Authorization: Bearer %s"\n' "$secret" | command curl -K - "$@"

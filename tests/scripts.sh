@@ -264,12 +264,15 @@ status_for() { # URL [TOKEN]
 }
 
 answers_who_has_a_token() {
-  local token kv
+  local token kv secret
   in_new_home secured
   kv="$(url_of $((own + 1)))/kv"
   contains "$(KITTEN_BASE_PORT=$own "$scripts/up.sh" 1 --secure)" "$(url_of "$own")/tokens"
   [ "$(find "$KITTEN_HOME/cluster-secret" -perm 600)" ] || fail "others may read the secret"
   [ "$(status_for "$kv")" = 401 ] || fail "a worker answers without a token"
+  # As an editor on Windows saves it.
+  secret=$(<"$KITTEN_HOME/cluster-secret")
+  printf '\xef\xbb\xbf%s\r\n' "$secret" >"$KITTEN_HOME/cluster-secret"
   token=$(curl -sS -d '{"name": "me", "rights": ["read"]}' "$(url_of "$own")/tokens" |
     sed -n 's/.*"token":"\([^"]*\)".*/\1/p')
   MASTER=$own "$scripts/main.sh" worker $((own + 2)) >/dev/null
