@@ -9,7 +9,7 @@ final class PendingCommand<R> extends WaitingCaller<R> {
 
   /**
    * @param bytes the encoded command
-   * @param maxSizeBytes an upper bound of its size
+   * @param maxSizeBytes the room that it takes in queues and entries, at least its size
    */
   PendingCommand(long deadline, byte[] bytes, int maxSizeBytes) {
     super(deadline);

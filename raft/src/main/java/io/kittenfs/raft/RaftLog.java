@@ -120,10 +120,10 @@ public final class RaftLog implements CommandLog {
 
   @Override
   public <R> CompletableFuture<R> submit(Command<R> command) {
+    int weight = command.weight();
     byte[] bytes = codec.encode(command);
     PendingCommand<R> pending =
-        new PendingCommand<>(
-            answerDeadlineNanos(), bytes, Math.max(command.weight(), bytes.length));
+        new PendingCommand<>(answerDeadlineNanos(), bytes, Math.max(weight, bytes.length));
     if (pending.bytes.remaining() > RaftLimits.MAX_COMMAND_BYTES_PER_ENTRY) {
       pending.fail(RaftFailures.tooLarge());
     } else {
