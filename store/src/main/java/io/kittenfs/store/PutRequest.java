@@ -92,7 +92,7 @@ public record PutRequest(
                     .values()))
         .putUnencodedChars(RequestText.of(condition))
         .putUnencodedChars(RequestText.of(ttl))
-        .putUnencodedChars(RequestText.of(times))
+        .putUnencodedChars(times.requestText())
         .hash()
         .asBytes();
   }

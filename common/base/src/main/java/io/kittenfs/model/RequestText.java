@@ -1,7 +1,5 @@
 package io.kittenfs.model;
 
-import io.kittenfs.model.history.GivenTimes;
-import io.kittenfs.model.history.GivenVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -36,7 +34,7 @@ public final class RequestText {
       case Map<?, ?> map -> joined(map.entrySet(), "{", "}");
       case Map.Entry<?, ?> entry -> of(entry.getKey()) + "=" + of(entry.getValue());
       case Precondition condition -> ofCondition(condition);
-      case GivenTimes times -> ofTimes(times);
+
       default -> throw new IllegalArgumentException("no spelling for " + parameter.getClass());
     };
   }
@@ -53,20 +51,5 @@ public final class RequestText {
       case Precondition.Matches matches -> "Matches[etags=" + of(matches.etags()) + "]";
       case Precondition.AsScanned scanned -> "AsScanned[etag=" + scanned.etag() + "]";
     };
-  }
-
-  private static String ofTimes(GivenTimes times) {
-    if (times.isEmpty()) {
-      return "";
-    }
-    return "GivenTimes[modified=%s, expires=%s]"
-            .formatted(of(times.modified()), of(times.expires()))
-        + times.version().map(RequestText::ofVersion).orElse("");
-  }
-
-  private static String ofVersion(GivenVersion version) {
-    return "GivenVersion[id=%s, kind=%s, isNull=%s, ended=%s]"
-        .formatted(
-            of(version.id()), version.kind().name(), of(version.isNull()), of(version.ended()));
   }
 }

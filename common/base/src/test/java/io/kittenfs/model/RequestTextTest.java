@@ -50,8 +50,8 @@ class RequestTextTest {
   void givenTimes() {
     GivenVersion version =
         new GivenVersion(new VersionId(255), GivenVersion.Kind.HELD, true, Optional.of(TIME));
-    assertThat(RequestText.of(GivenTimes.NONE)).isEmpty();
-    assertThat(RequestText.of(new GivenTimes(Optional.of(TIME), Optional.empty()).with(version)))
+    assertThat(GivenTimes.NONE.requestText()).isEmpty();
+    assertThat(new GivenTimes(Optional.of(TIME), Optional.empty()).with(version).requestText())
         .isEqualTo(
             "GivenTimes[modified=Optional[2026-03-01T12:00:00.250Z], expires=Optional.empty]"
                 + "GivenVersion[id=00000000000000ff, kind=HELD, isNull=true,"

@@ -1,5 +1,6 @@
 package io.kittenfs.model.history;
 
+import io.kittenfs.model.RequestText;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,16 @@ public record GivenTimes(
    */
   public Optional<Instant> storedAt() {
     return version.map(place -> place.origin().storedAt());
+  }
+
+  /** These times as a part of a {@link RequestText}, so the spelling must never change. */
+  public String requestText() {
+    if (isEmpty()) {
+      return "";
+    }
+    return "GivenTimes[modified=%s, expires=%s]"
+            .formatted(RequestText.of(modified), RequestText.of(expires))
+        + version.map(GivenVersion::requestText).orElse("");
   }
 
   /** Whether no time is given. */

@@ -1,6 +1,7 @@
 package io.kittenfs.model.history;
 
 import com.google.common.collect.ImmutableList;
+import io.kittenfs.model.RequestText;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.text.WireName;
 import java.time.Instant;
@@ -58,6 +59,11 @@ public record GivenVersion(
 
     /** An ordinary write that keeps only who stored the value. Its id is {@code null}. */
     OBJECT
+  }
+
+  String requestText() {
+    return "GivenVersion[id=%s, kind=%s, isNull=%s, ended=%s]"
+        .formatted(id.text(), kind.name(), isNull, RequestText.of(ended));
   }
 
   /** The parameters of a PUT that sends this version. */
