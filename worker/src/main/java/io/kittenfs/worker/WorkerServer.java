@@ -223,15 +223,15 @@ public final class WorkerServer implements Closeable {
   }
 
   /**
-   * Refuses to start with a directory while a node of its cluster runs a release that is too old.
-   * Changes nothing.
+   * Refuses to start with a directory while a node of its cluster, or a master that it should join,
+   * runs a release that is too old. Changes nothing.
    *
    * @throws KittenException CONFLICT, with the ways to upgrade
    */
   public static void requireSupportedPeers(
       WorkerSettings settings, Path dataDirectory, WorkerMachine machine) throws IOException {
     Optional<ClusterView> view = ReleaseCheck.viewToCheck(dataDirectory);
-    if (view.isEmpty()) {
+    if (view.isEmpty() || (view.get().cluster() == null && settings.masters().isEmpty())) {
       return;
     }
     Scheduler scheduler = machine.base().scheduler();

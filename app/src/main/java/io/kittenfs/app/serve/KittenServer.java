@@ -136,9 +136,11 @@ public final class KittenServer implements Closeable {
    * take over from a master that is too old.
    */
   private void requireSupportedPeers() {
+    boolean isNew = settings.workers().stream().noneMatch(this::hasJoined);
     for (WorkerSettings worker : settings.workers()) {
       try {
-        if (workers.diskOf(worker).map(DiskSet.Disk::isUsable).orElse(true) && hasJoined(worker)) {
+        if (workers.diskOf(worker).map(DiskSet.Disk::isUsable).orElse(true)
+            && (isNew || hasJoined(worker))) {
           WorkerServer.requireSupportedPeers(worker, ServerWorkers.directory(worker), machine);
           return;
         }

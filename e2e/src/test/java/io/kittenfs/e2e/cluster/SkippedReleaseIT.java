@@ -5,12 +5,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
+import io.kittenfs.api.ClusterStatus;
 import io.kittenfs.e2e.Node;
+import io.kittenfs.e2e.NodeSetup;
 import io.kittenfs.fixture.FilesBelow;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +40,10 @@ class SkippedReleaseIT {
       }
 
       assertRefusesToStartAlone(upgrade, cluster.worker(0));
+      assertNewNodeDoesNotJoin(
+          NodeSetup.worker(directory, "new-worker").flags("--master", master.url("")), master);
+      assertNewNodeDoesNotJoin(
+          NodeSetup.server(directory, "new-machine").flags("--join", master.url("")), master);
       cluster.awaitAllCopies();
 
       Node forgotten = cluster.worker(2);
@@ -57,6 +65,21 @@ class SkippedReleaseIT {
       cluster.worker(0).kill();
       assertHasAllKeys(cluster);
     }
+  }
+
+  private static void assertNewNodeDoesNotJoin(NodeSetup setup, Node master) throws Exception {
+    try (Node node = setup.launch()) {
+      await("the end of the new node").until(() -> !node.isAlive());
+
+      assertThat(node.exitCode()).isNotZero();
+      assertThat(node.log()).contains(BOTH_WAYS);
+    }
+    assertThat(
+            WireJson.read(
+                    master.send("GET", "/").body().getBytes(StandardCharsets.UTF_8),
+                    ClusterStatus.class)
+                .nextIndex())
+        .isEqualTo(3);
   }
 
   private static void assertRefusesToStartAlone(Upgrade upgrade, Node worker) throws Exception {

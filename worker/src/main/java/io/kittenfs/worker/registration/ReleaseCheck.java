@@ -36,14 +36,14 @@ public final class ReleaseCheck {
   }
 
   /**
-   * The last view in a data directory, if its cluster may have a node that is too old. Reads only,
-   * so that a refused upgrade can be taken back.
+   * The last view in a data directory, if its cluster may have a node that is too old; an empty
+   * view if it has not joined one. Reads only, so that a refused upgrade can be taken back.
    */
   public static Optional<ClusterView> viewToCheck(Path directory) throws IOException {
-    return new IdentityFile(directory)
-        .load()
-        .filter(saved -> saved.view().cluster() != null && !saved.hasOnlySupportedPeers())
-        .map(Identity::view);
+    Optional<Identity> saved = new IdentityFile(directory).load();
+    return saved.filter(Identity::hasOnlySupportedPeers).isPresent()
+        ? Optional.empty()
+        : Optional.of(saved.map(Identity::view).orElse(ClusterView.EMPTY));
   }
 
   /**
@@ -61,7 +61,11 @@ public final class ReleaseCheck {
         .forEach(node -> versions.put(node, client.version(node, DEADLINE)));
     return versions.entrySet().stream()
         .filter(asked ->
-            client.http().scheduler().join(asked.getValue().handle(ReleaseCheck::isTooOld)))
+            client
+                .http()
+                .scheduler()
+                .join(
+                    asked.getValue().handle((answer, failure) -> isTooOld(view, answer, failure))))
         .findFirst()
         .map(asked -> Releases.tooOldError("The node at " + asked.getKey()));
   }
@@ -79,8 +83,14 @@ public final class ReleaseCheck {
         : Optional.of(Releases.tooOldError("A worker of the master at " + master).getMessage());
   }
 
-  /** Whether a node is too old, by its answer. A node that lacks the route for the version is. */
-  private static boolean isTooOld(Version answer, Throwable failure) {
+  /**
+   * Whether a node is too old, by its answer. A member of the cluster that names no version is. Any
+   * other address may just be mistyped.
+   */
+  private static boolean isTooOld(ClusterView view, Version answer, Throwable failure) {
+    if (view.cluster() == null && (failure != null || answer.version() == null)) {
+      return false;
+    }
     return failure == null
         ? Releases.isTooOld(answer.version())
         : failure instanceof NodeRefusedException refusal && refusal.code() == ErrorCode.NOT_FOUND;
