@@ -108,6 +108,19 @@ class NearMissesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cp src kv:e/x --exlude a",
+        "cp --exlude a src kv:e/x",
+        "mv kv:a/ kv:b/ --exlude a",
+        "rm kv:a/ --exlude a"
+      })
+  void aMistypedFlagIsNamedWhereverItStands(String line) {
+    assertThat(shell.run(line)).isEqualTo(2);
+    assertThat(shell.messages()).contains("Did you mean --exclude?");
+  }
+
+  @ParameterizedTest
   @CsvSource({"mb photos, bucket create", "rb photos, bucket rm", "bucket mb photos, create"})
   void theCommandsOfS3ClientsAreTranslated(String line, String meant) {
     assertThat(shell.run(line)).isEqualTo(2);

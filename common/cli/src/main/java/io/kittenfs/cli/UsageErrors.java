@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -34,6 +35,12 @@ final class UsageErrors implements IParameterExceptionHandler {
   }
 
   private String errorMessage(ParameterException failure, String[] arguments) {
+    List<String> unknown = failure.getCommandLine().getUnmatchedArguments();
+    if (failure instanceof MissingParameterException && !unknown.isEmpty()) {
+      // The value of an unknown flag was taken for the start of the parameters.
+      return errorMessage(
+          new UnmatchedArgumentException(failure.getCommandLine(), unknown), arguments);
+    }
     if (failure instanceof UnmatchedArgumentException unmatched) {
       String typed = unmatched.getUnmatched().get(0);
       Set<String> commands = unmatched.getCommandLine().getSubcommands().keySet();
