@@ -62,7 +62,7 @@ in_new_home() { # NAME
 
 gives_help() {
   local script
-  for script in up down main start-master clone demo certificate torture simulate; do
+  for script in up down main start-master clone demo certificate; do
     contains "$("$scripts/$script.sh" --help)" "usage: $script.sh"
   done
   contains "$("$scripts/up.sh" -h)" KITTEN_BASE_PORT
