@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import okhttp3.MediaType;
@@ -228,11 +229,14 @@ class HttpOverTlsIT {
   @ParameterizedTest
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
   void requestsInFlightFinishWhenItStops(Protocol protocol) throws Exception {
+    // On two cores, the common pool has only one thread.
+    Executor ownThread = task -> new Thread(task).start();
     CompletableFuture<String> slow =
-        CompletableFuture.supplyAsync(() -> putSlowly(okHttp(protocol)));
+        CompletableFuture.supplyAsync(() -> putSlowly(okHttp(protocol)), ownThread);
     await(begun);
     try (Socket idle = connect()) {
-      CompletableFuture<Void> stopped = CompletableFuture.runAsync(node.service()::close);
+      CompletableFuture<Void> stopped =
+          CompletableFuture.runAsync(node.service()::close, ownThread);
       idle.getInputStream().readAllBytes(); // until the service closes the connection
       mayEnd.countDown();
       assertThat(slow.join()).isEqualTo("\"kitty\"\n");
