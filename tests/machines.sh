@@ -256,7 +256,7 @@ new_cluster() {
   for n in 2 1 0; do start "$(chosen $n)"; done
   trust
   await_complete
-  # curl closes an HTTP/2 connection as soon as it has the answer, which must not look like a failure.
+  # curl closes its connection as soon as it has the answer, which must not look like a failure.
   for n in $(seq 60); do ask 1 "/kv/probe/$n" -X PUT -d x >/dev/null; done
   ! grep 'may or may not' "$scratch/1.log" || fail "a stored write was logged as doubtful"
   start_load

@@ -8,12 +8,9 @@ import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
 import io.kittenfs.http.RawClient;
-import io.kittenfs.model.Precondition;
-import io.kittenfs.store.TestStores;
 import io.kittenfs.tls.TlsFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -34,10 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
@@ -47,14 +42,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node with a certificate supports HTTP/2 and HTTP/1.1, with the same results. */
+/** A node with a certificate serves HTTP/1.1, also to clients that prefer HTTP/2. */
 class HttpOverTlsIT {
   private static final int SEVERAL_MB = 5_000_000;
-  private static final int MORE_THAN_COMES_WITHOUT_A_THREAD = 200_000;
-  private static final int MORE_THAN_A_CLIENT_TAKES_UNREAD = 20_000_000;
 
   @TempDir private Path directory;
   private final TestAuthority authority = new TestAuthority();
@@ -93,8 +84,11 @@ class HttpOverTlsIT {
     node.close();
   }
 
-  private HttpClient client(Version version) {
-    return HttpClient.newBuilder().sslContext(trusting.sslContext()).version(version).build();
+  private HttpClient client() {
+    return HttpClient.newBuilder()
+        .sslContext(trusting.sslContext())
+        .version(Version.HTTP_2)
+        .build();
   }
 
   private HttpRequest.Builder request(String path) {
@@ -107,29 +101,27 @@ class HttpOverTlsIT {
     return value;
   }
 
-  @ParameterizedTest
-  @EnumSource(Version.class)
-  void valuesOfAnySizeGoInAndOut(Version version) throws Exception {
-    HttpClient client = client(version);
-    for (int size : new int[] {1, 70_000, SEVERAL_MB}) {
+  @Test
+  void valuesOfAnySizeGoInAndOut() throws Exception {
+    HttpClient client = client();
+    for (int size : new int[] {0, 1, 70_000, SEVERAL_MB}) {
       byte[] value = value(size);
       HttpResponse<String> stored =
           client.send(
               request("/put/a/" + size).PUT(BodyPublishers.ofByteArray(value)).build(),
               BodyHandlers.ofString());
-      assertThat(stored.version()).isEqualTo(version);
+      assertThat(stored.version()).isEqualTo(Version.HTTP_1_1);
       assertThat(stored.statusCode()).as(stored.body()).isEqualTo(201);
       HttpResponse<byte[]> read =
           client.send(request("/get/a/" + size).build(), BodyHandlers.ofByteArray());
-      assertThat(read.version()).isEqualTo(version);
+      assertThat(read.version()).isEqualTo(Version.HTTP_1_1);
       assertThat(read.body()).isEqualTo(value);
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(Version.class)
-  void aBodyMayComeWithoutItsLength(Version version) throws Exception {
-    HttpClient client = client(version);
+  @Test
+  void aBodyMayComeWithoutItsLength() throws Exception {
+    HttpClient client = client();
     for (int size : new int[] {1, 70_000}) {
       byte[] value = value(size);
       BodyPublisher stream = BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(value));
@@ -140,52 +132,17 @@ class HttpOverTlsIT {
   }
 
   @Test
-  void aClientThatReadsSlowlyHoldsUpNobodyElseOnItsConnection() throws Exception {
-    HttpClient client = client(Version.HTTP_2);
-    byte[] value = value(MORE_THAN_A_CLIENT_TAKES_UNREAD);
-    TestStores.put(node.store(), "large", value, new Precondition.None());
-    InputStream slow =
-        client.send(request("/get/large").build(), BodyHandlers.ofInputStream()).body();
-    client.send(
-        request("/put/small").PUT(BodyPublishers.ofString("kitty")).build(),
-        BodyHandlers.discarding());
-    assertThat(client.send(request("/get/small").build(), BodyHandlers.ofString()).body())
-        .isEqualTo("kitty");
-    assertThat(slow.readAllBytes()).isEqualTo(value);
-  }
-
-  @Test
-  void bodiesThatWaitForAThreadDoNotStopThoseThatHaveOne() throws Exception {
-    HttpClient client = client(Version.HTTP_2);
-    // The others share the existing connection.
-    client.send(request("/get/nothing").build(), BodyHandlers.discarding());
-    byte[] value = value(MORE_THAN_COMES_WITHOUT_A_THREAD);
-    List<CompletableFuture<Integer>> stored =
-        IntStream.range(0, 100)
-            .mapToObj(i ->
-                client
-                    .sendAsync(
-                        request("/put/many/" + i).PUT(BodyPublishers.ofByteArray(value)).build(),
-                        BodyHandlers.discarding())
-                    .thenApply(HttpResponse::statusCode))
-            .toList();
-    assertThat(stored).allSatisfy(status -> assertThat(status.join()).isEqualTo(201));
-  }
-
-  @Test
-  void aForeignHostIsRefusedOverHttp2Too() throws IOException {
-    OkHttpClient client = okHttp(Protocol.HTTP_2);
+  void aForeignHostIsRefused() throws IOException {
+    OkHttpClient client = okHttp();
     assertThat(statusOf(client, "localhost")).isEqualTo(404);
     assertThat(statusOf(client, "foreign.example")).isEqualTo(403);
   }
 
   /** Any host name leads here, as with a page that uses DNS rebinding. */
-  private OkHttpClient okHttp(Protocol protocol) {
+  private OkHttpClient okHttp() {
     return new OkHttpClient.Builder()
         .dns(name -> List.of(InetAddress.getLoopbackAddress()))
         .sslSocketFactory(trusting.sslSocketFactory(), trusting.trustManager())
-        .protocols(
-            protocol == Protocol.HTTP_2 ? List.of(protocol, Protocol.HTTP_1_1) : List.of(protocol))
         .readTimeout(GenerousWaits.TIMEOUT)
         .build();
   }
@@ -218,21 +175,16 @@ class HttpOverTlsIT {
   private int statusOf(OkHttpClient client, String host) throws IOException {
     String url = "https://" + host + ":" + node.service().port() + "/get/nothing";
     try (Response answer = client.newCall(new Request.Builder().url(url).build()).execute()) {
-      assertThat(answer.protocol()).isEqualTo(Protocol.HTTP_2);
       return answer.code();
     }
   }
 
-  /**
-   * Java's client aborts requests in flight when a server announces that it will accept no more.
-   */
-  @ParameterizedTest
-  @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
-  void requestsInFlightFinishWhenItStops(Protocol protocol) throws Exception {
+  @Test
+  void requestsInFlightFinishWhenItStops() throws Exception {
     // On two cores, the common pool has only one thread.
     Executor ownThread = task -> new Thread(task).start();
     CompletableFuture<String> slow =
-        CompletableFuture.supplyAsync(() -> putSlowly(okHttp(protocol)), ownThread);
+        CompletableFuture.supplyAsync(() -> putSlowly(okHttp()), ownThread);
     await(begun);
     try (Socket idle = connect()) {
       CompletableFuture<Void> stopped =

@@ -6,7 +6,6 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.ConnectionMetaData;
 
@@ -23,9 +22,7 @@ public final class BrokenResponses {
    * Called before Jetty aborts the response.
    */
   public static void resetIfUnframed(ConnectionMetaData connection, HttpFields response) {
-    if (connection.isPersistent()
-        || connection.getHttpVersion() == HttpVersion.HTTP_2
-        || response.contains(HttpHeader.CONTENT_LENGTH)) {
+    if (connection.isPersistent() || response.contains(HttpHeader.CONTENT_LENGTH)) {
       return;
     }
     EndPoint end = connection.getConnection().getEndPoint();

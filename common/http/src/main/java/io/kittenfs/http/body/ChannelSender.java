@@ -1,5 +1,6 @@
 package io.kittenfs.http.body;
 
+import io.kittenfs.access.Action;
 import io.kittenfs.http.NonBlockingChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ final class ChannelSender extends IteratingCallback {
                 return null;
               });
     } else {
-      // Only the client can make a write fail, whatever exception its protocol has for that.
+      // Only the client can make a write fail, whatever the exception.
       response.write(
           hasEnded,
           bytes.flip(),

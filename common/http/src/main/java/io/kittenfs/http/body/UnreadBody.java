@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 
 /**
@@ -58,17 +56,12 @@ public final class UnreadBody {
    */
   public void discardRest(Request request, InputStream rest, boolean wasBodyRequested)
       throws IOException {
-    ConnectionMetaData connection = request.getConnectionMetaData();
-    if (connection.getHttpVersion() == HttpVersion.HTTP_2) {
-      // In HTTP/2 a request ends by itself, even if the client still sends.
-      return;
-    }
     if (!threads.tryAcquire()) {
       throw new IOException("too many clients still send bodies of finished requests");
     }
     try {
       discardFrom(
-          connection.getConnection().getEndPoint(),
+          request.getConnectionMetaData().getConnection().getEndPoint(),
           rest,
           wasBodyRequested ? Long.MAX_VALUE : MAX_BYTES);
     } finally {

@@ -39,18 +39,11 @@ public final class GracefulStop extends GracefulHandler {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
-    EndPoint connection = socket(request.getConnectionMetaData().getConnection().getEndPoint());
+    EndPoint connection =
+        Sockets.unwrapTls(request.getConnectionMetaData().getConnection().getEndPoint());
     requestsInFlight.merge(connection, 1, Integer::sum);
     Request.addCompletionListener(request, failure -> onRequestFinished(connection));
     return super.handle(request, response, callback);
-  }
-
-  /**
-   * The end point of the socket, which the connectors know. Over TLS, requests see an end point
-   * that wraps it.
-   */
-  public static EndPoint socket(EndPoint connection) {
-    return Sockets.unwrapTls(connection);
   }
 
   private void onRequestFinished(EndPoint connection) {

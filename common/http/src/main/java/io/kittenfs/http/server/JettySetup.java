@@ -55,7 +55,7 @@ final class JettySetup {
     config.jetty.addConnector((server, http) -> {
       Http1Connections http1 = new Http1Connections(http, handler.router(), requests, log);
       ConnectionFactory[] connections =
-          tls.servesTls() ? TlsConnections.of(tls, http, http1) : new ConnectionFactory[] {http1};
+          tls.servesTls() ? TlsConnections.of(tls, http1) : new ConnectionFactory[] {http1};
       ServerConnector connector = new ServerConnector(server, 1, selectors(), connections);
       useBoundPort(connector, port);
       connector.setIdleTimeout(settings.idleTimeout().toMillis());

@@ -1,11 +1,10 @@
 package io.kittenfs.http.server;
 
-import io.kittenfs.http.jetty.GracefulStop;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
-import org.eclipse.jetty.io.Connection;
+import io.kittenfs.http.Sockets;
+import io.kittenfs.http.jetty.InputWatch;
+import io.kittenfs.http.server.Http1Connections.SingleReaderConnection;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.IdleTimeout;
-import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
 
 /**
@@ -14,16 +13,9 @@ import org.eclipse.jetty.server.Request;
  * timeout expires. Used by one thread at a time.
  */
 final class WaitingClient {
-  /**
-   * The idle timeout while the request waits, longer than any wait. Zero would not do: in HTTP/2 it
-   * does not cancel a running timeout.
-   */
-  private static final long SUSPENDED_MILLIS = Duration.ofDays(1).toMillis();
-
-  private final Connection connection;
-  private final HttpStream stream;
+  private final EndPoint socket;
   private final long idleMillis;
-  private final Runnable stopWatching;
+  private final InputWatch input;
   private boolean isSuspended = true;
 
   /**
@@ -31,40 +23,22 @@ final class WaitingClient {
    *     {@link io.kittenfs.http.AsyncExchange#beginWait}
    */
   WaitingClient(Request request, Runnable interrupt) {
-    this.connection = request.getConnectionMetaData().getConnection();
-    this.stream = streamOf(request);
-    this.idleMillis = stream.getIdleTimeout();
-    stream.setIdleTimeout(SUSPENDED_MILLIS);
-    if (connection instanceof Http1Connections.SingleReaderConnection http1) {
-      this.stopWatching = http1.watchInput(interrupt)::stop;
-    } else {
-      // HTTP/2 always reads, and reports a reset or a closed connection.
-      request.addFailureListener(failure -> interrupt.run());
-      this.stopWatching = () -> {};
-    }
-  }
-
-  /**
-   * Returns the stream of a request. Jetty exposes the stream only to wrappers, so this registers a
-   * wrapper that just captures it.
-   */
-  private static HttpStream streamOf(Request request) {
-    AtomicReference<HttpStream> found = new AtomicReference<>();
-    request.addHttpStreamWrapper(stream -> {
-      found.set(stream);
-      return stream;
-    });
-    return found.get();
+    SingleReaderConnection connection =
+        (SingleReaderConnection) request.getConnectionMetaData().getConnection();
+    this.socket = Sockets.unwrapTls(connection.getEndPoint());
+    this.idleMillis = socket.getIdleTimeout();
+    socket.setIdleTimeout(0);
+    this.input = connection.watchInput(interrupt);
   }
 
   /** Restarts the idle timeout. Call it before anything is written. */
   void beginAnswer() {
     if (isSuspended) {
       isSuspended = false;
-      if (GracefulStop.socket(connection.getEndPoint()) instanceof IdleTimeout socket) {
-        socket.notIdle();
+      if (socket instanceof IdleTimeout timeout) {
+        timeout.notIdle();
       }
-      stream.setIdleTimeout(idleMillis);
+      socket.setIdleTimeout(idleMillis);
     }
   }
 
@@ -74,6 +48,6 @@ final class WaitingClient {
    */
   void end() {
     beginAnswer();
-    stopWatching.run();
+    input.stop();
   }
 }

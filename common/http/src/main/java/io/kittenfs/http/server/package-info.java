@@ -81,25 +81,19 @@
  * <p>A read with {@code ?wait=} and a request for the feed hold no thread, but a connection. At its
  * limit on connections a node accepts none, not even for {@code /health}. So {@code WaitLimit}
  * gives waiting requests a fifth of them: a process may run a master and a worker, and each answer
- * may need a connection to another node. A request of HTTP/2 counts as a connection.
+ * may need a connection to another node.
  *
- * <p>Jetty does not read from a connection of HTTP/1.1 while a request is open, so {@code
- * InputWatch} does, and ends the wait when the client leaves. The idle timeout is suspended until
- * the answer begins ({@code WaitingClient}): otherwise it fails an answer that is written just as
- * it expires.
+ * <p>Jetty does not read from a connection while a request is open, so {@code InputWatch} does, and
+ * ends the wait when the client leaves. The idle timeout is suspended until the answer begins
+ * ({@code WaitingClient}): otherwise it fails an answer that is written just as it expires.
  *
- * <h2>TLS and HTTP/2</h2>
+ * <h2>TLS</h2>
  *
  * <p>TLS is that of Java. {@code ayza-for-pem} reads PEM files and replaces certificates in clients
  * while they are used; the server gets a whole new {@code SSLContext}, because a handshake asks for
  * key and certificate separately. The library adds 10 MB (Bouncy Castle) to each jar.
  *
- * <p>HTTP/2 is offered only over TLS: clients hardly use it in clear, and its {@code Upgrade} is a
- * known way past proxies. {@code Http2Connections} turns each request into what HTTP/1.1 would
- * send, so routes know one protocol. The flow-control window of a connection has room for all of
- * its requests (16 MiB); with a smaller one, bodies that wait for a thread would block those that
- * have one. Nodes use HTTP/1.1 among themselves: only there can a closed connection be noticed
- * before a write is sent.
+ * <p>Only HTTP/1.1 is offered, because large values are a fifth to a half faster than over HTTP/2.
  *
  * <h2>What to check at an upgrade</h2>
  *
@@ -112,10 +106,7 @@
  *       GetFastPathTest}, {@code FastPathChangesNoAnswerTest}, {@code
  *       OneThreadReadsAConnectionTest}, {@code LastRequestTest}.
  *   <li>Jetty, in {@code InputWatch}, {@code WaitingClient}: that a pending read can be failed
- *       without harm to its connection, and that a longer idle timeout replaces a running one.
- *       Check {@code ClientsThatWaitIT}.
- *   <li>Jetty, in {@code Http2Connections}: the order in which its session listener and {@code
- *       HttpStream} are called. Check {@code Http2RequestsIT}.
+ *       without harm to its connection. Check {@code ClientsThatWaitIT}.
  *   <li>Jetty, in {@code SocketLimit}: that {@code NetworkConnectionLimit} counts a socket until
  *       {@code onClosed}. Check {@code TooManyConnectionsIT}.
  *   <li>Jetty, in {@code GracefulStop}: that a shutdown idle timeout of -1 leaves connections

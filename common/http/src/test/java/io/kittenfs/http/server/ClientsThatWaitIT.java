@@ -71,18 +71,6 @@ class ClientsThatWaitIT {
   }
 
   @Test
-  void alsoInHttp2() throws IOException {
-    start(PATIENT, authority.node(directory));
-    CompletableFuture<Void> wait;
-    try (RawHttp2 client = new RawHttp2(authority.trusting().sslSocketFactory(), service.port())) {
-      client.request(1, "GET", "/wait", true, 0);
-      wait = nextWait();
-      assertThat(wait).isNotDone();
-    }
-    await().until(wait::isDone);
-  }
-
-  @Test
   void theNextRequestEndsAWaitAndArrivesWhole() throws IOException {
     start(PATIENT, TlsFiles.NONE);
     try (OneConnection client = new OneConnection(service.port())) {

@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.Response;
 import okhttp3.tls.HandshakeCertificates;
@@ -55,8 +54,7 @@ class RenewedCertificateIT {
         new OkHttpClient.Builder()
             .sslSocketFactory(trusting.sslSocketFactory(), trusting.trustManager())
             .retryOnConnectionFailure(false)
-            // Each request begins with a handshake: HTTP/2 would send several over one connection.
-            .protocols(List.of(Protocol.HTTP_1_1))
+            // Each request begins with a handshake.
             .connectionPool(new ConnectionPool(0, 1, TimeUnit.NANOSECONDS))
             .build();
   }
