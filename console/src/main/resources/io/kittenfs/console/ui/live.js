@@ -20,12 +20,17 @@ export const drawOnChange = (left, draw) => {
  * @type {(prefix: string, left: AbortSignal, draw: () => Promise<void>) => Promise<void>}
  */
 export const follow = async (prefix, left, draw) => {
-  /** @type {(since: string, wait: string, signal: AbortSignal) => Promise<{changes: unknown[], cursor: string} | null>} */
-  const next = (since, wait, signal) =>
-    ask('GET', url('/kv:changes', { prefix, since, wait, durable: false }), undefined, { signal }).catch(() => null);
+  /**
+   * Returns at once. Long polls would use up the six connections that a browser opens for all tabs together.
+   * @type {(since: string, signal: AbortSignal) => Promise<{changes: unknown[], cursor: string} | null>}
+   */
+  const next = (since, signal) =>
+    ask('GET', url('/kv:changes', { prefix, since, wait: '0s', durable: false }), undefined, { signal }).catch(
+      () => null,
+    );
   const timedDraw = async () => {
     // Before the list, so that nothing falls between the two.
-    const page = await next('now', '0s', AbortSignal.timeout(1000));
+    const page = await next('now', AbortSignal.timeout(1000));
     const began = performance.now();
     await draw();
     return { cursor: page?.cursor, rest: Math.max(page ? 1000 : 10_000, 10 * (performance.now() - began)) };
@@ -34,10 +39,9 @@ export const follow = async (prefix, left, draw) => {
   (async () => {
     while (!left.aborted) {
       await pause(last.rest);
-      // A browser has only six connections to a node, so a hidden tab holds none.
       if (left.aborted || document.hidden || isInUse()) continue;
-      const page = last.cursor ? await next(last.cursor, '10s', left) : null;
-      if (page?.changes.length === 0) last = { cursor: page.cursor, rest: 250 };
+      const page = last.cursor ? await next(last.cursor, left) : null;
+      if (page?.changes.length === 0) last = { cursor: page.cursor, rest: 1000 };
       // The frame shows it if the node does not answer.
       else if (!left.aborted && !isInUse()) last = await timedDraw().catch(() => ({ cursor: undefined, rest: 10_000 }));
     }
