@@ -107,6 +107,8 @@
  *       OneThreadReadsAConnectionTest}, {@code LastRequestTest}.
  *   <li>Jetty, in {@code InputWatch}, {@code WaitingClient}: that a pending read can be failed
  *       without harm to its connection. Check {@code ClientsThatWaitIT}.
+ *   <li>Jetty, in {@code BatchingSslConnection}: that {@code flush} takes its buffer from the pool,
+ *       and sends all that {@code wrap} has produced. Check {@code HttpOverTlsIT}.
  *   <li>Jetty, in {@code SocketLimit}: that {@code NetworkConnectionLimit} counts a socket until
  *       {@code onClosed}. Check {@code TooManyConnectionsIT}.
  *   <li>Jetty, in {@code GracefulStop}: that a shutdown idle timeout of -1 leaves connections
