@@ -149,11 +149,15 @@ final class TokenUser {
         : send(node, Operation.valueOf(name), target);
   }
 
-  /** A value that no other write has. Some need a file. */
+  /** A value that no other write has. Some need a row of their own, and some a file. */
   String newValue() {
     return token.path("id").asText()
         + values++
-        + (random.nextInt(6) == 0 ? "l".repeat(66_000) : "");
+        + switch (random.nextInt(6)) {
+          case 0 -> "l".repeat(66_000);
+          case 1, 2 -> "m".repeat(1_100);
+          default -> "";
+        };
   }
 
   private Instant now() {

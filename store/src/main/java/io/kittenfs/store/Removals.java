@@ -165,7 +165,8 @@ final class Removals {
   }
 
   /**
-   * Requires disk space if the value is small, because holding a small value writes it once more.
+   * Requires disk space if the value is small, because holding it writes a record that is large
+   * beside it.
    */
   private void requireRoomToHold(Key key, StoreReader.RecordLookup records) {
     if (records.of(key.hash()).filter(record -> record.blob().isEmpty()).isPresent()) {
@@ -174,8 +175,8 @@ final class Removals {
   }
 
   /**
-   * Whether a deleted value can be kept for undo. Keeping a small value writes it once more, and
-   * deletions must not fill the rest of a full disk.
+   * Whether a deleted value can be kept for undo. Keeping a small value writes a record that is
+   * large beside it, and deletions must not fill the rest of a full disk.
    */
   private boolean hasRoomToKeep(Key key, StoreReader.RecordLookup records) {
     boolean othersHaveRoom = !values.areOtherCopiesFull();

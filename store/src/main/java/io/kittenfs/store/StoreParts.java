@@ -156,7 +156,7 @@ final class StoreParts implements Closeable {
     this.feed = new StoreFeed(database, recent, horizons, !peers.hasOthers());
     this.events = new QueuedEvents(database, log, clock.scheduler(), !peers.hasOthers());
     this.slotReader = new SlotReader(database, view, options.slots());
-    StoreUpgrade upgrade = new StoreUpgrade(database, log, space);
+    StoreUpgrade upgrade = new StoreUpgrade(database, log, space, options.upgrade());
     this.usage = new UsageCount(database, log, space);
     RuleUpdates rules = new RuleUpdates(database, log, options);
     GapUpdates gaps = new GapUpdates(database, log, options, clock);

@@ -10,6 +10,7 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.store.blob.BlobKeeper;
 import io.kittenfs.store.blob.OpenInlineValue;
@@ -89,22 +90,28 @@ final class StoreReader {
   }
 
   /**
-   * Opens the value of the record that is found. If its file is gone, the record is looked up
-   * again.
+   * Opens the value of the record that is found. If its row or its file is gone, the record is
+   * looked up again.
    */
   Optional<OpenValue> get(KeyHash hash, RecordLookup records) {
     IOException failure = null;
     Optional<StoredRecord> record = Optional.empty();
-    for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
+    for (int failedFiles = 0; failedFiles < READ_ATTEMPTS; ) {
+      Optional<Metadata> failedBefore = record.map(StoredRecord::metadata);
       record = records.of(hash);
       if (record.isEmpty()) {
         return Optional.empty();
       }
-      if (record.get().value() instanceof InlineValue inline) {
-        if (!inline.isWhole()) {
+      if (record.get().blob().isEmpty()) {
+        Optional<OpenValue> small = openSmallValue(record.get());
+        if (small.isPresent()) {
+          return small;
+        }
+        // A row is removed together with its record, so only damage can fail twice in one record.
+        if (failedBefore.equals(record.map(StoredRecord::metadata))) {
           throw damaged(record.get());
         }
-        return Optional.of(new OpenInlineValue(record.get().metadata(), inline));
+        continue;
       }
       try {
         return Optional.of(blobs.openValue(record.get()));
@@ -113,11 +120,20 @@ final class StoreReader {
         // system may report "no such file" or, while another thread reads the old file, "access
         // denied" (Windows).
         failure = e;
+        failedFiles++;
       }
     }
     record.ifPresent(blobs::handleUnopenedFile);
     throw new KittenException(
         ErrorCode.INTERNAL, "This object's file cannot be read. See the server's log.", failure);
+  }
+
+  /** Empty for a large value, and for a small one that is missing or damaged. */
+  private Optional<OpenValue> openSmallValue(StoredRecord record) {
+    return damage
+        .recordReadFailures(() -> view.smallValueOf(record))
+        .filter(InlineValue::isWhole)
+        .map(value -> new OpenInlineValue(record.metadata(), value));
   }
 
   /** As {@link Store#getHeld}. */
@@ -190,16 +206,11 @@ final class StoreReader {
   }
 
   private Optional<OpenValue> inMemory(KeyHash hash) {
-    Optional<StoredRecord> record =
-        damage.recordReadFailures(
-            () -> log.tryRead(() -> recordEvenIfExpired(hash)).orElse(Optional.empty()));
-    if (record.isPresent()
-        && record.get().value() instanceof InlineValue inline
-        && inline.isWhole()
-        && !isExpired(record.get())) {
-      return Optional.of(new OpenInlineValue(record.get().metadata(), inline));
-    }
-    return Optional.empty();
+    return damage
+        .recordReadFailures(
+            () -> log.tryRead(() -> recordEvenIfExpired(hash)).orElse(Optional.empty()))
+        .filter(record -> !isExpired(record))
+        .flatMap(this::openSmallValue);
   }
 
   private KittenException damaged(StoredRecord record) {

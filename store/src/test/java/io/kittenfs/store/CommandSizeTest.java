@@ -20,6 +20,7 @@ import io.kittenfs.store.record.TransferFormat;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.transfer.RecordReceiver;
 import io.kittenfs.store.value.InlineValue;
+import io.kittenfs.store.value.StagedValue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -113,7 +114,7 @@ class CommandSizeTest {
     Key key = largest.metadata().key();
     List<String> tags = Collections.nCopies(REQUEST_HEADER_BYTES / "\"\",".length(), "\"\"");
     checkedSize(
-        PutCommand.of(0, key, largest.value(), largest.metadata().fields(), 0)
+        PutCommand.of(0, key, (StagedValue) largest.value(), largest.metadata().fields(), 0)
             .withCondition(new Precondition.Matches(tags)));
   }
 }

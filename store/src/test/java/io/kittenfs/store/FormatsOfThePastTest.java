@@ -17,6 +17,7 @@ import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.transfer.StoreImport;
 import io.kittenfs.store.value.InlineValue;
+import io.kittenfs.store.value.StagedValue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,6 @@ class FormatsOfThePastTest {
   private static PutCommand put(RepresentationFields fields) {
     StoredRecord record = record(fields);
     Key key = record.metadata().key();
-    return PutCommand.of(0, key, record.value(), fields, 0);
+    return PutCommand.of(0, key, (StagedValue) record.value(), fields, 0);
   }
 }

@@ -59,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryModelTest {
   private static final int STEPS = 500;
   private static final int SLOT = 0;
+  private static final int INLINE_MAX = 2 * ValueRowsTest.SIZE;
   private static final List<Key> KEYS =
       Stream.of("box/a", "box/a/1", "box/a/2", "box/b").map(Key::of).toList();
 
@@ -95,7 +96,7 @@ class HistoryModelTest {
     return TestStores.open(
         directory.resolve(name),
         EngineChoice.AUTO,
-        new StoreOptions(1, false, SlotFixture.INLINE_MAX)
+        new StoreOptions(1, false, INLINE_MAX)
             .withKeepDeleted(() -> Optional.of(Duration.ofDays(1))),
         InstantSource.system());
   }
@@ -200,7 +201,8 @@ class HistoryModelTest {
     }
 
     private void put(Key key, ModelHistory history, boolean holds) {
-      String text = step + "x".repeat(random.nextInt(4) == 0 ? SlotFixture.INLINE_MAX : 0);
+      String text =
+          step + "x".repeat(any(List.of(0, ValueRowsTest.SIZE, ValueRowsTest.SIZE, INLINE_MAX)));
       history.change(put(key, text, GivenTimes.NONE, holds).historyId(), text, versioning, holds);
     }
 

@@ -16,7 +16,6 @@ import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.store.value.InlineValue;
-import io.kittenfs.store.value.StagedValue;
 import io.kittenfs.tasks.SystemScheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -144,7 +143,8 @@ class PowerCutTest {
       String key = "key" + random.nextInt(KEYS);
       int kind = random.nextInt(100);
       if (kind < 75) {
-        String value = command + " " + "x".repeat(random.nextInt(VALUE_CHARS));
+        int length = random.nextInt(4) == 0 ? ValueRowsTest.SIZE : random.nextInt(VALUE_CHARS);
+        String value = command + " " + "x".repeat(length);
         state.put(key, value);
         submitted.set(command);
         TestStores.put(store, key, value);
@@ -171,13 +171,13 @@ class PowerCutTest {
         // Without its format, which was lost together with everything after it, the store owns
         // nothing.
         view.record(SLOT, view.slot(SLOT).generation(), key.hash())
-            .ifPresent(record -> content.put(key.toString(), text(record.value())));
+            .ifPresent(record ->
+                content.put(key.toString(), text(view.smallValueOf(record).orElseThrow())));
       }
       return content;
     }
 
-    private String text(StagedValue value) {
-      InlineValue inline = (InlineValue) value;
+    private String text(InlineValue inline) {
       return new String(inline.array(), inline.offset(), inline.length(), StandardCharsets.UTF_8);
     }
 

@@ -18,6 +18,7 @@ import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.command.AssignCommand;
+import io.kittenfs.store.command.BeginValueRowsCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.ClockCommand;
@@ -96,6 +97,7 @@ public final class RandomCommands {
     add(
         SaveRegistryCommand.class,
         () -> new SaveRegistryCommand(anyLong(), anyLong(), choices.bytes(32)));
+    add(BeginValueRowsCommand.class, BeginValueRowsCommand::new);
     add(DissolveCommand.class, () -> new DissolveCommand(anyInt()));
 
     add(MoveOutCommand.Begin.class, () -> new MoveOutCommand.Begin(anyInt(), anyInt(), anyLong()));

@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +114,32 @@ class ReclaimedSpaceIT {
     now.addAndGet(Duration.ofHours(2).toMillis());
     await().until(() -> store.spaceUse().kept() == 0);
     awaitSpaceOf(COUNT);
+  }
+
+  /** The oldest rows die in a pattern that leaves a few live ones in every table. */
+  @Test
+  void afterADayOfReplacingAndDeleting() {
+    Random random = new Random(1);
+    Map<String, Integer> sizes = new HashMap<>();
+    for (int minute = 0; minute < 24 * 60; minute++) {
+      now.addAndGet(Duration.ofMinutes(1).toMillis());
+      for (int i = 0; i < 3; i++) {
+        String key = "key" + random.nextInt(1 + random.nextInt(4 * COUNT));
+        if (random.nextInt(4) == 0) {
+          var _ = store.delete(Key.of(key), new Precondition.None(), false);
+          sizes.remove(key);
+        } else {
+          sizes.put(key, random.nextInt(1 + random.nextInt(SIZE)));
+          TestStores.put(store, key, new byte[sizes.get(key)], new Precondition.None());
+        }
+      }
+    }
+    now.addAndGet(Duration.ofHours(2).toMillis());
+    await().until(() -> store.spaceUse().kept() == 0);
+
+    long live = sizes.values().stream().mapToLong(size -> size).sum();
+    assertThat(store.spaceUse().values()).isEqualTo(live);
+    awaitSpaceOf((int) (live / SIZE));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.kittenfs.model.cluster.SlotArrival;
 import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.store.command.AssignCommand;
+import io.kittenfs.store.command.BeginValueRowsCommand;
 import io.kittenfs.store.command.CheckpointCommand;
 import io.kittenfs.store.command.ClearCommand;
 import io.kittenfs.store.command.ExpireCommand;
@@ -101,7 +102,7 @@ final class ScriptedCommands {
   }
 
   private StagedValue value() {
-    byte[] bytes = new byte[random.nextInt(40)];
+    byte[] bytes = new byte[random.nextInt(40) + (random.nextInt(4) == 0 ? ValueRowsTest.SIZE : 0)];
     random.nextBytes(bytes);
     byte[] digest = Hashing.sha256().hashBytes(bytes).asBytes();
     return random.nextInt(4) == 0
@@ -185,7 +186,8 @@ final class ScriptedCommands {
       case 29 ->
           new SweepCommand.Changes(slot, move, List.of(RowKeys.change(slot, move, 5, hash(key))));
       case 30 -> new SweepCommand.Blobs(List.of(BlobId.random(random)));
-      case 31, 32 -> new CheckpointCommand(now, false);
+      case 31 -> new CheckpointCommand(now, false);
+      case 32 -> new BeginValueRowsCommand();
       case 33, 34, 35 ->
           new TouchCommand(slotOf(key), hash(key), condition(), ttl(), now, WriteContext.NONE);
       case 36, 37, 38, 39, 40 -> new RestoreCommand(slotOf(key), key, 0, condition(), now, KEEPING);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Random commands, restarts and changes of the engine: the store behaves like a sorted map. */
 class StoreModelTest {
-  private static final int INLINE_MAX = 64;
+  private static final int INLINE_MAX = 2 * ValueRowsTest.SIZE;
   private static final List<String> KEYS =
       List.of("a", "b", "a/b", "a/", "é", "\u0000", "…", "ab", "\uD83D\uDC31", "b/c/d");
 

@@ -62,11 +62,11 @@ public final class Changes {
   }
 
   /**
-   * Notes the value that a key has in the database. If the key changes, this old value counts
-   * towards {@link DeadBytes}.
+   * Notes the size of the value that a key has in the database. If the key changes, this old value
+   * counts towards {@link DeadBytes}.
    */
-  public void noteStoredValue(byte[] key, byte[] value) {
-    oldValueSizes.put(ByteBuffer.wrap(key), value.length);
+  public void noteStoredSize(byte[] key, int valueBytes) {
+    oldValueSizes.put(ByteBuffer.wrap(key), valueBytes);
   }
 
   /** The size of the value that was noted for a key. */

@@ -88,6 +88,16 @@ public final class Cursor implements Closeable {
     return found != null && Arrays.equals(found.getKey(), key) ? found.getValue() : null;
   }
 
+  /** As {@link #get}, but the cursor stays at its current key. */
+  public byte[] getAndStay(byte[] key) {
+    Map.Entry<byte[], byte[]> current = entry;
+    byte[] value = get(key);
+    // Appending a zero byte gives the smallest key after this one.
+    seek(Arrays.copyOf(current.getKey(), current.getKey().length + 1));
+    entry = current;
+    return value;
+  }
+
   /**
    * The change counter of a family (the rows whose keys begin with this byte) that the database
    * keeps in memory. Two cursors with the same counter see the same rows of that family. Empty if

@@ -54,7 +54,7 @@ final class PendingWrites implements Transaction {
     }
     byte[] stored = database.get(key);
     if (stored != null) {
-      changes.noteStoredValue(key, stored);
+      changes.noteStoredSize(key, stored.length);
     }
     return stored;
   }
@@ -97,6 +97,12 @@ final class PendingWrites implements Transaction {
   @Override
   public void delete(byte[] key) {
     undos.push(new Undo(key, changes.delete(key)));
+  }
+
+  @Override
+  public void deleteUnread(byte[] key, int valueBytes) {
+    changes.noteStoredSize(key, valueBytes);
+    delete(key);
   }
 
   @Override

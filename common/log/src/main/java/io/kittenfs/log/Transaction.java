@@ -30,6 +30,14 @@ public interface Transaction {
   void delete(byte[] key);
 
   /**
+   * Deletes a key that was not read. The size of its value tells the database how much space a
+   * compaction would free.
+   */
+  default void deleteUnread(byte[] key, int valueBytes) {
+    delete(key);
+  }
+
+  /**
    * The number that the current command gets if it changes something: one more than that of the
    * last command that did. Continues after a restart.
    */

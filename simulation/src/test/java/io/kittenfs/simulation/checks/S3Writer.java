@@ -3,6 +3,7 @@ package io.kittenfs.simulation.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.ImmutableList;
 import io.kittenfs.simulation.checks.S3Requests.Response;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,9 @@ import java.util.stream.IntStream;
 final class S3Writer {
   private static final int OBJECTS = 4;
   private static final int ATTEMPTS = 3;
-  private static final int LARGE = 70_000;
+
+  /** Values lie in their record, in a row of their own, or in a file. */
+  private static final ImmutableList<Integer> SIZES = ImmutableList.of(0, 0, 1_100, 70_000);
 
   /** What a completion may answer after an earlier request of its upload has arrived late. */
   private static final Set<String> OVERTAKEN =
@@ -62,7 +65,8 @@ final class S3Writer {
   }
 
   private String newValue() {
-    return Strings.padEnd(folder + "#" + values++ + ";", random.nextInt(4) == 0 ? LARGE : 0, '.');
+    return Strings.padEnd(
+        folder + "#" + values++ + ";", SIZES.get(random.nextInt(SIZES.size())), '.');
   }
 
   private void write(ObjectModel object, String method, String value) {

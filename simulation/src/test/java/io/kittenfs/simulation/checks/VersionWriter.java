@@ -2,6 +2,7 @@ package io.kittenfs.simulation.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
 import io.kittenfs.model.Digests;
@@ -22,7 +23,10 @@ import java.util.function.Supplier;
  * come.
  */
 final class VersionWriter {
-  private static final int LARGE = 70_000;
+  /** Values lie in their record, in a row of their own, or in a file. */
+  private static final ImmutableList<Integer> SIZES =
+      ImmutableList.of(0, 0, 0, 1_100, 1_100, 70_000);
+
   private static final int MAX_VERSIONS = 12;
 
   private final TestedCluster cluster;
@@ -85,7 +89,8 @@ final class VersionWriter {
   }
 
   private void put() {
-    String value = folder + values++ + (cluster.random().nextInt(6) == 0 ? "l".repeat(LARGE) : "");
+    String value =
+        folder + values++ + "l".repeat(SIZES.get(cluster.random().nextInt(SIZES.size())));
     add(md5(value), () -> s3.send("PUT", path(name()), value));
   }
 

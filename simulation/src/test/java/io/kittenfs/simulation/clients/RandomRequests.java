@@ -26,6 +26,9 @@ public final class RandomRequests {
   private static final int REQUESTS_PER_KEY = 60;
   private static final int SMALL = 100;
 
+  /** Large enough for a row of its own in the database. */
+  private static final int MEDIUM = 1_100;
+
   /** Large enough to be stored in a file. */
   private static final int LARGE = 70_000;
 
@@ -94,7 +97,14 @@ public final class RandomRequests {
     int number = count.getAndIncrement();
     String key = key(number, random.nextInt(KEYS_AT_A_TIME));
     String node = nodes.get(random.nextInt(nodes.size()));
-    send(client, node, key, request(key, number, random), random.nextInt(8) == 0 ? large : SMALL);
+    Request request = request(key, number, random);
+    int size =
+        switch (random.nextInt(8)) {
+          case 0 -> large;
+          case 1, 2 -> Math.min(MEDIUM, large);
+          default -> SMALL;
+        };
+    send(client, node, key, request, size);
   }
 
   /** Reads one of the current keys through one of these nodes. */

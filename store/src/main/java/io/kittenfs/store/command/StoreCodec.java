@@ -48,6 +48,7 @@ public final class StoreCodec implements CommandCodec {
           .put(17, SaveRegistryCommand.class)
           .put(18, HorizonCommand.class)
           .put(19, WriteRulesCommand.class)
+          .put(20, BeginValueRowsCommand.class)
           .put(30, MoveOutCommand.Begin.class)
           .put(31, MoveOutCommand.Freeze.class)
           .put(32, MoveOutCommand.FreezeEmpty.class)

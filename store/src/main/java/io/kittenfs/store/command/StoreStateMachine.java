@@ -69,6 +69,7 @@ public final class StoreStateMachine implements StateMachine {
       verify(transaction.removals().allows(change), "a removal must have a cause");
       transaction.usage().write();
       transaction.gaps().write();
+      transaction.valueRows().write();
       return result;
     }
     throw new IllegalArgumentException("not a store's command: " + command.getClass());

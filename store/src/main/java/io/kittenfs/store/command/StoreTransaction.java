@@ -70,6 +70,7 @@ public class StoreTransaction {
   private final GapRecorder gaps;
   private final RemovalGuard removals;
   private final EventRecorder events;
+  private final ValueRows valueRows;
   private final WriteContext context;
 
   public StoreTransaction(Transaction txn, ChangeListener listener, WriteContext context) {
@@ -87,6 +88,7 @@ public class StoreTransaction {
     this.gaps = new GapRecorder(txn);
     this.removals = new RemovalGuard(view);
     this.events = new EventRecorder(view);
+    this.valueRows = new ValueRows(txn, view);
   }
 
   /** The history of a key whose present record, if any, is {@code row}. */
@@ -163,6 +165,10 @@ public class StoreTransaction {
 
   EventRecorder events() {
     return events;
+  }
+
+  ValueRows valueRows() {
+    return valueRows;
   }
 
   public void putCountProgress(CountProgress progress) {
@@ -371,7 +377,7 @@ public class StoreTransaction {
     gaps.changed(slot, generation, before, Optional.of(after));
     removals.changed(slot, generation, before, Optional.of(after));
     addToTimeIndex(slot, generation, hash, after);
-    txn.put(RowKeys.record(slot, generation, hash), after.encode());
+    setRecordRow(RowKeys.record(slot, generation, hash), before, Optional.of(after));
     putGeneration(slot, generation, state.with(counters.plus(after)));
     indexes().changed(slot, generation, before, Optional.of(after));
     usage.changed(slot, generation, hash, before, Optional.of(after));
@@ -389,7 +395,7 @@ public class StoreTransaction {
     gaps.changed(slot, generation, Optional.of(before), Optional.of(after));
     removeFromTimeIndex(slot, generation, hash, before);
     addToTimeIndex(slot, generation, hash, after);
-    txn.put(RowKeys.record(slot, generation, hash), after.encode());
+    setRecordRow(RowKeys.record(slot, generation, hash), Optional.of(before), Optional.of(after));
     putGeneration(slot, generation, state.with(state.counters().minus(before).plus(after)));
     indexes().changed(slot, generation, Optional.of(before), Optional.of(after));
     usage.rewritten(slot, generation, hash, before, after);
@@ -401,12 +407,18 @@ public class StoreTransaction {
     locks.changed(slot, generation, Optional.of(record), Optional.empty());
     gaps.changed(slot, generation, Optional.of(record), Optional.empty());
     removals.changed(slot, generation, Optional.of(record), Optional.empty());
-    txn.delete(RowKeys.record(slot, generation, hash));
+    setRecordRow(RowKeys.record(slot, generation, hash), Optional.of(record), Optional.empty());
     removeName(record.metadata().key(), generation);
     releaseTimeIndexAndBlob(slot, generation, hash, record);
     putGeneration(slot, generation, state.with(state.counters().minus(record)));
     indexes().changed(slot, generation, Optional.of(record), Optional.empty());
     usage.changed(slot, generation, hash, Optional.of(record), Optional.empty());
+  }
+
+  private void setRecordRow(
+      byte[] key, Optional<StoredRecord> before, Optional<StoredRecord> after) {
+    after.ifPresentOrElse(record -> txn.put(key, record.encode()), () -> txn.delete(key));
+    valueRows.changed(key, before, after);
   }
 
   /** Writes a record to a layer of a generation. */

@@ -35,6 +35,7 @@ import io.kittenfs.store.command.WriteRulesCommand;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.value.StagedValue;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,7 +176,12 @@ final class PositionalReader {
     StoredRecord record = StoredRecord.decode(bytes(in));
     Metadata of = record.metadata();
     PutCommand put =
-        PutCommand.of(slot, of.key(), record.value(), of.fields(), of.modified().toEpochMilli())
+        PutCommand.of(
+                slot,
+                of.key(),
+                (StagedValue) record.value(),
+                of.fields(),
+                of.modified().toEpochMilli())
             .withCondition(condition)
             .withTtl(ttl)
             .withContext(context);

@@ -8,11 +8,13 @@ import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.model.UploadName;
+import io.kittenfs.store.command.BeginValueRowsCommand;
 import io.kittenfs.store.command.CountCommand;
 import io.kittenfs.store.database.RowWalk;
 import io.kittenfs.store.record.IndexState;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.wire.UpgradeGate;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the indexes and counters that a store of an earlier release lacks. The janitor of the leader
- * runs it, a few steps at a time. A new leader begins anew. Not thread-safe.
+ * Adds the indexes and counters that a store of an earlier release lacks, and begins the rows of
+ * values once every copy can read them. The janitor of the leader runs it, a few steps at a time. A
+ * new leader begins anew. Not thread-safe.
  */
 public final class StoreUpgrade {
 
@@ -37,17 +40,19 @@ public final class StoreUpgrade {
   private final StoreView view;
   private final CommandLog log;
   private final SpaceGuard space;
+  private final UpgradeGate gate;
 
   /** The scans over the indexes of key names that are not finished yet. */
   private final Deque<RowWalk> walks = new ArrayDeque<>();
 
   private boolean hasFailed;
 
-  public StoreUpgrade(Database database, CommandLog log, SpaceGuard space) {
+  public StoreUpgrade(Database database, CommandLog log, SpaceGuard space, UpgradeGate gate) {
     this.database = database;
     this.view = new StoreView(database::get);
     this.log = log;
     this.space = space;
+    this.gate = gate;
   }
 
   /** Starts the scans from the beginning. Call this when this copy becomes the leader. */
@@ -73,6 +78,9 @@ public final class StoreUpgrade {
     }
     if (UpgradeStep.CountOverhead.isDue(view) && !space.isFull()) {
       log.submitAndWait(new UpgradeStep.CountOverhead());
+    }
+    if (view.valueRowTotals().isEmpty() && gate.isOpen() && !space.isFull()) {
+      log.submitAndWait(new BeginValueRowsCommand());
     }
   }
 

@@ -7,7 +7,10 @@ import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.record.ValueRowTotals;
+import io.kittenfs.store.value.ValueRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compares the counters of a store with its content: for each generation its keys, bytes and digest
- * with its records and names, and the number of blobs with the records that name them. Reads every
- * record once, as of one moment, and changes nothing. Not thread-safe.
+ * with its records and names, and the blobs and the rows of values with the records that name them.
+ * Reads every record once, as of one moment, and changes nothing. Not thread-safe.
  */
 public final class CountersCheck {
   private static final Logger LOGGER = LoggerFactory.getLogger(CountersCheck.class);
@@ -28,6 +31,9 @@ public final class CountersCheck {
   private final BooleanSupplier closed;
   private final Map<Generation, GenerationTally> tallies = new TreeMap<>();
   private long blobCount;
+  private long valueRowBytes;
+  private long namedValueRowBytes;
+  private long countedValueRowBytes;
 
   /**
    * Creates a check, to be run once.
@@ -89,6 +95,9 @@ public final class CountersCheck {
           RowKeys.generations(),
           (key, value) -> tally(key).storedCounters = GenerationState.decode(value).counters());
       readRows(cursor, RowKeys.liveBlobs(), (key, value) -> blobCount++);
+      readRows(cursor, RowKeys.valueRows(), (key, value) -> valueRowBytes += value.length);
+      countedValueRowBytes =
+          new StoreView(cursor::get).valueRowTotals().map(ValueRowTotals::bytes).orElse(0L);
       readRows(cursor, RowKeys.names(), (key, value) -> addNames(NameEntry.decode(value)));
       readRows(cursor, RowKeys.formerNames(), (key, value) -> addNames(NameEntry.decode(value)));
       for (byte[] index : List.of(RowKeys.markName(new byte[0]), RowKeys.eventName(new byte[0]))) {
@@ -121,9 +130,10 @@ public final class CountersCheck {
     }
   }
 
-  private static void addRecord(GenerationTally tally, StoredRecord record) {
+  private void addRecord(GenerationTally tally, StoredRecord record) {
     tally.countersFromRecords = tally.countersFromRecords.plus(record);
     tally.blobCount += record.blob().isPresent() ? 1 : 0;
+    namedValueRowBytes += record.value() instanceof ValueRow row ? row.size() : 0;
   }
 
   private GenerationTally tally(byte[] key) {
@@ -156,6 +166,12 @@ public final class CountersCheck {
     long named = tallies.values().stream().mapToLong(tally -> tally.blobCount).sum();
     if (named != blobCount) {
       disagreements.add(named + " records name a blob, " + blobCount + " blobs are known");
+    }
+    if (namedValueRowBytes != valueRowBytes || countedValueRowBytes != valueRowBytes) {
+      disagreements.add(
+          String.format(
+              "the rows of values have %d bytes, records name %d, and %d are counted",
+              valueRowBytes, namedValueRowBytes, countedValueRowBytes));
     }
     return disagreements;
   }

@@ -1,5 +1,6 @@
 package io.kittenfs.store.maintenance;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Doubles;
 import io.kittenfs.error.KittenException;
@@ -13,6 +14,8 @@ import io.kittenfs.leveldb.ReplacedTables;
 import io.kittenfs.store.database.Damage;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.StoreTotals;
+import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.record.ValueRowTotals;
 import io.kittenfs.store.runtime.IdlePause;
 import io.kittenfs.store.runtime.Upkeep;
 import io.kittenfs.tasks.Job;
@@ -23,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -38,6 +42,11 @@ import org.slf4j.LoggerFactory;
 public final class Reclaimer implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Reclaimer.class);
   private static final byte RECORDS_FAMILY = RowKeys.records()[0];
+  private static final byte VALUES_FAMILY = RowKeys.valueRows()[0];
+
+  /** The families that have nearly all bytes, and whose live bytes the counters show. */
+  private static final ImmutableList<Byte> COUNTED_FAMILIES =
+      ImmutableList.of(RECORDS_FAMILY, VALUES_FAMILY);
 
   /**
    * A row family (the rows whose keys have the same first byte) with fewer bytes of dead rows than
@@ -147,7 +156,11 @@ public final class Reclaimer implements AutoCloseable {
         for (byte family : RowKeys.diskFamilies()) {
           deadBytes.add(family, compactor.tableBytes(KeyRange.ofFamily(family)));
         }
-        deadBytes.add(RECORDS_FAMILY, -StoreTotals.of(database.residentRows()).minRecordBytes());
+        NavigableMap<byte[], byte[]> rows = database.residentRows();
+        long inRows =
+            new StoreView(rows::get).valueRowTotals().map(ValueRowTotals::bytes).orElse(0L);
+        deadBytes.add(VALUES_FAMILY, -inRows);
+        deadBytes.add(RECORDS_FAMILY, inRows - StoreTotals.of(rows).minRecordBytes());
       }
       measureTables();
     } catch (KittenException e) {
@@ -196,7 +209,8 @@ public final class Reclaimer implements AutoCloseable {
    */
   public boolean tryMakeRoomForKeptValue() {
 
-    if (deadBytes.of(RECORDS_FAMILY) < MAX_DEAD_SHARE * sizeOf(RECORDS_FAMILY)) {
+    if (COUNTED_FAMILIES.stream()
+        .allMatch(family -> deadBytes.of(family) < MAX_DEAD_SHARE * sizeOf(family))) {
       return false;
     }
     try {
@@ -328,7 +342,7 @@ public final class Reclaimer implements AutoCloseable {
   }
 
   private void planCompactions(long now, boolean yieldsToRequests) {
-    capDeadBytesEstimate();
+    COUNTED_FAMILIES.forEach(this::capDeadBytesEstimate);
     long room = freeBytes();
     isWriteWaitingForRoom = false;
     List<Byte> due = familiesDueForCompaction(room).toList();
@@ -353,18 +367,18 @@ public final class Reclaimer implements AutoCloseable {
   }
 
   /**
-   * Lowers the count of dead records to what the files can still hold: LevelDB has removed the rest
+   * Lowers the count of dead bytes to what the files can still hold: LevelDB has removed the rest
    * by itself.
    */
-  private void capDeadBytesEstimate() {
-    long counted = deadBytes.of(RECORDS_FAMILY);
+  private void capDeadBytesEstimate(byte family) {
+    long counted = deadBytes.of(family);
     if (counted >= MIN_DEAD_BYTES) {
       // Read the live bytes before the size of the files, so that concurrent writes cannot make
       // the estimate of dead bytes too small.
       long live = StoreTotals.of(database.residentRows()).minRecordBytes();
       long files = database.diskBytes();
       if (files > 0) {
-        deadBytes.add(RECORDS_FAMILY, Math.min(0, files - live - counted));
+        deadBytes.add(family, Math.min(0, files - live - counted));
       }
     }
   }
@@ -385,8 +399,8 @@ public final class Reclaimer implements AutoCloseable {
    */
   private boolean hasRoom() {
     long free = space.freeBytes();
-    long needed =
-        compactor.roomNeeded(Math.max(0, database.diskBytes() - deadBytes.of(RECORDS_FAMILY)));
+    long dead = COUNTED_FAMILIES.stream().mapToLong(deadBytes::of).sum();
+    long needed = compactor.roomNeeded(Math.max(0, database.diskBytes() - dead));
     boolean lacksRoom = free < needed;
     if (lacksRoom && !hasWarned && !passes.isEmpty()) {
       hasWarned = true;

@@ -22,8 +22,10 @@ import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.GenerationState;
 import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
+import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.value.InlineValue;
+import io.kittenfs.store.value.ValueRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -42,6 +44,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -193,10 +196,14 @@ final class VerificationPass {
     readUnverifiedRows(
         Stage.VALUES,
         RowKeys.records(),
-        cursor ->
-            verifyValue(
-                Formats.decode(cursor.value(), StoredRecord::decode),
-                record -> large.put(cursor.key(), record)),
+        cursor -> {
+          StoredRecord record = Formats.decode(cursor.value(), StoredRecord::decode);
+          if (record.blob().isPresent()) {
+            large.put(cursor.key(), record);
+          } else if (!isSmallValueWhole(record, cursor::getAndStay)) {
+            damage.recordDamagedValue(record);
+          }
+        },
         () -> {
           large.forEach(
               (row, record) -> runUnlessPassed(Stage.VALUES, row, () -> verifyLargeValue(record)));
@@ -225,17 +232,29 @@ final class VerificationPass {
         return;
       }
       try {
-        byte[] row = database.get(RowKeys.record(name.slot(), generation, key.hash()));
-        if (row != null) {
-          var _ = limiter.acquire(row.length);
-          verifyValue(Formats.decode(row, StoredRecord::decode), this::verifyLargeValue);
-        }
+        verifyRecord(RowKeys.record(name.slot(), generation, key.hash()));
       } catch (KittenException e) {
         if (e.code() != ErrorCode.INTERNAL) {
           throw e;
         }
         damage.recordUnreadable(key);
       }
+    }
+  }
+
+  private void verifyRecord(byte[] databaseKey) {
+    byte[] row = database.get(databaseKey);
+    if (row == null) {
+      return;
+    }
+    var _ = limiter.acquire(row.length);
+    StoredRecord record = Formats.decode(row, StoredRecord::decode);
+    if (record.blob().isPresent()) {
+      verifyLargeValue(record);
+    } else if (!isSmallValueWhole(record, database::get)
+        // Otherwise the value was removed with its record.
+        && Arrays.equals(row, database.get(databaseKey))) {
+      damage.recordDamagedValue(record);
     }
   }
 
@@ -298,12 +317,11 @@ final class VerificationPass {
     }
   }
 
-  private void verifyValue(StoredRecord record, Consumer<StoredRecord> onLargeValue) {
-    if (!(record.value() instanceof InlineValue inline)) {
-      onLargeValue.accept(record);
-    } else if (!inline.isWhole()) {
-      damage.recordDamagedValue(record);
+  private boolean isSmallValueWhole(StoredRecord record, UnaryOperator<byte[]> rowLookup) {
+    if (record.value() instanceof ValueRow row) {
+      var _ = limiter.acquire(Math.toIntExact(row.size()));
     }
+    return new StoreView(rowLookup).smallValueOf(record).filter(InlineValue::isWhole).isPresent();
   }
 
   /**

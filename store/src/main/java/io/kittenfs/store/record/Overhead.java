@@ -6,7 +6,7 @@ import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.UploadName;
 import io.kittenfs.model.bucket.Usage;
 import io.kittenfs.store.value.InlineValue;
-import io.kittenfs.store.value.StagedValue;
+import io.kittenfs.store.value.StoredValue;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -35,7 +35,7 @@ public record Overhead(String bucket, long bytes) {
    * The overhead of a value. The description of an upload counts towards the bucket of the upload's
    * target key, which is the description's value.
    */
-  public static Overhead of(Key key, RepresentationFields fields, StagedValue value) {
+  public static Overhead of(Key key, RepresentationFields fields, StoredValue value) {
     if (value instanceof InlineValue inline && UploadName.uploadIdIn(key).isPresent()) {
       String target =
           new String(inline.array(), inline.offset(), inline.length(), StandardCharsets.UTF_8);

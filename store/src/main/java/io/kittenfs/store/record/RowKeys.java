@@ -1,12 +1,14 @@
 package io.kittenfs.store.record;
 
 import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Longs;
 import io.kittenfs.model.KeyHash;
 import io.kittenfs.store.value.BlobId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The database keys of a store's rows. The first byte of a key names its family, which is the kind
@@ -32,6 +34,8 @@ import java.util.Arrays;
  * d id                               a dropped blob: index of the command that dropped it
  * m…                                 last version, format version, whether it is dissolved, the
  *                                    registry of the masters, quotas, gaps, and what the log keeps
+ * y…                                 the fence before the rows of values
+ * z number(8)                        a small value that a record names
  * </pre>
  *
  * A generation here is that of a {@link Layer}.
@@ -55,7 +59,7 @@ public final class RowKeys {
    * The {@link #counters} are left out, because they are too few to be worth a compaction.
    */
   public static byte[] diskFamilies() {
-    return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd', 'q'};
+    return new byte[] {'r', 'n', 'k', 'o', 'u', 't', 'e', 'x', 'c', 'b', 'd', 'q', 'z'};
   }
 
   /** The first key bytes of the rows that lists walk through. */
@@ -98,6 +102,32 @@ public final class RowKeys {
   /** The prefix of all records. */
   public static byte[] records() {
     return familyPrefix('r');
+  }
+
+  /**
+   * The prefix of all rows of values. No family may follow it: a table with new values would then
+   * overlap those with older ones, and compactions would rewrite them.
+   */
+  public static byte[] valueRows() {
+    return familyPrefix('z');
+  }
+
+  /** The key of a {@link io.kittenfs.store.value.ValueRow}. */
+  public static byte[] valueRow(long number) {
+    return prefixed('z', Longs.toByteArray(number));
+  }
+
+  /** The key of the {@link ValueRowTotals}. */
+  public static byte[] valueRowTotals() {
+    return ascii("mvalues");
+  }
+
+  /**
+   * The keys of two empty rows before the rows of values. A cursor reads two live rows beyond the
+   * last one that it wants. Without the fence, it would read all deleted values on its way to them.
+   */
+  public static List<byte[]> fence() {
+    return List.of(ascii("y1"), ascii("y2"));
   }
 
   /** The prefix of the name index. */

@@ -14,6 +14,9 @@ import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.cluster.SlotDigest;
 import io.kittenfs.model.event.EventFilter;
 import io.kittenfs.model.history.Gap;
+import io.kittenfs.store.value.BlobValue;
+import io.kittenfs.store.value.InlineValue;
+import io.kittenfs.store.value.ValueRow;
 import io.kittenfs.wire.cluster.SavedRegistry;
 import java.util.Arrays;
 import java.util.List;
@@ -282,6 +285,25 @@ public final class StoreView {
     return generation(slot, number).counters().keys() == 0
         ? Optional.empty()
         : record(slot, number, hash);
+  }
+
+  /** Empty while the store keeps every small value in its record. */
+  public Optional<ValueRowTotals> valueRowTotals() {
+    return read(RowKeys.valueRowTotals(), ValueRowTotals::decode);
+  }
+
+  /**
+   * The bytes of a value that is in the database, unchecked. Empty for a blob, and if the row of
+   * the value is missing. In a view that changes, its record may have been removed meanwhile.
+   */
+  public Optional<InlineValue> smallValueOf(StoredRecord record) {
+    return switch (record.value()) {
+      case InlineValue inline -> Optional.of(inline);
+      case ValueRow row ->
+          Optional.ofNullable(rowLookup.apply(RowKeys.valueRow(row.number())))
+              .map(bytes -> new InlineValue(bytes, 0, bytes.length, row.digest()));
+      case BlobValue _ -> Optional.empty();
+    };
   }
 
   /** An entry of one of the name indexes. */

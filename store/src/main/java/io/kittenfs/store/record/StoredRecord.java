@@ -14,35 +14,37 @@ import io.kittenfs.model.Timeline;
 import io.kittenfs.store.value.BlobId;
 import io.kittenfs.store.value.BlobValue;
 import io.kittenfs.store.value.InlineValue;
-import io.kittenfs.store.value.StagedValue;
+import io.kittenfs.store.value.StoredValue;
+import io.kittenfs.store.value.ValueRow;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A record as it is stored on the disk: a header with the metadata, then the value itself or the id
- * of its blob. The digest of a record covers only the header, which includes the digest of the
- * value, because copies may store the value in different places.
+ * A record as it is stored on the disk: a header with the metadata, then the value itself, the
+ * number of its row, or the id of its blob. The digest of a record covers only the header, which
+ * includes the digest of the value, because copies may store the value in different places.
  *
  * <pre>
  * layout(1) version(8) created(8) modified(8) expires(8) key(2+n) content type(2+n) size(8) digest(32)
  * from layout 2 on: further fields(2+n), in layout 3: origin
- * | kind(1) value(n) or blob id(32)
+ * | kind(1) value(n), blob id(32) or number of the row(8)
  * </pre>
  *
  * A record is written in the lowest layout that has all of it. The digests of slots are updated
  * with each write, so the digest of a record must be the same before and after an upgrade.
  *
  * @param metadata the metadata of the value
- * @param value the bytes, or the name of their blob
+ * @param value the bytes, or the place where they are
  */
-public record StoredRecord(Metadata metadata, StagedValue value) {
+public record StoredRecord(Metadata metadata, StoredValue value) {
   private static final byte FORMAT_WITH_TYPE_ONLY = 1;
   private static final byte FORMAT_WITH_FIELDS = 2;
   private static final byte FORMAT_WITH_ORIGIN = 3;
   private static final byte INLINE = 0;
   private static final byte BLOB = 1;
+  private static final byte ROW = 2;
   private static final int VALUE_DIGEST_BYTES = 32;
   private static final int FIXED_HEADER_BYTES =
       1 + 4 * Long.BYTES + 2 * Short.BYTES + Long.BYTES + VALUE_DIGEST_BYTES;
@@ -106,11 +108,11 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
   }
 
   /** This record with other bytes, and their size and digest. */
-  public StoredRecord withBytes(StagedValue other) {
+  public StoredRecord withBytes(StoredValue other) {
     return withValue(other, false);
   }
 
-  private StoredRecord withValue(StagedValue other, boolean isLink) {
+  private StoredRecord withValue(StoredValue other, boolean isLink) {
     return new StoredRecord(
         new Metadata(
             metadata.key(),
@@ -158,7 +160,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
    * An upper bound of the encoded size in bytes of a record with this key, these fields and this
    * value, without its origin.
    */
-  public static int maxEncodedBytes(Key key, RepresentationFields fields, StagedValue value) {
+  public static int maxEncodedBytes(Key key, RepresentationFields fields, StoredValue value) {
     int inRecord = value instanceof InlineValue inline ? inline.length() : BlobId.BYTES;
     return MAX_OVERHEAD_BYTES + key.utf8().length + fields.totalBytes() + inRecord;
   }
@@ -172,13 +174,15 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
 
   /** The row, as {@link #decode} reads it. */
   public byte[] encode() {
-    if (value instanceof InlineValue inline) {
-      return header(1 + inline.length())
-          .put(INLINE)
-          .put(inline.array(), inline.offset(), inline.length())
-          .array();
-    }
-    return header(1 + BlobId.BYTES).put(BLOB).put(((BlobValue) value).id().bytes()).array();
+    return switch (value) {
+      case InlineValue inline ->
+          header(1 + inline.length())
+              .put(INLINE)
+              .put(inline.array(), inline.offset(), inline.length())
+              .array();
+      case BlobValue blob -> header(1 + BlobId.BYTES).put(BLOB).put(blob.id().bytes()).array();
+      case ValueRow row -> header(1 + Long.BYTES).put(ROW).putLong(row.number()).array();
+    };
   }
 
   private ByteBuffer header(int extraCapacityBytes) {
@@ -246,7 +250,7 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
     return millis == NEVER_EXPIRES ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
   }
 
-  private static StagedValue decodeValue(ByteBuffer in, long size, byte[] digest) {
+  private static StoredValue decodeValue(ByteBuffer in, long size, byte[] digest) {
     byte kind = in.get();
     if (kind == INLINE && in.remaining() == size) {
       return new InlineValue(in.array(), in.position(), (int) size, digest);
@@ -255,6 +259,9 @@ public record StoredRecord(Metadata metadata, StagedValue value) {
       byte[] id = new byte[BlobId.BYTES];
       in.get(id);
       return new BlobValue(BlobId.of(id), size, digest, 0);
+    }
+    if (kind == ROW && in.remaining() == Long.BYTES) {
+      return new ValueRow(in.getLong(), size, digest);
     }
     throw new KittenException(ErrorCode.INTERNAL, "A record on this disk is damaged.");
   }

@@ -19,6 +19,15 @@
  *       nothing.
  * </ul>
  *
+ * <h2>Rows of values</h2>
+ *
+ * <p>Records lie by hash, so each new table overlaps all others, and compactions rewrite a record
+ * once for each level and more. A value over 1 KiB that has no file therefore gets a row of its own
+ * under a rising number, in the same batch as its record ({@code ValueRows}). A table of such rows
+ * overlaps no older one, so LevelDB moves it down without rewriting it. Undo, versions and tags
+ * rewrite only the record. The row is deleted in the batch that removes its record. The numbers are
+ * the same on all copies of a store; a move sends the bytes, and they get a new number.
+ *
  * <h2>Formats</h2>
  *
  * <p>A new kind of row or field must wait for the {@code UpgradeGate}, also with one copy, since

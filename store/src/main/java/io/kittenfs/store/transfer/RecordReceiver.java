@@ -146,7 +146,9 @@ public final class RecordReceiver implements Closeable {
   }
 
   private Stream<StagedValue> stagedValues() {
-    return batch.stream().flatMap(incoming -> incoming.record().stream()).map(StoredRecord::value);
+    return batch.stream()
+        .flatMap(incoming -> incoming.record().stream())
+        .map(record -> (StagedValue) record.value());
   }
 
   /** Removes the files of values that were received but not stored. Idempotent. */

@@ -19,7 +19,6 @@ import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.record.TransferFormat;
-import io.kittenfs.store.value.InlineValue;
 import java.io.Closeable;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -105,7 +104,7 @@ public final class StoreExport implements Closeable {
     byte[] prefix = RowKeys.records(slot, layer.generationNumber(state.generation()));
     cursor.seek(prefix);
     while (cursor.nextWithin(prefix)) {
-      write(out, StoredRecord.decode(cursor.value()), layer);
+      write(out, StoredRecord.decode(cursor.value()), layer, new StoreView(cursor::getAndStay));
     }
   }
 
@@ -147,7 +146,7 @@ public final class StoreExport implements Closeable {
       for (Layer layer : Layer.values()) {
         Optional<StoredRecord> record = view.record(layer, slot, state.generation(), hash);
         if (record.isPresent()) {
-          write(out, record.get(), layer);
+          write(out, record.get(), layer, view);
           records++;
           bytes += record.get().metadata().size();
         } else if (layer == Layer.VALUES) {
@@ -161,7 +160,8 @@ public final class StoreExport implements Closeable {
         more ? last : Math.max(last, pinned.position()), changed.size(), bytes, more);
   }
 
-  private void write(DataOutputStream out, StoredRecord record, Layer layer) throws IOException {
+  private void write(DataOutputStream out, StoredRecord record, Layer layer, StoreView values)
+      throws IOException {
     if (blobs.isLost(record)) {
       LOGGER.error(
           "A locked version of the key {} moves without its lost value", Damage.keyForLog(record));
@@ -169,14 +169,15 @@ public final class StoreExport implements Closeable {
       return;
     }
     TransferFormat.writeHeader(out, record, layer);
-    try (OpenValue value = open(record)) {
+    try (OpenValue value = open(record, values)) {
       value.writeTo(out, 0, record.metadata().size());
     }
   }
 
-  private OpenValue open(StoredRecord record) {
-    if (record.value() instanceof InlineValue inline) {
-      return new OpenInlineValue(record.metadata(), inline);
+  private OpenValue open(StoredRecord record, StoreView values) {
+    if (record.blob().isEmpty()) {
+      return new OpenInlineValue(
+          record.metadata(), values.smallValueOf(record).orElseThrow(() -> missing(record)));
     }
     BlobContent blob = BlobContent.of(record).orElseThrow();
     BlobReader reader;
@@ -195,6 +196,13 @@ public final class StoreExport implements Closeable {
           e);
     }
     return new OpenBlob(record.metadata(), reader, () -> blobs.handleDamagedFile(record));
+  }
+
+  private static KittenException missing(StoredRecord record) {
+    LOGGER.error("The value of the key {} is missing in the database", Damage.keyForLog(record));
+    return new KittenException(
+        ErrorCode.INTERNAL,
+        "A small object is damaged, so its part of the store cannot be copied. Store or delete the object that the server's log names.");
   }
 
   /** Idempotent. */

@@ -14,7 +14,7 @@ import java.util.Optional;
 public record BlobValue(BlobId id, long size, byte[] digest, long stagedMillis)
     implements StagedValue {
   /** This value, if it is large. */
-  public static Optional<BlobValue> of(StagedValue value) {
+  public static Optional<BlobValue> of(StoredValue value) {
     return value instanceof BlobValue blob ? Optional.of(blob) : Optional.empty();
   }
 }

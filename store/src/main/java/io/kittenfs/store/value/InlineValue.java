@@ -4,7 +4,7 @@ import com.google.common.hash.Hashing;
 import java.util.Arrays;
 
 /**
- * A small value, stored in its record.
+ * The bytes of a small value, which the database stores in its record or in a {@link ValueRow}.
  *
  * @param array contains the bytes of the value; shared and never changed
  * @param offset the position of the first byte

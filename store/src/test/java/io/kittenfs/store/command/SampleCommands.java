@@ -83,6 +83,7 @@ public final class SampleCommands {
     Map<String, StoreCommand<?>> all = new LinkedHashMap<>();
     all.put("FormatCommand", new UpgradeStep.FormatSlots(1024, false));
     all.put("FormatCommand.owned", new UpgradeStep.FormatSlots(1, true));
+    all.put("BeginValueRowsCommand", new BeginValueRowsCommand());
     all.put("FormatCommand.present", new FormatCommand(1024, true, now));
     PutCommand put = PutCommand.of(513, key, inline, type, now);
     WriteContext none = WriteContext.NONE;

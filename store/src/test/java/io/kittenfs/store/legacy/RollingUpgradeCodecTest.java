@@ -8,6 +8,7 @@ import io.kittenfs.error.Refusal;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.store.RandomCommands;
 import io.kittenfs.store.SameCommands;
+import io.kittenfs.store.command.BeginValueRowsCommand;
 import io.kittenfs.store.command.FormatCommand;
 import io.kittenfs.store.command.PutCommand;
 import io.kittenfs.store.command.SampleCommands;
@@ -28,7 +29,8 @@ class RollingUpgradeCodecTest {
   }
 
   private void check(StoreCommand<?> command) {
-    if (command.toString().contains("condition=AsScanned[")) {
+    if (command instanceof BeginValueRowsCommand
+        || command.toString().contains("condition=AsScanned[")) {
       assertRefused(command);
       return;
     }
