@@ -31,7 +31,6 @@ import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.CancellableCalls;
 import io.kittenfs.transport.Endpoints;
 import io.kittenfs.transport.NodeClient;
-import io.kittenfs.wire.UpgradeGate;
 import io.kittenfs.wire.cluster.ClusterView;
 import io.kittenfs.wire.cluster.HeartbeatReply;
 import io.kittenfs.wire.cluster.SlotReport;
@@ -155,10 +154,7 @@ final class ClusterParts implements Closeable {
             .filter(urls -> !urls.isEmpty())
             .map(urls -> new MasterChoice(urls, identity, nodes, local));
     this.rules =
-        new RemoteRules(
-            nodes.http(),
-            () -> masters.map(MasterChoice::current),
-            UpgradeGate.of(identity::commonFormat));
+        new RemoteRules(nodes.http(), () -> masters.map(MasterChoice::current), stores.upgrade());
     this.s3 = settings.http().s3();
     this.dataDirectory = stores.data();
     this.random = stores.random();

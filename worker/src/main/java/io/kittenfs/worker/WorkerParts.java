@@ -10,6 +10,7 @@ import io.kittenfs.store.runtime.ClusterBuckets;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.transport.NodeClient;
+import io.kittenfs.wire.UpgradeGate;
 import io.kittenfs.worker.disk.StartCheck;
 import io.kittenfs.worker.disk.WorkerDisk;
 import io.kittenfs.worker.groups.storage.LogMetrics;
@@ -136,7 +137,7 @@ final class WorkerParts {
         identity::keepDeleted,
         new ClusterBuckets(
             identity::rules, bucket -> keys.usage(bucket, 1), settings.http().s3().maxRetention()),
-        identity::commonFormat,
+        UpgradeGate.of(identity::commonFormat),
         new LogMetrics(),
         scheduler,
         machine.base().random());

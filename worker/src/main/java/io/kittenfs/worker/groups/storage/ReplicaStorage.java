@@ -24,7 +24,6 @@ import io.kittenfs.store.command.GapsCommand;
 import io.kittenfs.store.command.StoreCodec;
 import io.kittenfs.store.legacy.LegacyCodec;
 import io.kittenfs.store.record.StoreView;
-import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -185,7 +184,7 @@ public final class ReplicaStorage {
     StoreOpener stores = nodes.stores();
     LogRuntime runtime =
         new LogRuntime(stores.scheduler(), stores.random(), stores.commits().of("groups"));
-    CommandCodec codec = new LegacyCodec(new StoreCodec(), UpgradeGate.of(stores.commonFormat()));
+    CommandCodec codec = new LegacyCodec(new StoreCodec(), stores.upgrade());
     return RaftLog.open(
         group, database, machine, codec, consensus, source, divergence(group), runtime);
   }

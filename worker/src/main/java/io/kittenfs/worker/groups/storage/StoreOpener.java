@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -47,7 +46,7 @@ public record StoreOpener(
     SpaceGuard space,
     Supplier<Optional<Duration>> keepDeleted,
     ClusterBuckets buckets,
-    IntSupplier commonFormat,
+    UpgradeGate upgrade,
     LogMetrics commits,
     Scheduler scheduler,
     RandomGenerator random) {
@@ -92,7 +91,7 @@ public record StoreOpener(
     return StoreOptions.clusterStore()
         .withKeepDeleted(keepDeleted)
         .withBuckets(buckets)
-        .withUpgrade(UpgradeGate.of(commonFormat));
+        .withUpgrade(upgrade);
   }
 
   /** Replaces the database of a copy that is not open. */
