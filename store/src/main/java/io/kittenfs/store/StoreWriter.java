@@ -159,8 +159,7 @@ final class StoreWriter {
             .withOnce(commands.remembered(key, request.once(), request::digest));
     RepresentationFields fields = saved.withArrival(request.fields(), request.times(), now);
     PutCommand put =
-        PutCommand.of(commands.slotOf(key), key, request.value(), fields, now)
-            .with()
+        PutCommand.builder(commands.slotOf(key), key, request.value(), fields, now)
             .condition(request.condition())
             .ttl(request.ttl())
             .joins(request.joins())

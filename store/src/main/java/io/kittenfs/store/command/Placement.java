@@ -14,4 +14,9 @@ import io.kittenfs.store.record.PutOutcome;
 public sealed interface Placement permits SavedObject, SavedVersion, Repair {
   /** Stores the value of the command. */
   PutOutcome store(PutCommand put, StoreTransaction transaction);
+
+  /** Whether storing the value may remove another one for good. */
+  default boolean mayRemoveValues() {
+    return true;
+  }
 }

@@ -52,6 +52,12 @@ public record PutCommand(
   /** An ordinary put without a condition or a time to live. */
   public static PutCommand of(
       int slot, Key key, StagedValue value, RepresentationFields fields, long nowMillis) {
+    return builder(slot, key, value, fields, nowMillis).build();
+  }
+
+  /** Begins with the components of {@link #of}. */
+  public static PutCommandBuilder builder(
+      int slot, Key key, StagedValue value, RepresentationFields fields, long nowMillis) {
     return PutCommandBuilder.builder()
         .slot(slot)
         .key(key)
@@ -61,8 +67,7 @@ public record PutCommand(
         .nowMillis(nowMillis)
         .modified(Instant.ofEpochMilli(nowMillis))
         .event(EventType.PUT)
-        .context(WriteContext.NONE)
-        .build();
+        .context(WriteContext.NONE);
   }
 
   @Override

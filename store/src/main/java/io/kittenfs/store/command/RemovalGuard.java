@@ -93,7 +93,7 @@ public final class RemovalGuard {
   private static boolean hasCause(StoreCommand<?> command) {
     boolean onlyAdds =
         command instanceof PutCommand put
-            && put.placement().filter(SavedVersion.class::isInstance).isPresent();
+            && !put.placement().map(Placement::mayRemoveValues).orElse(true);
     return CAUSES.containsKey(command.getClass()) && !onlyAdds;
   }
 }

@@ -23,6 +23,11 @@ public record SavedVersion(GivenVersion version, boolean hasWrongDates) implemen
   public static final int MAX_MILLIS_AHEAD = 2_000;
 
   @Override
+  public boolean mayRemoveValues() {
+    return false;
+  }
+
+  @Override
   public PutOutcome store(PutCommand put, StoreTransaction transaction) {
     if (!hasWrongDates) {
       return transaction.newInsertion(put, version).run();
