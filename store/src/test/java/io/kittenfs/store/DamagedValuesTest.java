@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store with a single copy reports which values are damaged on its disk. */
 class DamagedValuesTest {
@@ -128,10 +130,11 @@ class DamagedValuesTest {
     assertThat(store.damagedValues()).isEqualTo(1);
   }
 
-  @Test
-  void smallValuesInAFileOfTheDatabase() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"1000, record", "20000, value"})
+  void smallValuesInAFileOfTheDatabase(int size, String damagedRow) throws IOException {
     for (int key = 0; key < KEYS; key++) {
-      put("key" + key, 20_000);
+      put("key" + key, size);
     }
     put("large", 200_000);
     store.close();
@@ -150,15 +153,19 @@ class DamagedValuesTest {
       log.await("The value of the key large is damaged on the disk");
       await().until(() -> store.damagedValues() > 1);
       assertThat(store.damagedValues()).isLessThan(KEYS / 2);
-      log.await("The record of the key key");
+      log.await("The " + damagedRow + " of the key key");
       for (int key = 0; key < KEYS; key++) {
         String name = "key" + key;
-        if (log.text().contains("The record of the key " + name + " ")) {
+        if (log.text().contains("The " + damagedRow + " of the key " + name + " ")) {
           assertThatThrownBy(() -> TestStores.get(store, name)).isInstanceOf(KittenException.class);
-          assertThatThrownBy(() -> put(name, 10)).isInstanceOf(KittenException.class);
         } else {
           assertThat(TestStores.get(store, name)).isPresent();
+        }
+        if (log.text().contains("The record of the key " + name + " ")) {
+          assertThatThrownBy(() -> put(name, 10)).isInstanceOf(KittenException.class);
+        } else {
           put(name, 10);
+          assertThat(TestStores.get(store, name)).isPresent();
         }
       }
     }
@@ -166,8 +173,9 @@ class DamagedValuesTest {
 
   @Test
   void keysThatWereRemovedAndCannotBeReadKeepNoOtherSpace() throws IOException {
-    for (int key = 0; key < KEYS; key++) {
-      put("key" + key, 20_000);
+    // Values of this size lie in their records.
+    for (int key = 0; key < 10 * KEYS; key++) {
+      put("key" + key, 1_000);
     }
     store.close();
     open();

@@ -251,10 +251,22 @@ final class VerificationPass {
     StoredRecord record = Formats.decode(row, StoredRecord::decode);
     if (record.blob().isPresent()) {
       verifyLargeValue(record);
-    } else if (!isSmallValueWhole(record, database::get)
+    } else if (!isSmallValueWhole(record, this::readableRow)
         // Otherwise the value was removed with its record.
         && Arrays.equals(row, database.get(databaseKey))) {
       damage.recordDamagedValue(record);
+    }
+  }
+
+  /** The value of a row; null if it is missing, or cannot be read. */
+  private byte[] readableRow(byte[] databaseKey) {
+    try {
+      return database.get(databaseKey);
+    } catch (KittenException e) {
+      if (e.code() != ErrorCode.INTERNAL) {
+        throw e;
+      }
+      return null;
     }
   }
 
