@@ -52,6 +52,8 @@ class DeadRowsBeforeUndoTest {
         now.addAndGet(10);
         TestStores.put(store, "key" + i, new byte[SIZE], new Precondition.None());
         store.delete(Key.of("key" + i), new Precondition.None(), false);
+        TestStores.put(store, "dead" + i, new byte[SIZE], new Precondition.None());
+        store.delete(Key.of("dead" + i), new Precondition.None(), true);
       }
       now.addAndGet(Duration.ofHours(1).toMillis());
 

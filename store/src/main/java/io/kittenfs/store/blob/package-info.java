@@ -4,11 +4,11 @@
  *
  * <h2>Large values are files</h2>
  *
- * <p>Values up to 64 KiB lie in their LevelDB record, larger ones in a file that the record names.
- * LevelDB rewrites what it holds: with values of 1 MB it wrote four bytes for each byte stored, at
- * 75 MB/s; files take 600 MB/s. A file costs a sync and a later removal, so small values stay
- * inside. Files become as fast between 64 and 256 KiB ({@code bench/threshold.sh}); the lower bound
- * also keeps 256 writes at once within 16 MiB of heap.
+ * <p>Values up to 64 KiB lie in LevelDB, larger ones in a file that the record names. LevelDB
+ * rewrites what it holds: with values of 1 MB it wrote four bytes for each byte stored, at 75 MB/s;
+ * files take 600 MB/s. A file costs a sync and a later removal, so small values stay inside. Files
+ * become as fast between 64 and 256 KiB ({@code bench/threshold.sh}); the lower bound also keeps
+ * 256 writes at once within 16 MiB of heap.
  *
  * <p>A file is complete, synced and renamed before the command that names it, and removed only when
  * the batch that dropped the last reference is durable and no request reads it. A crash in between
