@@ -224,7 +224,8 @@ final class StoreParts implements Closeable {
     return new SharedBlobs(
         database,
         files,
-        values.incoming(),
+        values,
+        keeper,
         reaper,
         reader,
         new PartAssembly(files, values.incoming(), peers, reaper, scheduler));

@@ -481,7 +481,7 @@ final class ClusterParts implements Closeable {
                 new ProgressReports(
                     exchange, scheduler, this::isSendingToOtherMembers, SYNC_TIMEOUT))
         .addTo(ofNodes);
-    new GroupBlobRoutes(this::copyOf, local)
+    new GroupBlobRoutes(this::copyOf, local, replicas::linkableFiles)
         .addTo(ofNodes.reportingProgress(scheduler, () -> false, LOCAL_COPY_TIMEOUT));
     new GroupScrubRoutes(replicas, manager, scrubs).addTo(ofNodes);
     new GroupRegistryRoutes(replicas, scheduler::nanoTime).addTo(ofNodes);

@@ -1,6 +1,5 @@
 package io.kittenfs.worker;
 
-import com.google.common.hash.HashCode;
 import io.kittenfs.cluster.local.LocalWorker;
 import io.kittenfs.cluster.local.RelayedBody;
 import io.kittenfs.error.KittenException;
@@ -81,13 +80,13 @@ record KeysOfWorker(
   @Override
   public CompletableFuture<Optional<NonBlockingChannel>> openBytes(
       Key key, ValueInfo version, ByteRange.Part part) {
-    Optional<Replica> copy = replicas.withSlot(key.slot());
-    return copy.isEmpty()
+    return !hasCopyOf(key.slot())
         ? cache.open(key, version, part)
         : CompletableFuture.completedFuture(
             version
                 .digest()
-                .flatMap(digest -> openFile(copy.get(), key, digest))
+                .flatMap(
+                    digest -> replicas.findInStoreOf(key, store -> store.openFile(key, digest)))
                 .map(file -> NonBlockingChannel.of(file.read(part.first(), part.length()))));
   }
 
@@ -117,10 +116,8 @@ record KeysOfWorker(
 
   @Override
   public Optional<InputStream> open(ValueSource.Copied source) {
-    Key key = Key.of(source.key());
     return replicas
-        .withSlot(key.slot())
-        .flatMap(copy -> openFile(copy, key, HashCode.fromString(source.sha256())))
+        .findInStoreOf(Key.of(source.key()), store -> store.blobs().openSource(source))
         .map(file -> range(file, source));
   }
 
@@ -134,15 +131,6 @@ record KeysOfWorker(
       throw KittenException.invalid("The source has only " + file.metadata().size() + " bytes.");
     }
     return Channels.newInputStream(file.read(source.offset(), source.length()));
-  }
-
-  private static Optional<OpenValue> openFile(Replica copy, Key key, HashCode digest) {
-    try {
-      return copy.call(store -> store.openFile(key, digest));
-    } catch (IOException | RuntimeException e) {
-      // The copy is closed or damaged, which it reports itself. The leader has the value.
-      return Optional.empty();
-    }
   }
 
   @Override
@@ -178,10 +166,12 @@ record KeysOfWorker(
     return replicas
         .forSlot(slot)
         .keys()
-        .withWorkerIndex(() ->
-            identity
-                .index()
-                .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty())));
+        .ofWorker(
+            () ->
+                identity
+                    .index()
+                    .orElseThrow(() -> new NotOwnerException(slot, 0, OptionalInt.empty())),
+            replicas::linkableFiles);
   }
 
   @Override

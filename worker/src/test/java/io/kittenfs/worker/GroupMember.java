@@ -68,7 +68,8 @@ final class GroupMember implements AutoCloseable {
                                 new KittenException(
                                     ErrorCode.NOT_FOUND,
                                     "This disk has no copy in disk set " + group + ".")),
-                    new LocalWorkers())
+                    new LocalWorkers(),
+                    _ -> Optional.empty())
                 ::addTo);
   }
 

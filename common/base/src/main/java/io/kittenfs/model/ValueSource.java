@@ -23,8 +23,10 @@ public sealed interface ValueSource {
    * The bytes are a range of a stored value.
    *
    * @param sha256 the SHA-256 of the whole source value, in hex
+   * @param version the {@link VersionId} of the source; null for the present value
    */
-  record Copied(String key, String sha256, long offset, long length) implements ValueSource {
+  record Copied(String key, String sha256, long offset, long length, String version)
+      implements ValueSource {
     public Copied {
       Objects.requireNonNull(key, "key");
       if (!sha256.matches("[0-9a-f]{64}") || offset < 0 || length < 0) {

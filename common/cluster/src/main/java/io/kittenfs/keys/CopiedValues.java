@@ -4,6 +4,7 @@ import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.EntityTags;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ValueSource;
+import io.kittenfs.model.VersionId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -57,11 +58,16 @@ public final class CopiedValues extends ReplayableBody {
   }
 
   private CopiedValues rememberOrigin(Key key, ValueInfo value, long offset) {
+    String version =
+        source instanceof ReadSource.Version old
+            ? old.id().map(VersionId::text).orElse(null)
+            : null;
     origin =
         value
             .digest()
             .filter(any -> sources.size() == 1 && length > SMALL_BYTES)
-            .map(sha256 -> new ValueSource.Copied(key.text(), sha256.toString(), offset, length));
+            .map(sha256 ->
+                new ValueSource.Copied(key.text(), sha256.toString(), offset, length, version));
     return this;
   }
 

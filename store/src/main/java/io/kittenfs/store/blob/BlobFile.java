@@ -104,6 +104,14 @@ final class BlobFile implements BlobReader {
     checksummedUpTo = blockNumber * BlobTrailer.BLOCK_BYTES;
   }
 
+  /** Checks all blocks of a file with checksums. Call this instead of reading it. */
+  void verify() throws IOException {
+    for (long number = 0; number * BlobTrailer.BLOCK_BYTES < size; number++) {
+      checksumUpTo(Math.min(size, (number + 1) * BlobTrailer.BLOCK_BYTES));
+      verifyBlock(number);
+    }
+  }
+
   /** Adds the bytes of a block that lie outside the selected range to its checksum. */
   private void checksumUpTo(long limit) throws IOException {
     if (checksummedUpTo < limit) {

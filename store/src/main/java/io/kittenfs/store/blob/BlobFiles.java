@@ -35,9 +35,13 @@ import java.util.function.Supplier;
  * The files of a store's large values: {@code staging/<id>} while one is written, {@code ab/<id>}
  * from then on, where {@code ab} are the id's first digits, and {@code damaged/<id>} when it turned
  * out to be damaged. A file is complete and synced before it gets its final name. A value that was
- * uploaded in parts may be a directory instead, see {@link JoinedBlob}. Thread-safe.
+ * uploaded in parts or copied may be a directory instead, see {@link JoinedBlob}. Thread-safe.
  */
 public final class BlobFiles {
+
+  /** As many as an upload has parts. Without a limit, joining joined blobs would multiply them. */
+  private static final int MAX_FILES_OF_A_BLOB = 10_000;
+
   private final Path directory;
   private final Path staging;
   private final Path damagedDirectory;
@@ -293,17 +297,44 @@ public final class BlobFiles {
   }
 
   /**
-   * Creates a blob from its parts, durably and without copying them. The parts can be removed
-   * afterwards.
+   * The files of a blob, in their order.
+   *
+   * @throws IOException when one is missing or has no checksums
+   */
+  List<PartFile> filesOf(BlobId id) throws IOException {
+    try (BlobReader blob = read(id)) {
+      return blob instanceof JoinedBlob joined
+          ? joined.parts()
+          : List.of(PartFile.at(path(id), id));
+    }
+  }
+
+  /** Creates a blob from the files of other blobs, as {@link #link} does. */
+  void join(BlobContent blob, List<BlobId> parts) throws IOException {
+    List<PartFile> all = new ArrayList<>();
+    for (BlobId part : parts) {
+      all.addAll(filesOf(part));
+      if (all.size() > MAX_FILES_OF_A_BLOB) {
+        throw new IOException("the parts have more than " + MAX_FILES_OF_A_BLOB + " files");
+      }
+    }
+    link(blob, all);
+  }
+
+  /**
+   * Creates a blob from files of this disk, durably and without copying them. Their other names can
+   * be removed afterwards. Even one file gets a directory: its trailer has another id, and its time
+   * could make it look like an old orphan.
    *
    * @throws IOException as {@link JoinedBlob#create}, or when the sizes of the parts do not add up
    *     to that of the blob
    */
-  void join(BlobContent blob, List<BlobId> parts) throws IOException {
+  void link(BlobContent blob, List<PartFile> parts) throws IOException {
+    if (parts.stream().mapToLong(PartFile::size).sum() != blob.size()) {
+      throw new IOException("the parts do not have " + blob.size() + " bytes");
+    }
     try {
-      if (JoinedBlob.create(staging.resolve(blob.id().hex()), parts, this::path) != blob.size()) {
-        throw new IOException("the parts do not have " + blob.size() + " bytes");
-      }
+      JoinedBlob.create(staging.resolve(blob.id().hex()), parts);
       completeDurably(blob.id());
     } finally {
       discardStaged(blob.id());

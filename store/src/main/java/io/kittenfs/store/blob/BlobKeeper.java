@@ -274,6 +274,23 @@ public final class BlobKeeper implements AutoCloseable {
   }
 
   /**
+   * The files with a range of a record's value, if a copy of that range can link them. Empty if the
+   * value is known to be damaged.
+   */
+  public Optional<LinkableFiles> linkableFiles(StoredRecord record, long offset, long length) {
+    if (length < LinkableFiles.MIN_BYTES || record.blob().isEmpty() || damage.has(record)) {
+      return Optional.empty();
+    }
+    try {
+      return LinkableFiles.ofRange(
+          record.metadata(), files.filesOf(record.blob().get()), offset, length, clock.instant());
+    } catch (IOException e) {
+      // The caller reads the value instead, which repairs or reports it.
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Sets a damaged file aside, so that it is not read again, and fetches it from another copy. The
    * file of the only copy stays, because a part of it may be intact.
    */

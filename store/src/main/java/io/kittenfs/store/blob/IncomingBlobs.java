@@ -164,6 +164,11 @@ public final class IncomingBlobs {
     return join(blob, () -> files.join(blob, parts));
   }
 
+  /** Creates a blob from the files of a copy's source, like {@link #join(BlobContent, List)}. */
+  public boolean link(BlobContent blob, LinkableFiles source) {
+    return join(blob, () -> files.link(blob, source.files()));
+  }
+
   /**
    * Creates a joined blob by running an action that hard-links its parts, unless the blob is
    * already here. Returns false if linking is impossible.

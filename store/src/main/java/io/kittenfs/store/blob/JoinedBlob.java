@@ -8,9 +8,10 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Set;
 
 /**
  * A blob that is a directory: hard links to the files of its parts, named by their ids, and an
@@ -59,37 +60,63 @@ final class JoinedBlob implements BlobReader {
   }
 
   /**
-   * Creates the directory of a joined blob with durable content, and returns the size of its value.
+   * Creates the directory of a joined blob with durable content.
    *
-   * @param paths returns the file of a part
-   * @throws IOException also when a part is missing or has no checksums, or the file system has no
-   *     hard links
+   * @throws IOException also when a part is missing or has too many links, or the file system has
+   *     no hard links
    */
-  static long create(Path directory, List<BlobId> parts, Function<BlobId, Path> paths)
-      throws IOException {
+  static void create(Path directory, List<PartFile> parts) throws IOException {
     Files.createDirectory(directory);
-    for (BlobId id : new LinkedHashSet<>(parts)) {
-      Files.createLink(directory.resolve(id.hex()), paths.apply(id));
-    }
+    Set<BlobId> linked = new HashSet<>();
     ByteBuffer entries = ByteBuffer.allocate(parts.size() * ENTRY_BYTES);
     long size = 0;
-    for (BlobId id : parts) {
-      try (BlobFile part = openPart(directory, id)) {
-        size += part.size();
-        entries.putLong(size).put(id.bytes());
+    for (PartFile part : parts) {
+      if (linked.add(part.id())) {
+        Files.createLink(directory.resolve(part.id().hex()), part.path());
       }
+      size += part.size();
+      entries.putLong(size).put(part.id().bytes());
     }
     SyncedFile.replace(directory.resolve(INDEX), entries.array());
-    return size;
   }
 
-  private static BlobFile openPart(Path directory, BlobId id) throws IOException {
-    BlobFile part = BlobFile.open(directory.resolve(id.hex()), id);
-    if (!part.hasChecksums()) {
-      part.close();
-      throw new IOException("the part " + id.hex() + " has no checksums");
+  /**
+   * The files of this blob, in their order.
+   *
+   * @throws IOException also when one is missing or does not fit the index
+   */
+  List<PartFile> parts() throws IOException {
+    List<PartFile> parts = new ArrayList<>();
+    for (long number = 0; number < partCount; number++) {
+      PartFile listed = listedPart(number);
+      openPart(listed).close();
+      parts.add(listed);
     }
-    return part;
+    return parts;
+  }
+
+  private PartFile listedPart(long number) throws IOException {
+    ByteBuffer entry = BlobFile.readFully(index, number * ENTRY_BYTES, ENTRY_BYTES);
+    long partSize = entry.getLong() - startOf(number);
+    String id = StandardCharsets.US_ASCII.decode(entry).toString();
+    if (!BlobId.isHex(id)) {
+      throw damagedIndex();
+    }
+    return new PartFile(new BlobId(id), directory.resolve(id), partSize);
+  }
+
+  private static IOException damagedIndex() {
+    return new IOException("the index of the parts is damaged");
+  }
+
+  private static BlobFile openPart(PartFile listed) throws IOException {
+    BlobFile file = PartFile.open(listed.path(), listed.id());
+    if (file.size() != listed.size()) {
+      file.close();
+      throw new IOException(
+          "the part " + listed.id().hex() + " has another size than the index says");
+    }
+    return file;
   }
 
   @Override
@@ -138,17 +165,12 @@ final class JoinedBlob implements BlobReader {
       }
     }
     long start = startOf(number);
-    ByteBuffer entry = BlobFile.readFully(index, number * ENTRY_BYTES, ENTRY_BYTES);
-    long partEnd = entry.getLong();
-    String id = StandardCharsets.US_ASCII.decode(entry).toString();
-    if (!BlobId.isHex(id) || partEnd <= position) {
-      throw new IOException("the index of the parts is damaged");
+    PartFile listed = listedPart(number);
+    long partEnd = start + listed.size();
+    if (partEnd <= position) {
+      throw damagedIndex();
     }
-    part = openPart(directory, new BlobId(id));
-    if (part.size() != partEnd - start) {
-      closePart();
-      throw new IOException("the part " + id + " has another size than the index says");
-    }
+    part = openPart(listed);
     part.select(position - start, Math.min(end, partEnd) - position);
   }
 

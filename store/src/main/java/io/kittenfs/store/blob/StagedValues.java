@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Complete values that no record of the store names yet. Thread-safe. */
@@ -137,8 +138,24 @@ public final class StagedValues {
    * @throws KittenException as {@link #replicate}
    */
   public Optional<StagedValue> join(List<BlobContent> parts, long size, byte[] digest) {
+    return stageLinks(
+        size,
+        digest,
+        new ValueSource.Joined(Lists.transform(parts, BlobContent::asPart)),
+        whole -> incoming.join(whole, Lists.transform(parts, BlobContent::id)));
+  }
+
+  /** Stages a value that shares the files of a copy's source, as {@link #join} does. */
+  public Optional<StagedValue> link(
+      ValueSource.Copied source, LinkableFiles sourceFiles, byte[] digest) {
+    return stageLinks(
+        sourceFiles.size(), digest, source, whole -> incoming.link(whole, sourceFiles));
+  }
+
+  private Optional<StagedValue> stageLinks(
+      long size, byte[] digest, ValueSource source, Predicate<BlobContent> linking) {
     BlobValue whole = new BlobValue(BlobId.random(random), size, digest, clock.millis());
-    if (!incoming.join(BlobContent.of(whole), Lists.transform(parts, BlobContent::id))) {
+    if (!linking.test(BlobContent.of(whole))) {
       return Optional.empty();
     }
     try {
@@ -147,7 +164,7 @@ public final class StagedValues {
           peers.replicate(
               new OutgoingBlob.CompleteBlob(
                   BlobContent.of(whole),
-                  Optional.of(new ValueSource.Joined(Lists.transform(parts, BlobContent::asPart))),
+                  Optional.of(source),
                   () -> files.read(whole.id()).stream())));
       replicate(whole);
       return Optional.of(whole);

@@ -2,6 +2,7 @@ package io.kittenfs.store.keys;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.request.FormField;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
  * Reads the value from the body of a PUT, by the rules in the API documentation. Streams with
@@ -89,8 +91,7 @@ public final class BodyRules {
     writer.digestOnOtherCores(digestThreadPermits);
     body.source().ifPresent(writer::setSource);
     body.checkedSha256().ifPresent(writer::useCheckedDigest);
-    try (DigestCheck digests =
-        new DigestCheck(options, writer, body.checkedMd5(), digestThreadPermits)) {
+    try (DigestCheck digests = newDigestCheck(options, writer::digest, body.checkedMd5())) {
       GuessedType guess = new GuessedType(writer);
       OutputStream out = digests.digestingValue(new LimitedOutput(guess, maximumBytes));
       Optional<String> type =
@@ -106,6 +107,12 @@ public final class BodyRules {
           };
       return digests.verify(fields.withType(type.orElseGet(() -> guess.guessFor(key.text()))));
     }
+  }
+
+  /** Starts a {@link DigestCheck}, which shares the cores with those of other values. */
+  DigestCheck newDigestCheck(
+      PutOptions options, Supplier<byte[]> sha256, Optional<HashCode> knownMd5) {
+    return new DigestCheck(options, sha256, knownMd5, digestThreadPermits);
   }
 
   /** Reads an urlencoded form; returns the type of its value, if known. */

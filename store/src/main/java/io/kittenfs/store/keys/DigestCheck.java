@@ -10,7 +10,6 @@ import io.kittenfs.model.Checksum;
 import io.kittenfs.model.Digests;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.store.blob.ParallelDigest;
-import io.kittenfs.store.blob.ValueWriter;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestInputStream;
@@ -32,7 +31,7 @@ final class DigestCheck implements AutoCloseable {
   private final DigestClaims claims;
   private final Map<DigestClaims.Claim, Supplier<byte[]>> digests = new LinkedHashMap<>();
 
-  private final ValueWriter writer;
+  private final Supplier<byte[]> sha256;
   private final Optional<HashCode> knownMd5;
   private final boolean wantsMd5;
   private final Optional<Checksum> checksum;
@@ -42,15 +41,15 @@ final class DigestCheck implements AutoCloseable {
   private ParallelDigest md5;
 
   /**
-   * @param writer the writer of the value, which computes its SHA-256
+   * @param sha256 returns the SHA-256 of the value, after its last byte
    * @param knownMd5 the MD5 of the value, if the source of the body checks it
    */
   DigestCheck(
       PutOptions options,
-      ValueWriter writer,
+      Supplier<byte[]> sha256,
       Optional<HashCode> knownMd5,
       Semaphore digestThreadPermits) {
-    this.writer = writer;
+    this.sha256 = sha256;
     this.knownMd5 = knownMd5;
     this.digestThreadPermits = digestThreadPermits;
     this.claims = options.digests();
@@ -76,12 +75,12 @@ final class DigestCheck implements AutoCloseable {
     return watched;
   }
 
-  /** Wraps the destination of the value to compute the value's digests. */
+  /** Wraps the destination of the value to compute its digests. Returns it if all are known. */
   OutputStream digestingValue(OutputStream value) {
     OutputStream watched = checksum.map(sum -> sum.watching(value)).orElse(value);
     for (DigestClaims.Claim claim : claims.ofValue()) {
       if (claim.algorithm().equals("SHA-256")) {
-        digests.put(claim, writer::digest);
+        digests.put(claim, sha256);
       } else {
         watched = new DigestOutputStream(watched, startDigest(claim));
       }

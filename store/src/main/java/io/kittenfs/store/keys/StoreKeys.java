@@ -26,12 +26,14 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.UploadName;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.Admission;
 import io.kittenfs.store.PutRequest;
 import io.kittenfs.store.QuotaGuard;
 import io.kittenfs.store.StaleView;
 import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.LinkableFiles;
 import io.kittenfs.store.blob.OpenInlineValue;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.store.blob.RelayedValue;
@@ -46,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -55,28 +58,38 @@ public final class StoreKeys implements KeyOperations {
   private final BodyRules bodies;
   private final FrozenSlots frozenSlots;
   private final IntSupplier workerIndex;
+  private final LinkedCopies links;
 
   /**
-   * Creates the key operations for a store. Its stale reads do not report which worker answered.
+   * Creates the key operations for a store. Its stale reads do not report which worker answered,
+   * and its copies link no files.
    */
   public StoreKeys(StoreAccess stores, BodyRules bodies) {
-    this(stores, bodies, new FrozenSlots(), () -> SlotTable.NO_OWNER);
+    this(stores, bodies, new FrozenSlots(), () -> SlotTable.NO_OWNER, _ -> Optional.empty());
   }
 
   private StoreKeys(
-      StoreAccess stores, BodyRules bodies, FrozenSlots frozenSlots, IntSupplier workerIndex) {
+      StoreAccess stores,
+      BodyRules bodies,
+      FrozenSlots frozenSlots,
+      IntSupplier workerIndex,
+      Function<ValueSource.Copied, Optional<LinkableFiles>> onSameDisk) {
     this.stores = stores;
     this.bodies = bodies;
     this.frozenSlots = frozenSlots;
     this.workerIndex = workerIndex;
+    this.links = new LinkedCopies(bodies, onSameDisk);
   }
 
   /**
-   * Returns key operations on the same store whose stale reads report the given index as that of
-   * the answering worker.
+   * Returns key operations on the same store, as a part of a worker.
+   *
+   * @param index reported by stale reads as that of the answering worker
+   * @param onSameDisk finds the files that a copy can link, in all stores of the worker
    */
-  public StoreKeys withWorkerIndex(IntSupplier index) {
-    return new StoreKeys(stores, bodies, frozenSlots, index);
+  public StoreKeys ofWorker(
+      IntSupplier index, Function<ValueSource.Copied, Optional<LinkableFiles>> onSameDisk) {
+    return new StoreKeys(stores, bodies, frozenSlots, index, onSameDisk);
   }
 
   @Override
@@ -214,6 +227,10 @@ public final class StoreKeys implements KeyOperations {
     // Check before the body is requested: it may be large, and after a refusal it can still go to
     // another worker.
     checkPut(store, key, options.change());
+    Optional<PutRequest> linked = links.stage(store, key, options, body);
+    if (linked.isPresent()) {
+      return commit(store, key, linked.get());
+    }
     try (QuotaGuard.IncomingBodyCheck arrival =
             store
                 .buckets()

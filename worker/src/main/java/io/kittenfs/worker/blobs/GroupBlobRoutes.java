@@ -19,6 +19,7 @@ import io.kittenfs.store.SharedBlobs;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.blob.BlobReader;
+import io.kittenfs.store.blob.LinkableFiles;
 import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.store.transfer.StoreSnapshot;
 import io.kittenfs.store.value.BlobId;
@@ -29,6 +30,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -45,11 +47,17 @@ public final class GroupBlobRoutes {
 
   private final IntFunction<StoreAccess> copies;
   private final LocalWorkers local;
+  private final Function<ValueSource.Copied, Optional<LinkableFiles>> onSameDisk;
 
   /**
    * @param copies returns this worker's copy of a group by the group's id, or refuses
+   * @param onSameDisk finds the files of this worker that a copy operation can link
    */
-  public GroupBlobRoutes(IntFunction<StoreAccess> copies, LocalWorkers local) {
+  public GroupBlobRoutes(
+      IntFunction<StoreAccess> copies,
+      LocalWorkers local,
+      Function<ValueSource.Copied, Optional<LinkableFiles>> onSameDisk) {
+    this.onSameDisk = onSameDisk;
     this.local = local;
     this.copies = copies;
   }
@@ -135,6 +143,13 @@ public final class GroupBlobRoutes {
         exchange,
         ValueSource.Copied.class,
         (blobs, blob, source) -> {
+          if (onSameDisk
+              .apply(source)
+              .filter(LinkableFiles::isIntact)
+              .filter(files -> blobs.incoming().link(blob, files))
+              .isPresent()) {
+            return true;
+          }
           try (InputStream bytes = local.open(source).orElse(null)) {
             if (bytes != null) {
               blobs.incoming().receive(blob, () -> bytes);

@@ -3,14 +3,19 @@ package io.kittenfs.worker.groups;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.log.LogStatus;
+import io.kittenfs.model.Key;
+import io.kittenfs.model.ValueSource;
 import io.kittenfs.model.cluster.Group;
 import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.store.Store;
+import io.kittenfs.store.blob.LinkableFiles;
+import io.kittenfs.store.keys.StoreAccess;
 import io.kittenfs.wire.cluster.StartHistory;
 import io.kittenfs.worker.groups.lifecycle.ReplicaManager;
 import io.kittenfs.worker.groups.storage.OpenableStore;
 import io.kittenfs.worker.registration.WorkerIdentity;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -96,6 +101,25 @@ public final class Replicas {
   public Optional<Replica> withSlot(int slot) {
     Optional<Replica> onMap = find(groupOfSlot.applyAsInt(slot));
     return replicaAnsweringFor(slot, onMap).or(() -> onMap);
+  }
+
+  /** Reads from the store with a key's slot; empty if that store is not here, or fails. */
+  public <T> Optional<T> findInStoreOf(Key key, StoreAccess.Call<Optional<T>> search) {
+    Optional<Replica> copy = withSlot(key.slot());
+    try {
+      return copy.isEmpty() ? Optional.empty() : copy.get().call(search);
+    } catch (IOException | RuntimeException e) {
+      // The copy is closed or damaged, which it reports itself. The leader has the value.
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The files of this worker that a copy operation can link. Files of other workers are never
+   * linked, even on the same file system, because the copies of a value must be independent.
+   */
+  public Optional<LinkableFiles> linkableFiles(ValueSource.Copied source) {
+    return findInStoreOf(Key.of(source.key()), store -> store.blobs().linkableFiles(source));
   }
 
   /**
