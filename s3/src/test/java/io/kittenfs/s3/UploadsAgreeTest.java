@@ -175,6 +175,25 @@ class UploadsAgreeTest {
     assertThat(expiryOf("lives/b")).isEmpty();
   }
 
+  @Test
+  void aCopyWithNewMetadataKeepsTheEtagOfItsSource() {
+    SERVER.send("PUT", "/etags/whole", "purr");
+    inOnePart("/etags/parts", "purr");
+    for (String source : List.of("/etags/whole", "/etags/parts")) {
+      Reply copied =
+          SERVER.send(
+              "PUT",
+              "/etags/copy",
+              "",
+              "x-amz-copy-source: " + source,
+              "x-amz-metadata-directive: REPLACE");
+
+      String etag = head(source).header("ETag");
+      assertThat(head("/etags/copy").header("ETag")).isEqualTo(etag);
+      assertThat(element(copied, "ETag")).contains(etag.replace("\"", ""));
+    }
+  }
+
   private static Optional<Instant> expiryOf(String key) {
     return SERVER.keys().head(Key.of(key)).orElseThrow().expires();
   }

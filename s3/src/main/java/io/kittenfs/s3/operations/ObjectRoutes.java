@@ -276,7 +276,7 @@ public final class ObjectRoutes {
   private static PutOptions fieldsOfCopy(S3Request request, RepresentationFields source) {
     PutOptions options =
         request.fields().replaces("metadata")
-            ? ObjectFields.putOptions(request)
+            ? keepingMd5OfParts(ObjectFields.putOptions(request), source)
             : PutOptions.of(source);
     String tags =
         request.fields().replaces("tagging") ? Tags.of(request).text() : source.tags().orElse("");
@@ -284,6 +284,14 @@ public final class ObjectRoutes {
         LockFields.of(request.fields()).addTo(options.fields().withTags(tags));
     return PutOptions.of(StoredChecksum.of(source).map(sum -> sum.addTo(fields)).orElse(fields))
         .withWantsMd5(options.wantsMd5());
+  }
+
+  /** Gives the copy of a multipart object its ETag, because an MD5 would need all its bytes. */
+  private static PutOptions keepingMd5OfParts(PutOptions options, RepresentationFields source) {
+    String ofParts = source.values().get(RepresentationFields.PARTS_MD5);
+    return ofParts == null || source.md5().isPresent()
+        ? options
+        : PutOptions.of(options.fields().with(RepresentationFields.PARTS_MD5, ofParts));
   }
 
   /** Reads, replaces or removes the tags of an object. */
