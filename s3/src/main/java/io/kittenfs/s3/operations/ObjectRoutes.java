@@ -14,6 +14,7 @@ import io.kittenfs.keys.CopySteps;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.ReadSource;
+import io.kittenfs.keys.ReplayableBody;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueTags;
 import io.kittenfs.keys.WriteResult;
@@ -230,7 +231,10 @@ public final class ObjectRoutes {
       PutOptions options =
           fields.withChange(needsGuard ? change.when(Precondition.matching(value.etag())) : change);
       CopiedValues body = source.body(cluster).add(source.object().key(), value);
-      return answer.await(() -> cluster.put(target.key(), options, body));
+      // A small copy takes no longer than an upload, and is not worth a second thread.
+      return value.size() <= ReplayableBody.SMALL_BYTES
+          ? cluster.put(target.key(), options, body)
+          : answer.await(() -> cluster.put(target.key(), options, body));
     } catch (KittenException e) {
       return CopySteps.earlierResult(cluster, target.key(), change, e);
     }
