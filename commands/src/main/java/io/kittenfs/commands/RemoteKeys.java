@@ -251,9 +251,11 @@ public final class RemoteKeys {
    *
    * @param times of the copy; where they are empty, it is new and never expires
    */
-  public void copy(Entry source, String key, GivenTimes times) throws IOException {
+  public void copy(Entry source, String key, Map<String, String> conditions, GivenTimes times)
+      throws IOException {
     Call copy =
         Call.ofCopy(source.key(), key)
+            .withHeaders(conditions)
             .withHeaders(Map.of("Kitten-Copy-If-Match", source.etag()))
             .withHeaders(
                 source.version() == null

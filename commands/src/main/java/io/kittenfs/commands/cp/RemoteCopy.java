@@ -12,10 +12,15 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The copy or move of one value within the cluster. The bytes do not pass through this program. */
 record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boolean isMove)
     implements Transfers.Transfer {
+
+  /** The largest value that costs the store less to copy in vain than a request does. */
+  private static final long MAX_SMALL_BYTES = 64 << 10;
+
   @Override
   public String name() {
     return "kv:" + source.key();
@@ -33,7 +38,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
 
   @Override
   public boolean run() throws IOException {
-    boolean isCopied = hasTarget() && copyIfMissing();
+    boolean isCopied = hasTarget() && (tryCopyToNewKey() || copyIfMissing());
     if (isMove) {
       try {
         keys.delete(source);
@@ -47,6 +52,26 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
   /** False for the marker of a folder that is copied to the top level, which needs none. */
   private boolean hasTarget() {
     return !target.isEmpty() || !Download.isFolder(source);
+  }
+
+  /**
+   * Copies a small value in one request, because the target of a move is nearly always new. Returns
+   * false after a refusal that {@link #copyIfMissing} may avoid.
+   */
+  private boolean tryCopyToNewKey() throws IOException {
+    if (!isMove || source.size() > MAX_SMALL_BYTES) {
+      return false;
+    }
+    try {
+      keys.copy(source, target, Map.of("If-None-Match", "*"), source.times());
+      return true;
+    } catch (CommandFailure e) {
+      if (Stream.of(ErrorCode.PRECONDITION_FAILED, ErrorCode.FORBIDDEN, ErrorCode.DISK_FULL)
+          .noneMatch(e::hasStatusOf)) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /**
@@ -130,13 +155,13 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target, boole
 
   private void copy(GivenTimes times) throws IOException {
     try {
-      keys.copy(source, target, times);
+      keys.copy(source, target, Map.of(), times);
     } catch (CommandFailure e) {
       if (!e.hasStatusOf(ErrorCode.FORBIDDEN) || times.modified().isEmpty()) {
         throw e;
       }
       // A safe_write token may not set an earlier modification time, so copy without it.
-      keys.copy(source, target, times.withoutModified());
+      keys.copy(source, target, Map.of(), times.withoutModified());
     }
   }
 }
