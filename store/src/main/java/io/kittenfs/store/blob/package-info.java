@@ -39,6 +39,14 @@
  * the SHA-256 of the whole in the background as parts arrive ({@code UploadDigests}), and the
  * completion reads only the parts that are not hashed yet.
  *
+ * <p><b>Copies.</b> The copy of a value, or of whole parts of it, is such a directory with links to
+ * the source's files ({@code LinkableFiles}). The source may be in any store of the same worker. No
+ * file changes once it is complete, and the file system counts its names, so removing or repairing
+ * one blob leaves the others as they are. Each worker checks its files before it links them, unless
+ * they are less than an hour old. So a move cannot drop a good source for a damaged copy. If a
+ * check or a link fails, the bytes are copied, which repairs or reports a damaged source. No
+ * counter knows of shared files: erasing a kept value may free less than its size.
+ *
  * <h2>With three copies</h2>
  *
  * <p>Files of values over 64 KiB travel beside the log. The leader sends the file to the other
@@ -54,7 +62,7 @@
  *   <li>A member removes an orphan only when it has as many commands as the leader by then.
  *   <li><b>No member is sent bytes that it has</b> ({@code ValueSource}). One that passes a
  *       client's value on to the leader keeps it, and gives it the leader's name if the digests
- *       agree. For a copy, each member reads its own file.
+ *       agree. For a copy, each member links or reads its own files.
  *   <li><b>Members in the leader's process need no network</b> ({@code LocalReceiver}). Each reads
  *       the leader's file from the page cache at its own pace, and compares a CRC-32C instead of
  *       the SHA-256. It writes past the page cache ({@code DirectWrites}). The leader's own file
