@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +73,26 @@ class SharedFilesIT {
   @CsvSource({"1, 1", "3, 3"})
   void namesAreIndependent(int copies, int workers) throws IOException {
     Scenario.play(directory, copies, workers, test -> new Run(test, copies).run());
+  }
+
+  @Test
+  void aQuotaCountsEachNameInFull() throws IOException {
+    Scenario.play(
+        directory,
+        1,
+        1,
+        test -> {
+          test.ask("POST", "/kv:buckets/box?quota_bytes=" + 5 * PART_BYTES / 2);
+          test.put("box/a", new Content(0, 1).text());
+
+          assertThat(test.ask(0, "PUT", "/kv/box/b", "Kitten-Copy-From: box/a").status())
+              .isEqualTo(201);
+          assertThat(test.ask(0, "PUT", "/kv/box/c", "Kitten-Copy-From: box/a").status())
+              .isEqualTo(507);
+          assertThat(FilesBelow.blobs(test.worker(0).disk().data()))
+              .as("a file, a link and its index")
+              .hasSize(3);
+        });
   }
 
   private static final class Run {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,7 +49,10 @@ class LinkedCopiesTest {
   private static final Key COPY = Key.of("copy");
   private static final PutOptions PLAIN = PutOptions.ofType("a/b");
 
-  @TempDir Path directory;
+  /** On a disk, because a file in memory has no limit of links. */
+  @TempDir(factory = TempDirFactory.Standard.class)
+  Path directory;
+
   private final byte[] bytes = new Choices(1).bytes(1_500_000);
   private Store store;
   private Path file;
