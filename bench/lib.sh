@@ -91,11 +91,11 @@ used() { # PID
   sed 's/.*) //' "/proc/$1/stat" | awk '{ print $12 + $13 }'
 }
 
-# Waits for up to five seconds until the servers rest. Otherwise the compiler and the compactions of one would count
-# against the next.
+# Waits until the servers rest, for at most patience (5) seconds. Otherwise the compiler and the compactions of one would
+# count against the next.
 settle() { # PID...
   local before=-99 total pid
-  for _ in $(seq 25); do
+  for _ in $(seq $((5 * ${patience:-5}))); do
     total=0
     for pid in "$@"; do total=$((total + $(used "$pid"))); done
     [ $((total - before)) -gt 3 ] || break
