@@ -9,6 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -25,6 +26,7 @@ public record ExcludePattern(String text, Pattern regex) {
 
   private static final String BRACKETS = "(?s)\\[[!^]?+.[^]/]*]";
   private static final String BRACES = "(?s)\\{[^{}]*,[^{}]*}";
+  private static final Pattern PADDED_CHOICE = Pattern.compile("[{,]\\s|[^\\\\]\\s[,}]");
 
   /** Regular expressions for the syntax of other programs, each with the advice for the user. */
   private static final List<Map.Entry<String, String>> FOREIGN_SYNTAX =
@@ -73,20 +75,28 @@ public record ExcludePattern(String text, Pattern regex) {
 
   /**
    * Reads a pattern that a user has typed. Unlike {@link #parse}, which also reads the patterns in
-   * backups, it refuses a comma that may be meant to separate patterns.
+   * backups, it refuses a comma that may be meant to separate patterns, and a space that may be
+   * meant to separate the choices in braces.
    */
   static ExcludePattern parseTyped(String text) {
     ExcludePattern pattern = parse(text);
-    if (GLOB_PART_PATTERN
-        .matcher(text)
-        .results()
-        .map(MatchResult::group)
+    if (partsOf(text)
         .anyMatch(part -> part.contains(",") && !part.startsWith("\\") && !isChoice(part))) {
       throw refused(
           text,
           "For several names, repeat --exclude or write '{a,b}'. For a name with a comma, write 'a\\,b'");
     }
+    if (partsOf(text)
+        .anyMatch(part -> part.matches(BRACES) && PADDED_CHOICE.matcher(part).find())) {
+      throw refused(
+          text,
+          "Write '{a,b}' without spaces. If a space is a part of the name, put a backslash before it");
+    }
     return pattern;
+  }
+
+  private static Stream<String> partsOf(String glob) {
+    return GLOB_PART_PATTERN.matcher(glob).results().map(MatchResult::group);
   }
 
   private static TypeConversionException refused(String text, String remedy) {
@@ -106,12 +116,7 @@ public record ExcludePattern(String text, Pattern regex) {
   }
 
   private static String regexOf(String glob) {
-    return GLOB_PART_PATTERN
-        .matcher(glob)
-        .results()
-        .map(MatchResult::group)
-        .map(ExcludePattern::regexOfPart)
-        .collect(Collectors.joining());
+    return partsOf(glob).map(ExcludePattern::regexOfPart).collect(Collectors.joining());
   }
 
   /** Brackets and braces also match themselves: names such as "photo[1].jpg" are common. */

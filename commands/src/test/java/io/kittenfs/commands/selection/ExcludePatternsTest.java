@@ -42,6 +42,9 @@ class ExcludePatternsTest {
     "'*.{jpg,png}', a/b.png, true",
     "'*.{jpg,png}', b.gif, false",
     "'{a.txt,b.txt}', b.txt, true",
+    "'{My Photos,b}', My Photos, true",
+    "'a{,\\ copy}', a copy, true",
+    "'{a\\ ,b}c', a c, true",
     "'a\\,b', 'a,b', true",
     "'a\\,b', a, false",
     "'a[,;]b', 'a,b', true",
@@ -62,6 +65,13 @@ class ExcludePatternsTest {
       strings = {"a.txt,b.txt", "a, b", "cache/,tmp/", "a,", "{a,b},c", "*.{a,b},c", "{a,b"})
   void aCommaOutsideBracesIsRefusedButReadFromABackup(String pattern) {
     assertThatThrownBy(() -> excluding(pattern)).hasMessageContainingAll("{a,b}", "a\\,b");
+    assertThat(ExcludePattern.parse(pattern).text()).isEqualTo(pattern);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"*.{jpg, txt}", "*.{jpg ,txt}", "*.{ jpg,txt}", "*.{jpg,txt }"})
+  void aSpaceAroundAChoiceIsRefusedButReadFromABackup(String pattern) {
+    assertThatThrownBy(() -> excluding(pattern)).hasMessageContaining("without spaces");
     assertThat(ExcludePattern.parse(pattern).text()).isEqualTo(pattern);
   }
 
