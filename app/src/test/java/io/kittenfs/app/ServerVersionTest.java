@@ -101,6 +101,16 @@ class ServerVersionTest {
   }
 
   @Test
+  void duPrintsNoRowBeforeTheRefusal() {
+    machine.put("box/folder/c", "c");
+    answerWhoAmI(200, "{\"kind\":\"anybody\"}");
+
+    assertThat(command.run("du", "kv:box/")).isOne();
+    assertThat(command.messages).contains("too old");
+    assertThat(command.out).isEmpty();
+  }
+
+  @Test
   void plainReadsDoNotAsk() {
     answerWhoAmI(500, "");
 

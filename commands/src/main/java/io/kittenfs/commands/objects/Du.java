@@ -60,6 +60,8 @@ public final class Du extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     String top = prefix(folderArgument);
+    // This comes first, so that a server that is too old is refused before any row is printed.
+    LongSummaryStatistics old = oldVersions(keys, RemoteKeys.folder(top));
     LongSummaryStatistics total = new LongSummaryStatistics();
     keys.walk(
         top,
@@ -72,7 +74,6 @@ public final class Du extends ClientCommand {
           total.accept(entry.size());
         });
     enter("");
-    LongSummaryStatistics old = oldVersions(keys, RemoteKeys.folder(top));
     if (total.getCount() == 0 && old.getCount() == 0) {
       if (top.equals("/")) {
         throw emptyNameError(folderArgument);
