@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A selection that cannot mean what it says is refused, with a remedy that works. */
 class MisleadingSelectionsTest {
@@ -89,6 +90,21 @@ class MisleadingSelectionsTest {
   void aBackupWithoutAnyKeyIsNotMade() {
     assertThat(shell.run("backup --exclude * kv:e/ x.tar")).isEqualTo(3);
     assertThat(shell.file("x.tar")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup", "backup --dry-run"})
+  void aBackupSaysWhatEachPatternLeavesOut(String command) {
+    machine.put("e/[draft]1", "meant");
+    machine.put("e/taxes", "not meant");
+
+    succeeds(command + " --exclude [draft]* --exclude a.txt --exclude *.tmp kv:e/ x.tar");
+
+    assertThat(shell.messages().lines())
+        .contains(
+            "--exclude '[draft]*' leaves out 4 objects (kv:e/[draft]1 to kv:e/taxes).",
+            "--exclude 'a.txt' leaves out 1 object (kv:e/a.txt).",
+            "--exclude '*.tmp' leaves out 0 objects.");
   }
 
   @Test

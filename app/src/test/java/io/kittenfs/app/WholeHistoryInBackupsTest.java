@@ -144,4 +144,15 @@ class WholeHistoryInBackupsTest {
       owner.run("restore --no-settings --exclude /box/a " + chain);
     }
   }
+
+  @Test
+  void aBackupSaysWhichVersionsAPatternLeavesOut(@TempDir Path data) throws IOException {
+    try (Owner owner = new Owner(data.resolve("store"))) {
+      owner.run("restore " + chain);
+      owner.machine.put("other/b", "b");
+
+      assertThat(owner.run("backup --exclude a " + data.resolve("backup.tar")))
+          .contains("leaves out 1 object (kv:box/a), and 1 earlier version (kv:box/a).");
+    }
+  }
 }

@@ -71,11 +71,11 @@ public final class Backup extends ClientCommand {
       BackupRun run = new BackupRun(source, selection, Optional.ofNullable(before), failures);
       if (selection.isDryRun()) {
         run.preview(key -> Selection.printDryRunLine(this, "save", "kv:" + key));
-        messages().println(run.summary());
+        printSummary(run);
       } else {
         Manifest manifest =
             file.isPresent() ? create(run, file.get()) : write(run, new StandardOutput());
-        messages().println(run.summary());
+        printSummary(run);
         if (manifest.settings().filter(SettingsDocument::hasTokens).isPresent()) {
           messages()
               .println(
@@ -85,6 +85,11 @@ public final class Backup extends ClientCommand {
       }
     }
     return failures.exitCode();
+  }
+
+  private void printSummary(BackupRun run) {
+    messages().println(run.summary());
+    run.exclusions().forEach(messages()::println);
   }
 
   private void requireUsefulPatterns(RemoteKeys keys, String folder) throws IOException {

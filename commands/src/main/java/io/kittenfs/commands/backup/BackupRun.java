@@ -44,6 +44,7 @@ final class BackupRun {
   private final Optional<Archive> earlierBackup;
   private final FailureLog failures;
   private final SavedHistory history;
+  private final Exclusions exclusions;
   private final List<String> omissions = new ArrayList<>();
 
   private long savedObjectCount;
@@ -67,9 +68,15 @@ final class BackupRun {
     this.selection = selection;
     this.earlierBackup = earlierBackup;
     this.failures = failures;
+    this.exclusions = new Exclusions(selection, folder);
     this.history =
         new SavedHistory(
-            keys, folder, key -> !selection.excludes(key, folder), earlierBackup, failures);
+            keys,
+            folder,
+            key -> !selection.excludes(key, folder),
+            exclusions,
+            earlierBackup,
+            failures);
   }
 
   /**
@@ -78,14 +85,16 @@ final class BackupRun {
    */
   void preview(Consumer<String> keyConsumer) throws IOException {
     try (KeyList.Reader before = openEarlierList()) {
-      list((line, size) -> {
-        if (isInEarlierBackup(before, line)) {
-          unchangedObjectCount++;
-        } else {
-          savedObjectCount++;
-          keyConsumer.accept(line.key().text());
-        }
-      });
+      list(
+          1,
+          (line, size) -> {
+            if (isInEarlierBackup(before, line)) {
+              unchangedObjectCount++;
+            } else {
+              savedObjectCount++;
+              keyConsumer.accept(line.key().text());
+            }
+          });
     }
   }
 
@@ -137,19 +146,20 @@ final class BackupRun {
     void read(KeyLine line, long size) throws IOException;
   }
 
-  private void list(LineReader reader) throws IOException {
+  private void list(int passNumber, LineReader reader) throws IOException {
     keys.listDespiteDamage(
         folder,
         entry -> {
-          if (isWanted(entry.key())) {
+          // The events of webhooks are in no backup, so neither are the notes about them.
+          if (entry.key().startsWith(InternalKeys.WEBHOOK_NOTES_PREFIX)) {
+            return;
+          }
+          if (!selection.excludes(entry.key(), folder)) {
             reader.read(KeyLine.of(entry), entry.size());
+          } else if (passNumber == 1) {
+            exclusions.countObject(entry.key());
           }
         });
-  }
-
-  /** Leaves out excluded keys, and the notes about webhooks, whose events are in no backup. */
-  private boolean isWanted(String key) {
-    return !key.startsWith(InternalKeys.WEBHOOK_NOTES_PREFIX) && !selection.excludes(key, folder);
   }
 
   private KeyList.Reader openEarlierList() throws IOException {
@@ -177,24 +187,26 @@ final class BackupRun {
     try (KeyList.Reader known = listOfEarlierPasses.open();
         KeyList.Reader before = openEarlierList();
         ReadAhead steps = new ReadAhead(keys)) {
-      list((listed, size) -> {
-        while (known.isBefore(listed.key())) {
-          KeyLine gone = known.read().orElseThrow();
-          steps.add(() -> updatedList.add(gone));
-        }
-        Optional<KeyLine> line = known.find(listed.key());
-        if (passNumber == 1 && isInEarlierBackup(before, listed)) {
-          unchangedObjectCount++;
-          steps.add(() -> updatedList.add(listed));
-        } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
-          steps.add(
-              Call.ofKey("GET", listed.key().text()),
-              size,
-              request -> addTo(updatedList, save(archive, passNumber, listed, line, request)));
-        } else {
-          steps.add(() -> updatedList.add(line.get()));
-        }
-      });
+      list(
+          passNumber,
+          (listed, size) -> {
+            while (known.isBefore(listed.key())) {
+              KeyLine gone = known.read().orElseThrow();
+              steps.add(() -> updatedList.add(gone));
+            }
+            Optional<KeyLine> line = known.find(listed.key());
+            if (passNumber == 1 && isInEarlierBackup(before, listed)) {
+              unchangedObjectCount++;
+              steps.add(() -> updatedList.add(listed));
+            } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
+              steps.add(
+                  Call.ofKey("GET", listed.key().text()),
+                  size,
+                  request -> addTo(updatedList, save(archive, passNumber, listed, line, request)));
+            } else {
+              steps.add(() -> updatedList.add(line.get()));
+            }
+          });
       steps.finish();
       known.forEach(updatedList::add);
     }
@@ -324,6 +336,11 @@ final class BackupRun {
     } catch (IOException e) {
       return false;
     }
+  }
+
+  /** The lines for the user that say what each pattern of {@code --exclude} has left out. */
+  List<String> exclusions() {
+    return exclusions.report();
   }
 
   /** The line for the user that sums up the backup. */

@@ -43,6 +43,7 @@ final class SavedHistory {
   private final RemoteKeys keys;
   private final String folder;
   private final Predicate<String> isWanted;
+  private final Exclusions exclusions;
   private final Optional<Archive> earlierBackup;
   private final FailureLog failures;
   private long bytes;
@@ -65,11 +66,13 @@ final class SavedHistory {
       RemoteKeys keys,
       String folder,
       Predicate<String> isWanted,
+      Exclusions exclusions,
       Optional<Archive> earlierBackup,
       FailureLog failures) {
     this.keys = keys;
     this.folder = folder;
     this.isWanted = isWanted;
+    this.exclusions = exclusions;
     this.earlierBackup = earlierBackup;
     this.failures = failures;
   }
@@ -92,9 +95,15 @@ final class SavedHistory {
                 : new KeyList(NAME_IN_MESSAGES).open();
         ReadAhead steps = new ReadAhead(keys)) {
       list(folder, true, _ -> {})
-          .filter(it -> isWanted.test(it.entry().key()) && isSavedAsHistory(it.entry()))
+          .filter(it -> isSavedAsHistory(it.entry()))
           .forEach(listed -> {
             VersionEntry entry = listed.entry();
+            if (!isWanted.test(entry.key())) {
+              if (passNumber == 1 && entry.value() != null) {
+                exclusions.countVersion(entry.key());
+              }
+              return;
+            }
             KeyLine line = KeyLine.of(entry).with(entry, listed.details());
             noteBucket(line);
             if (!line.hasValue() || known.has(line) || before.has(line)) {
