@@ -150,6 +150,14 @@ class UsersAndLinksByCommandIT {
   }
 
   @Test
+  void theSpaceThatEchoAddsOnWindowsIsNoPartOfAPassword() {
+    input = "a-password \r\n".getBytes(StandardCharsets.UTF_8);
+    run(0, "user add anna --bucket photos");
+
+    assertThat(store.run(ANNA, "ls", "kv:photos/")).isZero();
+  }
+
+  @Test
   void aUserHasAllBucketsUntilTheyAreTaken() {
     assertThat(run(0, "user add dora --all-buckets")).contains("read and write all buckets");
     assertThat(run(1, "user take dora --bucket photos"))

@@ -259,7 +259,7 @@ public final class Background {
     }
     out.printf(
         "%s on %s is ready (pid %s, log %s)%n",
-        node.role(), url(node.port()), TextFile.read(node.pidFile()).strip(), node.log());
+        node.role(), url(node.port()), TextFile.readValue(node.pidFile()), node.log());
   }
 
   /** Whether a node answers and, if it joins a cluster, has its index. */

@@ -60,7 +60,7 @@ public final class RememberedStore {
   }
 
   private boolean remembers(UUID store) throws IOException {
-    return TextFile.read(file).strip().equals(store.toString());
+    return TextFile.readValue(file).equals(store.toString());
   }
 
   /** Remembers the store. Only warns of a failure, because a container may have no place for it. */

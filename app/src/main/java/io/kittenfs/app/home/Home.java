@@ -92,7 +92,7 @@ public record Home(Path directory, Path secret) {
   public RemoteKeys client(String url) throws IOException {
     Map<String, String> access = new HashMap<>(Map.of("KITTEN_URL", url));
     if (Files.exists(secret)) {
-      access.put("KITTEN_TOKEN", TextFile.read(secret).strip());
+      access.put("KITTEN_TOKEN", TextFile.readValue(secret));
     }
     if (hasCertificate()) {
       access.put("KITTEN_TLS_CA", tlsDirectory().resolve("ca.pem").toString());

@@ -60,6 +60,6 @@ public final class Protection {
     Path known = home.tlsDirectory().resolve(Authority.FILE);
     return Files.exists(known) || !Files.exists(home.secret())
         ? Authority.loadOrCreate(known, random)
-        : Authority.of(TextFile.read(home.secret()).strip(), random);
+        : Authority.of(TextFile.readValue(home.secret()), random);
   }
 }

@@ -72,7 +72,7 @@ final class FirstSteps {
     out.println("Add another machine:");
     out.printf(
         "  KITTEN_CLUSTER_SECRET=%s kittenfs serve --join %s%n%n",
-        showsSecret ? TextFile.read(secret).strip() : "\"$(cat '" + secret + "')\"",
+        showsSecret ? TextFile.readValue(secret) : "\"$(cat '" + secret + "')\"",
         masterUrls.replaceAll("https?://", ""));
   }
 
@@ -131,7 +131,7 @@ final class FirstSteps {
             "KITTEN_URL",
             url,
             "KITTEN_TOKEN",
-            TextFile.read(flags.home().secret()),
+            TextFile.readValue(flags.home().secret()),
             "KITTEN_TLS_CA",
             EnvironmentDefaults.read(variables, NodeProtection.CERTIFICATE_VARIABLE)
                 .filter(any -> !flags.home().hasCertificate())

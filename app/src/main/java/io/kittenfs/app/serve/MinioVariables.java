@@ -234,9 +234,10 @@ final class MinioVariables {
       String subject = name + FILE_SUFFIX + " names " + file.get();
       Path secret = Path.of(SECRETS_DIRECTORY, file.get());
       try {
-        String text = TextFile.read(Files.isRegularFile(secret) ? secret : Path.of(file.get()));
-        if (!text.isBlank()) {
-          return Optional.of(text.strip());
+        String text =
+            TextFile.readValue(Files.isRegularFile(secret) ? secret : Path.of(file.get()));
+        if (!text.isEmpty()) {
+          return Optional.of(text);
         }
       } catch (NoSuchFileException e) {
         missing =

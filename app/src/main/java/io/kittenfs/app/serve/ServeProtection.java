@@ -223,7 +223,7 @@ final class ServeProtection {
    */
   private static String read(Path secret) {
     try {
-      return TextFile.read(secret).strip();
+      return TextFile.readValue(secret);
     } catch (IOException e) {
       return "";
     }

@@ -125,7 +125,7 @@ public final class UserCommands {
       return new String(first);
     }
     try {
-      return TextFile.readLine(command.context().in(), "The password on standard input")
+      return TextFile.readValue(command.context().in(), "The password on standard input")
           .orElseThrow(() ->
               command.usageError("Type the password at a terminal, or give it on standard input."));
     } catch (KittenException e) {

@@ -82,7 +82,7 @@ public final class Watch extends ClientCommand {
     }
     String since =
         cursorFile != null && Files.exists(cursorFile)
-            ? TextFile.read(cursorFile).strip()
+            ? TextFile.readValue(cursorFile)
             : startsWithAllObjects ? Feed.START_CURSOR : "now";
     for (boolean hasBegun = false; ; hasBegun = true) {
       Feed.Page page = next(feed, since, hasBegun, retries);

@@ -22,7 +22,7 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * The text of a file in which every character matters, such as a password.
+   * The text of a file in which every character matters, such as settings.
    *
    * @throws KittenException INVALID_REQUEST if the file has another encoding
    */
@@ -31,16 +31,30 @@ public final class TextFile {
   }
 
   /**
-   * The first line of a stream, which stays open; empty if it has none. Does not wait for the end
-   * of the stream.
+   * The one value in a file, such as a password. The spaces and line ends around it are no part of
+   * it.
+   *
+   * @throws KittenException INVALID_REQUEST if the file has another encoding
+   */
+  public static String readValue(Path file) throws IOException {
+    return valueIn(readLeniently(file), file.toString());
+  }
+
+  /**
+   * The {@linkplain #readValue(Path) value} in the first line of a stream, which stays open; empty
+   * if it has no line. Does not wait for the end of the stream.
    *
    * @param name the subject of the error message
    * @throws KittenException INVALID_REQUEST if the line has another encoding
    */
-  public static Optional<String> readLine(InputStream in, String name) throws IOException {
+  public static Optional<String> readValue(InputStream in, String name) throws IOException {
     Reader text = ResponseBody.create(Okio.buffer(Okio.source(in)), null, -1).charStream();
     return Optional.ofNullable(new BufferedReader(text).readLine())
-        .map(line -> requireDecoded(line, name));
+        .map(line -> valueIn(line, name));
+  }
+
+  private static String valueIn(String text, String name) {
+    return requireDecoded(text, name).strip();
   }
 
   private static String requireDecoded(String text, String name) {

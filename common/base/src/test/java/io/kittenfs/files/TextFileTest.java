@@ -25,7 +25,18 @@ class TextFileTest {
 
     assertThat(TextFile.read(file)).isEqualTo("pässwörd123 €🐈\r\n");
     try (InputStream in = Files.newInputStream(file)) {
-      assertThat(TextFile.readLine(in, "input")).contains("pässwörd123 €🐈");
+      assertThat(TextFile.readValue(in, "input")).contains("pässwörd123 €🐈");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"two cats", "two cats \n", " two cats\t\r\n"})
+  void aValueIsTheSameInAFileAndInAStream(String text) throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), text);
+
+    assertThat(TextFile.readValue(file)).isEqualTo("two cats");
+    try (InputStream in = Files.newInputStream(file)) {
+      assertThat(TextFile.readValue(in, "input")).contains("two cats");
     }
   }
 

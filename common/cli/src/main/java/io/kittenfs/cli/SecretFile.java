@@ -29,7 +29,7 @@ final class SecretFile {
   static ClusterSecret read(Path file) {
     try {
       requirePrivate(file);
-      String text = TextFile.read(file).strip();
+      String text = TextFile.readValue(file);
       if (text.matches("(['\"]).*\\1|KITTEN_[A-Z_]+=.*")) {
         // This is only a warning, because a cluster whose nodes all have this file works, with the
         // whole text as its secret.
