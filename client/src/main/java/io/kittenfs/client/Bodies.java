@@ -5,15 +5,17 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Optional;
 
 /** The kinds of {@link Body}. */
 final class Bodies {
-  private static final int BUFFER_BYTES = 64 << 10;
+  private static final int BUFFER_BYTES = 256 << 10;
+  private static final int MIN_BUFFER_BYTES = 1 << 10;
 
   private Bodies() {}
 
@@ -41,8 +43,22 @@ final class Bodies {
 
   static Body ofFile(Path file) throws IOException {
     MessageDigest digest = Sha256.begin();
-    long length = Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    long length = update(digest, file);
     return new RepeatableBody(length, Optional.of(digest.digest()), out -> copy(file, length, out));
+  }
+
+  /** Returns the number of bytes. */
+  private static long update(MessageDigest digest, Path file) throws IOException {
+    long length = 0;
+    try (SeekableByteChannel in = Files.newByteChannel(file)) {
+      // The size is only a hint: the files in /proc report none.
+      ByteBuffer block = ByteBuffer.allocate(Math.clamp(in.size(), MIN_BUFFER_BYTES, BUFFER_BYTES));
+      while (in.read(block.clear()) >= 0) {
+        length += block.position();
+        digest.update(block.flip());
+      }
+    }
+    return length;
   }
 
   private static void copy(Path file, long length, OutputStream out) throws IOException {

@@ -32,7 +32,7 @@ final class ClientSockets extends SocketFactory {
     }
     SocketChannel channel = SocketChannel.open();
     wasUsedByChannel.put(channel, false);
-    return channel.socket();
+    return new BufferedSocket(channel.socket());
   }
 
   @Override

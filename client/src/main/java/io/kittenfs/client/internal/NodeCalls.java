@@ -89,6 +89,8 @@ final class NodeCalls {
     Response answer = execute(node, call, timer);
     hasHadAnswer = true;
     if (answer.isSuccessful()) {
+      // The socket has the same timeout. Okio's would wake a thread for each 8 KiB of the body.
+      answer.body().source().timeout().clearTimeout();
       return answer;
     }
     String body;

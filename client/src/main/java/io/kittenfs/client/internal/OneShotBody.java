@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
+import okio.AsyncTimeout;
 import okio.BufferedSink;
 
 /**
@@ -24,7 +26,7 @@ final class OneShotBody extends RequestBody {
    * The most bytes that are written at once, because Okio copies a whole write into its buffer
    * before it sends any of it.
    */
-  private static final int MAX_BYTES_PER_WRITE = 64 << 10;
+  private static final int MAX_BYTES_PER_WRITE = 256 << 10;
 
   private final Body body;
   private final CallTimer timer;
@@ -92,12 +94,27 @@ final class OneShotBody extends RequestBody {
         int count = Math.min(length - done, MAX_BYTES_PER_WRITE);
         timer.progressed();
         hasFailed = true;
-        sink.write(bytes, offset + done, count);
+        writeBlock(bytes, offset + done, count);
         hasFailed = false;
         done += count;
       }
       if (timer.nowNanos() - lastFlushNanos >= FLUSH_INTERVAL.toNanos()) {
         flush();
+      }
+    }
+
+    /**
+     * Okio starts a timeout for each 8 KiB, and wakes a thread for it unless an earlier one is
+     * running. So one that does nothing runs for the whole block.
+     */
+    private void writeBlock(byte[] bytes, int offset, int length) throws IOException {
+      AsyncTimeout earlier = new AsyncTimeout();
+      earlier.timeout(sink.timeout().timeoutNanos(), TimeUnit.NANOSECONDS);
+      earlier.enter();
+      try {
+        sink.write(bytes, offset, length);
+      } finally {
+        var _ = earlier.exit();
       }
     }
 
