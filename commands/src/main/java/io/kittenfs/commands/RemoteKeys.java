@@ -2,6 +2,7 @@ package io.kittenfs.commands;
 
 import com.google.common.base.Strings;
 import com.google.common.hash.HashCode;
+import com.google.common.primitives.Longs;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.api.internal.NodeInfo;
@@ -10,7 +11,6 @@ import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.KittenClientException;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.client.internal.CheckedStream;
 import io.kittenfs.client.internal.NodeCheck;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 public final class RemoteKeys {
 
   public static final int PAGE_SIZE = 1_000;
-  private static final int BUFFER_BYTES = 64 << 10;
+  private static final String SHA256_PREFIX = "sha-256:";
 
   private final ClusterVariables variables;
   private final CommandRetries retries;
@@ -379,11 +379,12 @@ public final class RemoteKeys {
 
   /** Converts the entry of the version with this id; null for the present value. */
   public static Entry entry(ListingEntry listed, String version) {
+    String digest = Strings.nullToEmpty(listed.digest());
     return new Entry(
         listed.key(),
         listed.size(),
         Strings.nullToEmpty(listed.etag()),
-        Strings.nullToEmpty(listed.digest()).replaceFirst("^sha-256:", ""),
+        digest.startsWith(SHA256_PREFIX) ? digest.substring(SHA256_PREFIX.length()) : digest,
         new GivenTimes(
             Optional.ofNullable(listed.modifiedAt()), Optional.ofNullable(listed.expiresAt())),
         version);
@@ -401,28 +402,8 @@ public final class RemoteKeys {
 
   /** Copies a value, and compares its digest at the end. */
   public static void copy(Value value, OutputStream out) throws IOException {
-    InputStream in = value.stream();
-    byte[] buffer = new byte[BUFFER_BYTES];
-    for (int count = fill(buffer, in); count >= 0; count = fill(buffer, in)) {
-      out.write(buffer, 0, count);
-    }
-  }
-
-  /**
-   * Reads from a value. Throws a {@link CommandFailure}, so that callers can tell a failure of the
-   * node from one of the output.
-   */
-  private static int fill(byte[] buffer, InputStream value) throws CommandFailure {
-    try {
-      return value.read(buffer);
-    } catch (CheckedStream.DamagedException e) {
-      throw CommandFailure.of(e);
-    } catch (IOException e) {
-      throw new CommandFailure(
-          "the object broke off ("
-              + e.getMessage()
-              + "). kittenfs status shows whether it is damaged.");
-    }
+    long size = value.header("Content-Length").map(Longs::tryParse).orElse(Long.MAX_VALUE);
+    ValueCopy.copy(value.stream(), size, out);
   }
 
   /** Returns the document at a path. */
