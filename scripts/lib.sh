@@ -187,15 +187,17 @@ build_modules() { # JAVA LOG TREE MODULES [ARGUMENT OF MAVEN]...
 # Builds kittenfs.jar if it is missing or old, and prepares fast starts. The jars of a master and a worker alone are
 # kept current if they exist.
 build_if_needed() { # JAVA
-  local jar jars log=$ROOT/target/build.log stale=false only_app=true
+  local jar jars oldest log=$ROOT/target/build.log only_app=true
   jars=("$(jar_of app)")
+  oldest=${jars[0]}
   for jar in "$(jar_of worker)" "$(jar_of master)"; do
     [ -f "$jar" ] || continue
     jars+=("$jar")
     only_app=false
+    [ ! "$jar" -ot "$oldest" ] || oldest=$jar
   done
-  for jar in "${jars[@]}"; do ! is_stale "$jar" || stale=true; done
-  if "$stale"; then
+  # Each look at the sources delays every command.
+  if is_stale "$oldest"; then
     need_build_tools "$1"
     mkdir -p "$ROOT/target"
     say "building KittenFS, which takes a minute or two ..." >&2
