@@ -15,7 +15,10 @@ import java.util.Optional;
 /** The kinds of {@link Body}. */
 final class Bodies {
   private static final int BUFFER_BYTES = 256 << 10;
-  private static final int MIN_BUFFER_BYTES = 1 << 10;
+  private static final int MIN_HASH_BYTES = 1 << 10;
+
+  /** Java compiles its fastest loop for SHA-256 only after thousands of calls. */
+  private static final int MAX_HASH_BYTES = 32 << 10;
 
   private Bodies() {}
 
@@ -52,7 +55,7 @@ final class Bodies {
     long length = 0;
     try (SeekableByteChannel in = Files.newByteChannel(file)) {
       // The size is only a hint: the files in /proc report none.
-      ByteBuffer block = ByteBuffer.allocate(Math.clamp(in.size(), MIN_BUFFER_BYTES, BUFFER_BYTES));
+      ByteBuffer block = ByteBuffer.allocate(Math.clamp(in.size(), MIN_HASH_BYTES, MAX_HASH_BYTES));
       while (in.read(block.clear()) >= 0) {
         length += block.position();
         digest.update(block.flip());
