@@ -4,6 +4,7 @@
 set -eu
 name=$1 java=$2 jar=$3 archive=$4
 shift 4
+command=${1:-}
 # Otherwise Java reads non-ASCII letters in file names as question marks.
 [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
 options=${JAVA_OPTS+set}
@@ -20,7 +21,11 @@ case " $* " in
   *)
     [ ! -s "${archive%.aot}-commands.aot" ] || archive=${archive%.aot}-commands.aot
     # Only transfers gain from the second compiler, which uses the processor's instructions for AES and SHA.
-    case ${1:-} in cp | mv | cat | mirror | backup | restore) ;; *) compiler=-XX:TieredStopAtLevel=1 ;; esac
+    # The other commands end before it pays to compile what the cache's profiles name.
+    case $command in
+      cp | mv | cat | mirror | backup | restore) ;;
+      *) compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining" ;;
+    esac
     ;;
 esac
 set -- -Dkittenfs.command="$name" -jar "$jar" "$@"
@@ -34,6 +39,11 @@ if [ -s "$archive" ]; then
 fi
 # shellcheck disable=SC2086
 [ -z "$options" ] || exec "$java" $JAVA_OPTS "$@"
+# For these two, compiling anything but the cryptography a second time costs more than it gains. Java would announce the
+# directives on standard output.
+case $command in
+  cp | cat) set -- -XX:CompilerDirectivesFile="${0%/*}/compiler-directives.json" -XX:-DisplayVMOutput "$@" ;;
+esac
 # Not as @FILE: Java 8 cannot read that, and would not report that it is too old.
 # shellcheck disable=SC2046,SC2086
 exec "$java" $(sed '/^#/d' "${0%/*}/java.options") $compiler "$@"

@@ -417,6 +417,10 @@ archive_is_whole_or_missing() {
   contains "$(JAVA_OPTS=-Xshare:off "$ROOT/kittenfs" --version)" kittenfs
 }
 
+java_prints_nothing_before_cat() {
+  [[ "$("$ROOT/kittenfs" cat --help)" == Usage:* ]] || fail "the output of cat does not begin with its own"
+}
+
 # ---------------------------------------------------------------- side by side
 
 # Most of their time is waiting, so three run at a time, each with its own ports.
@@ -446,6 +450,7 @@ archive_is_whole_or_missing() {
   check "a cluster of another KITTEN_HOME is named, with the way to a second one" names_the_other_cluster
   check "a node warns neither of the variables of the scripts nor of its archive of classes" warns_of_nothing
   check "archive.sh leaves an archive that fits this Java, or none" archive_is_whole_or_missing
+  check "Java adds nothing to the output of cat" java_prints_nothing_before_cat
   ! command -v pwsh >/dev/null || check "the scripts for PowerShell work" pwsh -NoProfile -File "$ROOT/tests/scripts.ps1"
 } &
 wait
