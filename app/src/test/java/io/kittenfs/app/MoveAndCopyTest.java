@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,7 +130,7 @@ class MoveAndCopyTest {
     List<RemoteKeys.Entry> listed = new ArrayList<>();
     cluster.walk("c", listed::add);
     machine.put("c", "newer");
-    assertThatThrownBy(() -> cluster.copy(listed.get(0), "x", GivenTimes.NONE))
+    assertThatThrownBy(() -> cluster.copy(listed.get(0), "x", Map.of(), GivenTimes.NONE))
         .isInstanceOf(CommandFailure.class);
     assertThatThrownBy(() -> cluster.delete(listed.get(0))).isInstanceOf(CommandFailure.class);
     assertThat(machine.get("c")).isEqualTo("newer");
