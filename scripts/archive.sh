@@ -2,7 +2,7 @@
 # Writes an AOT cache, with which KittenFS starts and warms up faster: runs a node or kittenfs serve for a moment, with
 # the Java that will use the cache. A failure leaves no partial cache.
 # usage: archive.sh CACHE.aot JAVA [OPTION_OF_JAVA...] -jar JAR [ARGUMENT...]
-# A cache takes a minute and 190 MB: TrainingRun makes its profiles with servers under load. Java ignores a cache
+# A cache takes a minute and 180 MB: TrainingRun makes its profiles with three copies under load. Java ignores a cache
 # that does not fit, but one that breaks off would crash it, so the result is tried before it is moved into place.
 # Works without curl, which the images lack. Uses a temporary directory and a free port.
 set -euo pipefail
@@ -44,7 +44,7 @@ ask() {
 }
 
 # Java would log the few old classes that cannot be archived. Temporary files go to the scratch directory. The training
-# (TrainingRun) puts servers under load for that many seconds.
+# (TrainingRun) puts three copies under load for that many seconds.
 (cd "$scratch" && exec "$java" -Dkittenfs.training=20 -Djava.io.tmpdir="$scratch" \
   "-XX:AOTCacheOutput=$archive.new.$$" -Xlog:cds=off \
   "$@" >"$log" 2>&1 </dev/null) &

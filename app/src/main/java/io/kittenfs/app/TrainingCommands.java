@@ -22,7 +22,7 @@ record TrainingCommands(Path directory) {
   private static final int LARGE_BYTES = 8 << 20;
 
   /** In these lines, a word that begins with ./ names a file in the directory. */
-  private static final List<String> ALL =
+  private static final List<String> LINES =
       List.of(
           "cp ./files kv:box/files",
           "cp ./files kv:box/files",
@@ -43,30 +43,17 @@ record TrainingCommands(Path directory) {
           "token ls",
           "--help");
 
-  private static final List<String> FEW =
-      List.of("cp ./files/large kv:box/large", "ls kv:box/", "cp kv:box/large ./large");
-
   /** Creates the files, and runs all commands on a store. Returns the lines that have failed. */
   @CanIgnoreReturnValue
-  List<String> runAll(Map<String, String> variables) throws IOException {
+  List<String> run(Map<String, String> variables) throws IOException {
     Path files = directory.resolve("files");
     for (int number = 0; number < FILE_COUNT; number++) {
       Path folder = Files.createDirectories(files.resolve(Integer.toString(number % 20)));
       Files.writeString(folder.resolve(Integer.toString(number)), "meow\n".repeat(number));
     }
     Files.write(files.resolve("large"), new byte[LARGE_BYTES]);
-    return run(ALL, variables);
-  }
-
-  /** Runs a few commands on another store, after {@link #runAll}. Returns the failed lines. */
-  @CanIgnoreReturnValue
-  List<String> runFew(Map<String, String> variables) {
-    return run(FEW, variables);
-  }
-
-  private List<String> run(List<String> lines, Map<String, String> variables) {
     List<String> failed = new ArrayList<>();
-    for (String line : lines) {
+    for (String line : LINES) {
       String[] words =
           Splitter.on(' ')
               .splitToStream(line)

@@ -1,7 +1,17 @@
 package io.kittenfs.app;
 
-import io.kittenfs.wire.WireJson;
+import com.google.common.io.Closer;
+import io.kittenfs.app.home.Home;
+import io.kittenfs.app.home.NodeFlags;
+import io.kittenfs.app.home.Protection;
+import io.kittenfs.tls.NodeTls;
+import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -9,46 +19,64 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import okhttp3.ConnectionPool;
+import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
 
 /**
- * The workload that trains Java's AOT cache: first one machine without TLS, then three machines
- * with TLS and three copies. They share this process, so that the cache covers the work of leaders
- * and of followers.
+ * The workload that trains Java's AOT cache: three machines with TLS and three copies, used through
+ * {@code /kv} and S3. They share this process, so that the cache covers the work of leaders and of
+ * followers.
  */
 final class TrainingRun {
   /** The system property with the seconds of load; {@code archive.sh} sets it. */
   private static final String SECONDS_PROPERTY = "kittenfs.training";
 
-  /** The system property of the process that trains the cache of the commands. */
-  private static final String REHEARSAL_PROPERTY = "kittenfs.rehearsal";
+  private static final int MACHINES = 3;
+  private static final int CLIENTS = 24;
 
+  /** The number of clients that use the S3 API. The others use {@code /kv}. */
+  private static final int S3_CLIENTS = 6;
+
+  private static final String S3_USER = "training";
+  private static final int KEY_COUNT = 500;
+  private static final int LARGE_BYTES = 300_000;
+
+  private final Path directory;
+  private final String secret = UUID.randomUUID().toString();
+  private final LongAdder storedS3Objects = new LongAdder();
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final LongAdder completeRounds = new LongAdder();
-  private final LongAdder failedRounds = new LongAdder();
 
-  /** A client, which sends a few requests in each round. Not thread-safe. */
-  interface Client {
-    /** Throws at the first request that fails. */
-    void runRound() throws IOException;
+  private TrainingRun(Path directory) {
+    this.directory = directory;
   }
-
-  private TrainingRun() {}
 
   /** Runs the training if a system property asks for it. The machines stop with the process. */
   static void runIfRequested() {
     try {
-      if ("commands".equals(System.getProperty(REHEARSAL_PROPERTY))) {
-        rehearseCommands();
+      if ("commands".equals(System.getProperty("kittenfs.rehearsal"))) {
+        new TrainingCommands(Files.createTempDirectory("rehearsal")).run(System.getenv());
+        // Loads the classes of TLS.
+        var _ = new OkHttpClient();
       }
       int seconds = Integer.getInteger(SECONDS_PROPERTY, 0);
       if (seconds > 0) {
-        new TrainingRun().run(Duration.ofSeconds(seconds));
+        new TrainingRun(Files.createTempDirectory("training")).run(Duration.ofSeconds(seconds));
       }
     } catch (IOException | GeneralSecurityException | RuntimeException e) {
       System.err.println("The training failed: " + e);
@@ -56,56 +84,137 @@ final class TrainingRun {
     }
   }
 
-  /** The file in which the training leaves the variables of its store with TLS. */
-  private static Path variablesFile() {
-    return Path.of(System.getProperty("java.io.tmpdir"), "training-store.json");
-  }
-
-  private static void rehearseCommands() throws IOException {
-    TrainingCommands commands = new TrainingCommands(Files.createTempDirectory("rehearsal"));
-    commands.runAll(System.getenv());
-    commands.runFew(
-        WireJson.read(Files.readAllBytes(variablesFile()), TrainingStore.class).variables());
-  }
-
   private void run(Duration length) throws IOException, GeneralSecurityException {
-    TrainingServers servers = new TrainingServers(Files.createTempDirectory("training"), threads);
-    load(servers.startOneMachine(), 12, 4, length.dividedBy(3));
-    TrainingStore cluster = servers.startThreeMachines();
-    load(cluster, 6, 18, length.minus(length.dividedBy(3)));
-    Files.write(variablesFile(), WireJson.write(cluster));
-    System.err.printf(
-        "The training has completed %d rounds of requests; %d failed.%n",
-        completeRounds.sum(), failedRounds.sum());
-  }
-
-  private void load(TrainingStore store, int s3Clients, int kvClients, Duration length) {
-    OkHttpClient http = store.connect(s3Clients + kvClients);
-    long end = System.nanoTime() + length.toNanos();
-    List<CompletableFuture<Void>> runs = new ArrayList<>();
-    for (int number = 0; number < s3Clients + kvClients; number++) {
-      TrainingRequests requests =
-          new TrainingRequests(
-              http, store.urls().get(number % store.urls().size()), new Random(number));
-      Client client =
-          number < s3Clients
-              ? new TrainingObjects(requests, store.secret(), InstantSource.system())
-              : new TrainingKeys(requests, store.secret());
-      runs.add(CompletableFuture.runAsync(() -> repeat(client, end), threads));
+    List<Integer> ports = freePorts();
+    String all = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+    for (int port : ports) {
+      // On loopback, only a machine that has a certificate uses TLS.
+      Home home = new Home(Files.createDirectory(home(port)));
+      Protection.saveSecret(home, secret);
+      var _ = NodeFlags.forOtherMachines(home, "127.0.0.1", "127.0.0.1", List.of());
     }
-    runs.forEach(CompletableFuture::join);
+    List<CompletableFuture<Void>> starts = ports.stream().map(port -> serve(port, all)).toList();
+    starts.forEach(CompletableFuture::join);
+    OkHttpClient http = client(new Home(home(ports.get(0))));
+    long end = System.nanoTime() + length.toNanos();
+    List<CompletableFuture<Void>> clients =
+        IntStream.range(0, CLIENTS)
+            .mapToObj(client ->
+                CompletableFuture.runAsync(
+                    () -> {
+                      int port = ports.get(client % MACHINES);
+                      if (client < S3_CLIENTS) {
+                        useS3(http, port, new Random(client), end);
+                      } else {
+                        useKvApi(http, port, new Random(client), end);
+                      }
+                    },
+                    threads))
+            .toList();
+    clients.forEach(CompletableFuture::join);
+    System.err.println("The training has stored " + storedS3Objects.sum() + " objects through S3.");
   }
 
-  private void repeat(Client client, long deadlineNanos) {
+  private static List<Integer> freePorts() throws IOException {
+    List<Integer> ports = new ArrayList<>();
+    try (Closer sockets = Closer.create()) {
+      while (ports.size() < MACHINES) {
+        ports.add(
+            sockets
+                .register(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
+                .getLocalPort());
+      }
+    }
+    return ports;
+  }
+
+  /**
+   * Runs {@code serve} for one machine on another thread. The future completes when that machine is
+   * ready.
+   */
+  private CompletableFuture<Void> serve(int port, String joinAddresses) {
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    Writer out =
+        new StringWriter() {
+          @Override
+          public void flush() {
+            if (getBuffer().indexOf("is ready") >= 0) {
+              ready.complete(null);
+            }
+          }
+        };
+    threads.execute(() -> {
+      int exitCode =
+          Main.commandLine(
+                  Map.of(
+                      "KITTEN_CLUSTER_SECRET",
+                      secret,
+                      "KITTEN_MIN_FREE",
+                      "0",
+                      "KITTEN_ROOT_USER",
+                      S3_USER,
+                      "KITTEN_ROOT_PASSWORD",
+                      secret))
+              .setOut(new PrintWriter(out, true))
+              .execute(
+                  "serve",
+                  home(port).toString(),
+                  "--host=127.0.0.1",
+                  "--port=" + port,
+                  "--join=" + joinAddresses);
+      ready.completeExceptionally(new IOException("serve has ended with " + exitCode));
+    });
+    return ready;
+  }
+
+  private Path home(int port) {
+    return directory.resolve(Integer.toString(port));
+  }
+
+  /** Sends requests as curl does: over HTTP/1.1, with the key in the path. */
+  private void useKvApi(OkHttpClient http, int port, Random random, long deadlineNanos) {
     while (System.nanoTime() - deadlineNanos < 0) {
-      try {
-        client.runRound();
-        completeRounds.increment();
+      Request.Builder request =
+          new Request.Builder()
+              .url("https://127.0.0.1:" + port + "/kv/training/" + random.nextInt(KEY_COUNT))
+              .header("Authorization", "Bearer " + secret);
+      if (random.nextInt(4) > 0) {
+        request.put(
+            RequestBody.create(
+                new byte[random.nextInt(200) == 0 ? LARGE_BYTES : 100],
+                random.nextBoolean() ? MediaType.get("image/png") : null));
+      }
+      try (Response answer = http.newCall(request.build()).execute()) {
+        var _ = answer.body().bytes();
       } catch (IOException e) {
         // A request may fail during an election on a slow machine. That code is worth training,
         // too.
-        failedRounds.increment();
       }
+    }
+  }
+
+  private void useS3(OkHttpClient http, int port, Random random, long deadlineNanos) {
+    TrainingObjects s3 =
+        new TrainingObjects(http, "127.0.0.1:" + port, S3_USER, secret, InstantSource.system());
+    while (System.nanoTime() - deadlineNanos < 0) {
+      try {
+        storedS3Objects.add(s3.storeAndRead(random) ? 1 : 0);
+      } catch (IOException e) {
+        // A request may fail during an election on a slow machine. That code is worth training,
+        // too.
+      }
+    }
+  }
+
+  private static OkHttpClient client(Home home) {
+    try (NodeTls tls =
+        new NodeTls(
+            new TlsFiles(Optional.empty(), Optional.of(home.tlsDirectory().resolve("ca.pem"))))) {
+      return new OkHttpClient.Builder()
+          .sslSocketFactory(tls.clientContext().getSocketFactory(), tls.trustManager())
+          .protocols(List.of(Protocol.HTTP_1_1))
+          .connectionPool(new ConnectionPool(CLIENTS, 1, TimeUnit.MINUTES))
+          .build();
     }
   }
 }
