@@ -154,7 +154,11 @@ class LockedBucketTest {
 
       assertThat(
               worker
-                  .sendText("POST", KvProtocol.MANY_VALUES_ROUTE, "[]", GuardedRoutes.bearer(admin))
+                  .sendText(
+                      "POST",
+                      KvProtocol.MANY_VALUES_ROUTE + "?key=a",
+                      "[]",
+                      GuardedRoutes.bearer(admin))
                   .status())
           .isEqualTo(403);
       assertThat(owner.history("vault/a")).hasSize(1);

@@ -28,7 +28,7 @@ public interface NonBlockingRoute {
    * @return completes with whether the response is in the exchange; if not, nothing happened. Fails
    *     with what this may throw
    * @throws KittenException for a refusal. Most refusals make the request run again in the {@link
-   *     KeyRoute}. Only UNAUTHENTICATED, FORBIDDEN and the unknown outcome of a PUT go to the
+   *     KeyRoute}. Only UNAUTHENTICATED, FORBIDDEN and the unknown outcome of a write go to the
    *     client at once
    * @throws IOException when the connection fails
    */

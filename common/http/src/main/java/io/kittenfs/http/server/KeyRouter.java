@@ -252,13 +252,14 @@ final class KeyRouter {
 
   /**
    * Handles a failure of a non-blocking route. A refusal that changed nothing is retried on a
-   * thread that may block. The failure goes to the client at once if a PUT may have been stored, or
-   * if the sender lacks valid credentials or the right, so that such senders cannot occupy threads.
+   * thread that may block. The failure goes to the client at once if a write may have been stored,
+   * or if the sender lacks valid credentials or the right, so that such senders cannot occupy
+   * threads.
    */
   private void handleNonBlockingFailure(ServedExchange exchange, String prefix, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof KittenException refusal
-        && !(refusal.code().mayHaveWritten() && exchange.method().equals("PUT"))
+        && !(refusal.code().mayHaveWritten() && !isRead(exchange))
         && refusal.code() != ErrorCode.UNAUTHENTICATED
         && refusal.code() != ErrorCode.FORBIDDEN
         && !exchange.committed()) {
@@ -373,7 +374,7 @@ final class KeyRouter {
 
   private void finish(ServedExchange exchange) {
     try {
-      if (!exchange.method().equals("GET") && !exchange.method().equals("HEAD")) {
+      if (!isRead(exchange)) {
         AdminLog.logIfAdminChange(exchange, exchange.status());
       }
       exchange.finish(brokenOff -> fail(exchange, brokenOff));
@@ -381,6 +382,10 @@ final class KeyRouter {
       // The client is gone, or memory has run out.
       exchange.abort(e);
     }
+  }
+
+  private static boolean isRead(Exchange exchange) {
+    return exchange.method().equals("GET") || exchange.method().equals("HEAD");
   }
 
   private boolean isList(Exchange exchange, String prefix) {

@@ -471,6 +471,25 @@ public final class Routes {
     return addKey("POST", path, withoutBody(route), parameters);
   }
 
+  /**
+   * Adds a POST with a body by which other nodes change keys, with a non-blocking route for common
+   * requests. Its {@code ?key=} is the first of the keys.
+   */
+  public Routes postKeysOfNodes(
+      String path, NonBlockingRoute nonBlocking, Route route, String... parameters) {
+    List<String> known = allowedParameters(parameters);
+    addNonBlocking(
+        "POST",
+        path,
+        (exchange, key, body) -> {
+          exchange.query().requireOnly(known);
+          control.requireSecretIfLocksExist(exchange);
+          return nonBlocking.answer(exchange, key, body);
+        });
+    Route guarded = requiringSecretIfLocksExist(route);
+    return addKey("POST", path, (exchange, key) -> guarded.handle(exchange), parameters);
+  }
+
   /** Adds POST of an action for many keys: the same path, for requests without a key. */
   public Routes postList(String path, Route route, String... parameters) {
     return addList("POST", path, withoutBody(allowingOnlyParameters(route, parameters)));
