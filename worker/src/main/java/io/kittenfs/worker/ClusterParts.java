@@ -477,6 +477,7 @@ final class ClusterParts implements Closeable {
             maps,
             local,
             new RoutedKeys(client),
+            scheduler,
             exchange ->
                 new ProgressReports(
                     exchange, scheduler, this::isSendingToOtherMembers, SYNC_TIMEOUT))

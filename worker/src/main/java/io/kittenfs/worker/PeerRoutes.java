@@ -4,7 +4,6 @@ import com.google.common.base.Enums;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.primitives.Longs;
-import io.kittenfs.cluster.KeyCallsJson;
 import io.kittenfs.cluster.local.LocalWorkers;
 import io.kittenfs.cluster.map.MapCache;
 import io.kittenfs.cluster.map.SlotRoute;
@@ -16,16 +15,13 @@ import io.kittenfs.http.AsyncExchange;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
-import io.kittenfs.http.JsonBodies;
 import io.kittenfs.http.KeyRoute;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.ProgressReports;
 import io.kittenfs.http.server.Route;
 import io.kittenfs.http.server.Routes;
-import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOperations;
-import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.ForwardedPuts;
 import io.kittenfs.kv.ValueHandler;
@@ -39,6 +35,7 @@ import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.NodeIdentity;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.store.keys.StoreAccess;
+import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.transport.Endpoints;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UsagePage;
@@ -84,6 +81,7 @@ final class PeerRoutes {
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);
 
   private final KeysOfWorker keys;
+  private final KeyCallsRoute calls;
   private final WorkerIdentity identity;
   private final MapCache maps;
   private final LocalWorkers local;
@@ -97,11 +95,13 @@ final class PeerRoutes {
       MapCache maps,
       LocalWorkers local,
       KeyOperations cluster,
+      Scheduler scheduler,
       Function<Exchange, ProgressReports> reports) {
     this.local = local;
     this.cluster = cluster;
     this.reports = reports;
     this.keys = keys;
+    this.calls = new KeyCallsRoute(keys, scheduler);
     this.identity = identity;
     this.maps = maps;
   }
@@ -131,7 +131,14 @@ final class PeerRoutes {
             KvProtocol.HELD_VALUES_ROUTE,
             withPeerErrorHandling(
                 (exchange, key) -> valueHandler(key).get(exchange, key, ReadSource.HELD)))
-        .post(KvProtocol.MANY_VALUES_ROUTE, exchange -> answer(exchange, this::runAll), "key")
+        .postKeysOfNodes(
+            KvProtocol.MANY_VALUES_ROUTE,
+            (exchange, key, body) -> {
+              exchange.header(NodeIdentity.CLUSTER_HEADER, clusterHeaderValue(identity));
+              return calls.tryAnswer(exchange, body);
+            },
+            exchange -> answer(exchange, calls::answer),
+            KvProtocol.SHARED_PARAMETER)
         .get(KvProtocol.UPLOADS_ROUTE, exchange -> answer(exchange, this::listUploads))
         .serve(Endpoints.USAGE, exchange -> answer(exchange, this::usage))
         .serve(Endpoints.GAPS, exchange -> answer(exchange, this::gaps))
@@ -165,7 +172,7 @@ final class PeerRoutes {
   }
 
   /** Logs an internal error. Failed disks and missing majorities are logged elsewhere. */
-  private static void logDefect(Exchange exchange, KittenException failure) {
+  static void logDefect(Exchange exchange, KittenException failure) {
     if (failure.code() == ErrorCode.INTERNAL) {
       LOGGER.error("{} {} failed", exchange.method(), exchange.rawPath(), failure);
     }
@@ -242,24 +249,6 @@ final class PeerRoutes {
     try (ProgressReports reporting = reports.apply(exchange)) {
       new ForwardedPuts(keys.keys(key.slot()), cluster).copy(reporting, key, local::open);
     }
-  }
-
-  private void runAll(Exchange exchange) throws IOException {
-    List<KeyCall> calls =
-        KeyCallsJson.readCalls(
-            JsonBodies.body(exchange, KeyCallsJson.MAX_BYTES, "These are too many calls."));
-    // If a request has a single call, its refusal fails the whole request, so that the sender tries
-    // again elsewhere.
-    List<KeyOutcome> outcomes =
-        calls.size() <= 1
-            ? calls.stream().map(call -> call.runOn(keys.keys(call.key().slot()))).toList()
-            : keys.keys(calls.get(0).key().slot()).runAll(calls);
-    for (KeyOutcome outcome : outcomes) {
-      if (outcome instanceof KeyOutcome.Failed failed) {
-        logDefect(exchange, failed.failure());
-      }
-    }
-    Json.writeBytes(exchange, 200, KeyCallsJson.writeOutcomes(outcomes));
   }
 
   private void list(Exchange exchange) throws IOException {

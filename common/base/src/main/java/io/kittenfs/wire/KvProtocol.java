@@ -14,6 +14,12 @@ public final class KvProtocol {
   /** Route on which an owner accepts a batch of operations on keys from another node. */
   public static final String MANY_VALUES_ROUTE = "/local/many";
 
+  /**
+   * Parameter of {@link #MANY_VALUES_ROUTE}: the operations are puts of different clients. Each
+   * gets its full result, and one that would delay the others is refused.
+   */
+  public static final String SHARED_PARAMETER = "shared";
+
   /** Route on which an owner lists its unfinished multipart uploads for other nodes. */
   public static final String UPLOADS_ROUTE = "/local/uploads";
 

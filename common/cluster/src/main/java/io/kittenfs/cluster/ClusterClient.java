@@ -56,6 +56,7 @@ public final class ClusterClient {
   private final KnownCluster cluster;
   private final OwnerClient ownerClient;
   private final FirstAttempt firstAttempt;
+  private final SharedPuts sharedPuts;
   private final NodeClient client;
   private final LeaderSearch search;
   private final RetryPolicy retries;
@@ -98,6 +99,7 @@ public final class ClusterClient {
     this.cluster = new KnownCluster(maps, client, others, local, down, jitter);
     this.ownerClient = ownerClient;
     this.firstAttempt = new FirstAttempt(client.http(), ownerClient, cluster);
+    this.sharedPuts = new SharedPuts(firstAttempt, maps, scheduler());
     this.manyKeysThreads = new ThreadShare(scheduler().threads("many-keys"), MANY_KEYS_THREADS);
     this.nearestBytes = new NearestBytes(local, scheduler());
     this.serving =
@@ -156,6 +158,10 @@ public final class ClusterClient {
 
   ManyKeys manyKeys(KeyOperations singleKeyOperations, ManyKeys.LeaderBatchRunner leaders) {
     return new ManyKeys(singleKeyOperations, leaders, mapCache(), scheduler(), manyKeysThreads);
+  }
+
+  SharedPuts sharedPuts() {
+    return sharedPuts;
   }
 
   NearestBytes nearestBytes() {

@@ -3,10 +3,12 @@ package io.kittenfs.cluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.base.Preconditions;
 import com.google.common.base.Strings;
+import com.google.common.hash.HashCode;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
 import io.kittenfs.keys.ChangeOptions;
+import io.kittenfs.keys.DigestClaims;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ValueHeaders;
@@ -102,9 +104,37 @@ public final class KeyCallsJson {
       boolean holds,
       String author) {}
 
-  /** The JSON form of the header fields, time to live and bytes that a put stores. */
+  /** The JSON form of the header fields, time to live and bytes of a put, and of its digests. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Content(Map<String, String> fields, Long ttlMs, byte[] value) {}
+  record Content(Map<String, String> fields, Long ttlMs, byte[] value, Digests digests) {}
+
+  /** The JSON form of {@link DigestClaims}. */
+  record Digests(List<Digest> ofBody, List<Digest> ofValue) {
+    /** Null if there are no claims. */
+    static Digests of(DigestClaims claims) {
+      return claims.equals(DigestClaims.NONE)
+          ? null
+          : new Digests(
+              claims.ofBody().stream().map(Digest::of).toList(),
+              claims.ofValue().stream().map(Digest::of).toList());
+    }
+
+    DigestClaims claims() {
+      return new DigestClaims(
+          ofBody.stream().map(Digest::claim).toList(),
+          ofValue.stream().map(Digest::claim).toList());
+    }
+  }
+
+  record Digest(String field, String algorithm, byte[] bytes) {
+    static Digest of(DigestClaims.Claim claim) {
+      return new Digest(claim.field(), claim.algorithm(), claim.digest().asBytes());
+    }
+
+    DigestClaims.Claim claim() {
+      return new DigestClaims.Claim(field, algorithm, HashCode.fromBytes(bytes));
+    }
+  }
 
   /**
    * The JSON form of an outcome, with the HTTP status that the call would get as a request of its
@@ -134,8 +164,8 @@ public final class KeyCallsJson {
   }
 
   /**
-   * The remaining fields of a {@link WriteResult}. They are sent only if the request had a single
-   * call.
+   * The remaining fields of a {@link WriteResult}. They are sent only for a single call, and for
+   * the puts of different clients.
    */
   record Details(
       String md5,
@@ -208,7 +238,8 @@ public final class KeyCallsJson {
     }
     if (call instanceof KeyCall.Put put) {
       Long ttlMs = put.ttl().map(Duration::toMillis).orElse(null);
-      Content content = new Content(put.fields().values(), ttlMs, put.value());
+      Content content =
+          new Content(put.fields().values(), ttlMs, put.value(), Digests.of(put.digests()));
       return new Call(Kind.PUT, key, null, json(put.change()), content, null);
     }
     if (call instanceof KeyCall.Delete delete) {
@@ -307,6 +338,9 @@ public final class KeyCallsJson {
               options(json.change()),
               new RepresentationFields(json.content().fields()),
               Optional.ofNullable(json.content().ttlMs()).map(Duration::ofMillis),
+              Optional.ofNullable(json.content().digests())
+                  .map(Digests::claims)
+                  .orElse(DigestClaims.NONE),
               Objects.requireNonNull(json.content().value()));
       case DELETE, REMOVE ->
           new KeyCall.Delete(
@@ -347,12 +381,17 @@ public final class KeyCallsJson {
         Strings.nullToEmpty(json.author()));
   }
 
-  /** Encodes outcomes as the body of the response. */
+  /** Encodes outcomes as the body of the response. Only a single write gets its full result. */
   public static byte[] writeOutcomes(List<KeyOutcome> outcomes) {
-    return WireJson.write(outcomes.stream().map(it -> json(it, outcomes.size() == 1)).toList());
+    return writeOutcomes(outcomes, outcomes.size() == 1);
   }
 
-  private static Outcome json(KeyOutcome outcome, boolean isOnlyCall) {
+  /** Encodes outcomes, with or without the full result of each write. */
+  public static byte[] writeOutcomes(List<KeyOutcome> outcomes, boolean withDetails) {
+    return WireJson.write(outcomes.stream().map(it -> json(it, withDetails)).toList());
+  }
+
+  private static Outcome json(KeyOutcome outcome, boolean withDetails) {
     if (outcome instanceof KeyOutcome.Failed failed) {
       KittenException failure = failed.failure();
       return new Outcome(
@@ -379,7 +418,7 @@ public final class KeyCallsJson {
           written.etag(),
           null,
           null,
-          written.ifAlone().filter(any -> isOnlyCall).map(Details::of).orElse(null));
+          written.ifAlone().filter(any -> withDetails).map(Details::of).orElse(null));
     }
     if (outcome instanceof KeyOutcome.Amended amended) {
       return new Outcome(
@@ -403,7 +442,23 @@ public final class KeyCallsJson {
       throw OwnerResponse.read(response).failure();
     }
     try (response) {
-      Outcome[] outcomes = WireJson.read(response.body().readAllBytes(), Outcome[].class);
+      return readOutcomes(response.body().readAllBytes(), count);
+    } catch (IOException e) {
+      throw OwnerResponse.unreadableResponseError(e);
+    }
+  }
+
+  /** Reads the outcomes of this many calls from a response that has arrived completely. */
+  static List<KeyOutcome> readOutcomes(OwnerResponse response, int count) {
+    if (!HttpStatus.isSuccess(response.status())) {
+      throw response.failure();
+    }
+    return readOutcomes(response.body(), count);
+  }
+
+  private static List<KeyOutcome> readOutcomes(byte[] body, int count) {
+    try {
+      Outcome[] outcomes = WireJson.read(body, Outcome[].class);
       Preconditions.checkArgument(outcomes.length == count, "%s outcomes", outcomes.length);
       return Stream.of(outcomes).map(KeyCallsJson::outcome).toList();
     } catch (IOException | IllegalArgumentException e) {

@@ -137,6 +137,11 @@ final class KvRequests {
         Optional.of(body));
   }
 
+  /** One request for the puts of different clients; see {@link SharedPuts}. */
+  static KvRequest sharedPuts(List<KeyCall> puts) {
+    return runAll(puts).withParameters(Map.of(KvProtocol.SHARED_PARAMETER, "true"));
+  }
+
   private static Map<String, String> parameters(Optional<VersionId> id) {
     return id.map(it -> Map.of(KvProtocol.VERSION_PARAMETER, it.text())).orElse(Map.of());
   }

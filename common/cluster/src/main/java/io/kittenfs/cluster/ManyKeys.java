@@ -147,7 +147,7 @@ final class ManyKeys {
     try {
       List<KeyOutcome> outcomes = leaders.run(part.stream().map(task -> task.call).toList());
       for (int i = 0; i < part.size(); i++) {
-        part.get(i).outcome = isTemporary(outcomes.get(i)) ? null : outcomes.get(i);
+        part.get(i).outcome = outcomes.get(i).isTemporaryRefusal() ? null : outcomes.get(i);
       }
     } catch (KittenException e) {
       for (CallWithOutcome task : part) {
@@ -157,18 +157,6 @@ final class ManyKeys {
         task.outcome = isLostRead ? null : new KeyOutcome.Failed(e);
       }
     }
-  }
-
-  /**
-   * Whether the call was refused without changing anything, for a reason that may be gone at the
-   * next attempt.
-   */
-  private static boolean isTemporary(KeyOutcome outcome) {
-    return outcome instanceof KeyOutcome.Failed failed
-        && switch (failed.failure().code()) {
-          case NOT_OWNER, NOT_LEADER, SLOT_FROZEN, UNAVAILABLE -> true;
-          default -> false;
-        };
   }
 
   /** Runs the work for each element, and waits for all. */

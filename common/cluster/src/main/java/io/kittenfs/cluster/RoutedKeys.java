@@ -315,15 +315,7 @@ public final class RoutedKeys implements ClusterKeys {
       return tryLocally(
           () -> owner.get().keys(key.slot()).tryPut(key, options, value), Optional.empty());
     }
-    CompletableFuture<OwnerResponse> response = new CompletableFuture<>();
-    return client
-        .trySend(
-            withRequestId(KvRequests.put(key, options)),
-            value,
-            (status, fields, body) ->
-                OwnerResponse.read(status, fields, body).thenApply(response::complete))
-        .thenApply(
-            isAnswered -> isAnswered ? Optional.of(response.join().receipt()) : Optional.empty());
+    return client.sharedPuts().send(key, options, value, requestId);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.event.EventType;
 import io.kittenfs.model.history.Removal;
 import java.time.Duration;
 import java.util.Optional;
@@ -57,12 +58,35 @@ public sealed interface KeyCall {
       ChangeOptions change,
       RepresentationFields fields,
       Optional<Duration> ttl,
+      DigestClaims digests,
       byte[] value)
       implements KeyCall {
 
+    /** A put that claims no digest. */
+    public Put(
+        Key key,
+        ChangeOptions change,
+        RepresentationFields fields,
+        Optional<Duration> ttl,
+        byte[] value) {
+      this(key, change, fields, ttl, DigestClaims.NONE, value);
+    }
+
+    /** The call for a put; empty if a call cannot express its options, such as those of a form. */
+    public static Optional<Put> of(Key key, PutOptions options, byte[] value) {
+      RepresentationFields fields =
+          options.wantsMd5()
+              ? options.fields().with(RepresentationFields.MD5, "wanted")
+              : options.fields();
+      Put put = new Put(key, options.change(), fields, options.ttl(), options.digests(), value);
+      return options.change().event() == EventType.PUT && put.options().equals(options)
+          ? Optional.of(put)
+          : Optional.empty();
+    }
+
     /** How the value is stored. */
     public PutOptions options() {
-      return PutOptions.of(fields).withChange(change).withTtl(ttl);
+      return PutOptions.of(fields).withChange(change).withTtl(ttl).withDigests(digests);
     }
 
     @Override

@@ -71,6 +71,18 @@ public sealed interface KeyOutcome {
     return this;
   }
 
+  /**
+   * Whether the call was refused without changing anything, for a reason that may be gone at the
+   * next attempt.
+   */
+  default boolean isTemporaryRefusal() {
+    return this instanceof Failed failed
+        && switch (failed.failure().code()) {
+          case NOT_OWNER, NOT_LEADER, SLOT_FROZEN, UNAVAILABLE -> true;
+          default -> false;
+        };
+  }
+
   /** This outcome, with a failed precondition turned into {@link Missing}. */
   default KeyOutcome ignoringFailedPrecondition() {
     return this instanceof Failed failed && failed.failure() instanceof PreconditionFailedException

@@ -5,6 +5,8 @@ import io.kittenfs.model.cluster.Member;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.wire.ProblemDocument;
+import io.kittenfs.wire.Releases;
+import io.kittenfs.wire.UpgradeGate;
 import io.kittenfs.wire.cluster.ClusterMap;
 import io.kittenfs.wire.cluster.ClusterView;
 import java.util.List;
@@ -89,6 +91,11 @@ public final class MapCache {
     List<Member> members = source.get().members();
     return members.stream().allMatch(member -> member.removed() || member.encrypted())
         && members.stream().anyMatch(Member::encrypted);
+  }
+
+  /** The gate of a rolling upgrade, as this node's view shows it. */
+  public UpgradeGate upgradeGate() {
+    return () -> Releases.isUpgraded(source.get().format());
   }
 
   /** Implements {@link io.kittenfs.keys.ClusterKeys#disksNotYetEncrypted}. */
