@@ -38,6 +38,8 @@ final class RandomRun {
   private static final int CLIENTS = 12;
   private static final int ADMINISTRATORS = 2;
   private static final int PROBES = 20;
+  private static final int WRITERS_PER_BURST = 6;
+  private static final int PUTS_PER_WRITER = 3;
   private static final int LARGE = 70_000;
 
   private final Simulation simulation;
@@ -103,6 +105,7 @@ final class RandomRun {
             .toList();
     CompletableFuture<Void> archiving = CompletableFuture.runAsync(() -> archive(cluster), threads);
     probes.add(CompletableFuture.runAsync(() -> readEverywhere(cluster), threads));
+    probes.add(CompletableFuture.runAsync(() -> writeInBursts(cluster), threads));
     FeedConsumers consumers = new FeedConsumers(cluster);
     probes.addAll(consumers.start(() -> sent < REQUESTS));
     Administrator administrator = new Administrator(cluster);
@@ -166,6 +169,38 @@ final class RandomRun {
       Host node = cluster.nodes().get(simulator.random().nextInt(cluster.nodes().size()));
       send(cluster, node, key, new Request.Put("large", new Condition.Always()), LARGE);
       cluster.client().pause(simulator.between(0, 2000));
+    }
+  }
+
+  /**
+   * Lets several writers use one node and one key without pauses, so that their puts share requests
+   * to the leader. Those of the other clients seldom do.
+   */
+  private void writeInBursts(SimulatedCluster cluster) {
+    Executor threads = cluster.test().threads("burst");
+    while (sent < REQUESTS) {
+      String key = "archive/" + archive.size();
+      archive.add(key);
+      Host node = cluster.nodes().get(simulator.random().nextInt(cluster.nodes().size()));
+      IntStream.range(0, WRITERS_PER_BURST)
+          .mapToObj(writer ->
+              CompletableFuture.runAsync(() -> write(cluster, node, key, writer), threads))
+          .toList()
+          .forEach(cluster.test()::join);
+      send(cluster, node, key, new Request.Get(), 0);
+      cluster.client().pause(simulator.between(0, 6000));
+    }
+  }
+
+  /** Stops at a put without an outcome, because many of those make a history hard to check. */
+  private void write(SimulatedCluster cluster, Host node, String key, int writer) {
+    for (int turn = 0; turn < PUTS_PER_WRITER; turn++) {
+      Condition condition =
+          simulator.random().nextInt(4) == 0 ? new Condition.Absent() : new Condition.Always();
+      Request put = new Request.Put("burst." + writer + "." + turn, condition);
+      if (send(cluster, node, key, put, 0) instanceof Answer.Unknown) {
+        return;
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.eclipse.jetty.client.HttpClient;
 
 /** The links between hosts. Messages take random times, so they may overtake each other. */
@@ -31,6 +32,7 @@ final class SimulatedNetwork {
   private final HttpClient client = new HttpClient();
 
   private long congestedUntil;
+  private Consumer<SimulatedRequest> observer = request -> {};
 
   /** One direction between two hosts. */
   private record Link(Host from, Host to) {}
@@ -56,6 +58,16 @@ final class SimulatedNetwork {
 
   Set<SimulatedRequest> openRequests() {
     return open;
+  }
+
+  /** Sets what is called as each request leaves its sender. It must not wait. */
+  void observe(Consumer<SimulatedRequest> newObserver) {
+    observer = newObserver;
+  }
+
+  void open(SimulatedRequest request) {
+    open.add(request);
+    observer.accept(request);
   }
 
   /** The paths of the requests that wait for the answer of a process. */

@@ -148,7 +148,7 @@ final class SimulatedRequest extends HttpRequest {
   private void connect(CompletableFuture<Void> written) {
     receiver = server.process();
     arriving = new ArrivingBody(receiver, SERVER_IDLE_TIMEOUT);
-    network.openRequests().add(this);
+    network.open(this);
     ExchangeInMemory.Head head = head(getBody());
     if (written.isDone()) {
       var _ = network.lineOf(client).send(unlimited.size());
@@ -315,6 +315,15 @@ final class SimulatedRequest extends HttpRequest {
       getResponseListeners().notifySuccess(response);
       getResponseListeners().notifyComplete(new Result(this, response));
     }
+  }
+
+  boolean isSentBy(Host host) {
+    return client.equals(host);
+  }
+
+  /** The body, if it was in memory. */
+  byte[] smallBody() {
+    return unlimited.toByteArray();
   }
 
   boolean isFor(SimulatedProcess process) {
