@@ -38,7 +38,7 @@ final class RandomRun {
   private static final int CLIENTS = 12;
   private static final int ADMINISTRATORS = 2;
   private static final int PROBES = 20;
-  private static final int WRITERS_PER_BURST = 6;
+  private static final int WRITERS_PER_BURST = 10;
   private static final int PUTS_PER_WRITER = 3;
   private static final int LARGE = 70_000;
 

@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
  *
  * <p>Most clients write again as soon as they have their answer. So after several puts were
  * answered, the next ones gather until there are as many again, for at most a quarter of the last
- * round trip and {@link #MAX_DELAY}. A single client never waits. No put waits for the answer to
+ * round trip and {@link #MAX_DELAY}. A few clients never wait. No put waits for the answer to
  * another: that could take a long round trip, and the leader may be holding its log entry open for
  * this very put.
  *
@@ -31,6 +31,9 @@ import java.util.concurrent.Future;
  * puts in the request is unknown. Groups share no request, so that one cannot delay another.
  */
 final class SharedPuts {
+
+  /** Fewer clients lose more by waiting for each other than a shared request saves. */
+  private static final int MIN_CLIENTS = 6;
 
   private static final Duration MAX_DELAY = Duration.ofMillis(2);
 
@@ -123,6 +126,7 @@ final class SharedPuts {
   private final class GroupQueue {
     private List<WaitingPut> batch = new ArrayList<>();
     private int batchBytes;
+    private int unansweredPuts;
     private Scheduler.Timer timer = () -> {};
 
     /** How many clients have just had their answer, and have not written again. */
@@ -141,7 +145,8 @@ final class SharedPuts {
         batch.add(put);
         batchBytes += bytes;
         expectedPuts = isAnsweredWithin(roundTripNanos) ? Math.max(0, expectedPuts - 1) : 0;
-        if (expectedPuts == 0) {
+        unansweredPuts++;
+        if (expectedPuts == 0 || unansweredPuts + expectedPuts < MIN_CLIENTS) {
           complete = takeBatch();
         } else if (batch.size() == 1) {
           timer = scheduler.after(Duration.ofNanos(delayNanos()), () -> start(takeBatch()));
@@ -160,6 +165,7 @@ final class SharedPuts {
     }
 
     private synchronized void onAnswer(int puts, long sentNanos) {
+      unansweredPuts -= puts;
       // Only answers that arrive together add up, so that clients that have left are forgotten.
       expectedPuts = puts + (isAnsweredWithin(delayNanos()) ? expectedPuts : 0);
       lastAnswerNanos = scheduler.nanoTime();
