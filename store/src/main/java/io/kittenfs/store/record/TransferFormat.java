@@ -147,7 +147,7 @@ public final class TransferFormat {
     }
   }
 
-  static KittenException unsupportedFormatException() {
+  public static KittenException unsupportedFormatException() {
     return new KittenException(
         ErrorCode.BAD_GATEWAY,
         "The source sent a format that this release cannot read; nothing was changed."

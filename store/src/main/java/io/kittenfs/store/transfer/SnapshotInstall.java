@@ -16,7 +16,6 @@ import io.kittenfs.store.blob.IncomingBlobs;
 import io.kittenfs.store.database.StoreDatabases;
 import io.kittenfs.store.record.Formats;
 import io.kittenfs.store.record.RowKeys;
-import io.kittenfs.store.record.SnapshotFormat;
 import io.kittenfs.store.value.BlobId;
 import java.io.BufferedInputStream;
 import java.io.Closeable;

@@ -3,7 +3,6 @@ package io.kittenfs.store.transfer;
 import io.kittenfs.leveldb.Cursor;
 import io.kittenfs.store.blob.BlobContent;
 import io.kittenfs.store.database.PinnedCursor;
-import io.kittenfs.store.record.SnapshotFormat;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

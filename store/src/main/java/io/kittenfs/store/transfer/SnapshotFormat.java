@@ -1,8 +1,9 @@
-package io.kittenfs.store.record;
+package io.kittenfs.store.transfer;
 
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import io.kittenfs.store.record.TransferFormat;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
