@@ -40,9 +40,12 @@ fi
 # shellcheck disable=SC2086
 [ -z "$options" ] || exec "$java" $JAVA_OPTS "$@"
 # For these two, compiling anything but the cryptography a second time costs more than it gains. Java would announce the
-# directives on standard output.
+# directives on standard output. The cipher of TLS is compiled early, because it is slow until then.
 case $command in
-  cp | cat) set -- -XX:CompilerDirectivesFile="${0%/*}/compiler-directives.json" -XX:-DisplayVMOutput "$@" ;;
+  cp | cat)
+    set -- -XX:CompilerDirectivesFile="${0%/*}/compiler-directives.json" -XX:-DisplayVMOutput \
+      '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.G*::*,0.02' "$@"
+    ;;
 esac
 # Not as @FILE: Java 8 cannot read that, and would not report that it is too old.
 # shellcheck disable=SC2046,SC2086

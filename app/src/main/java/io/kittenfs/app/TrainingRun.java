@@ -6,6 +6,7 @@ import io.kittenfs.app.home.NodeFlags;
 import io.kittenfs.app.home.Protection;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -71,8 +72,8 @@ final class TrainingRun {
     try {
       if ("commands".equals(System.getProperty("kittenfs.rehearsal"))) {
         new TrainingCommands(Files.createTempDirectory("rehearsal")).run(System.getenv());
-        // Loads the classes of TLS.
-        var _ = new OkHttpClient();
+        new TrainingCommands(Files.createTempDirectory("rehearsal"))
+            .run(WireJson.read(Files.readAllBytes(variablesFile()), Variables.class).values());
       }
       int seconds = Integer.getInteger(SECONDS_PROPERTY, 0);
       if (seconds > 0) {
@@ -82,6 +83,27 @@ final class TrainingRun {
       System.err.println("The training failed: " + e);
       System.exit(1);
     }
+  }
+
+  /** The variables with which a command reaches the machines of the training, over TLS. */
+  record Variables(Map<String, String> values) {}
+
+  /** The file of the {@link Variables}. The script gives both trainings one temporary directory. */
+  private static Path variablesFile() {
+    return Path.of(System.getProperty("java.io.tmpdir"), "training-variables.json");
+  }
+
+  private void saveVariables(int port) throws IOException {
+    Path authority = new Home(home(port)).tlsDirectory().resolve("ca.pem");
+    Map<String, String> values =
+        Map.of(
+            "KITTEN_URL",
+            "https://127.0.0.1:" + port,
+            "KITTEN_TOKEN",
+            secret,
+            "KITTEN_TLS_CA",
+            authority.toString());
+    Files.write(variablesFile(), WireJson.write(new Variables(values)));
   }
 
   private void run(Duration length) throws IOException, GeneralSecurityException {
@@ -112,6 +134,7 @@ final class TrainingRun {
                     threads))
             .toList();
     clients.forEach(CompletableFuture::join);
+    saveVariables(ports.get(0));
     System.err.println("The training has stored " + storedS3Objects.sum() + " objects through S3.");
   }
 
