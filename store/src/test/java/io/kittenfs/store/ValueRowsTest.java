@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.UnsignedBytes;
+import io.kittenfs.error.KittenException;
+import io.kittenfs.fixture.FilesBelow;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.leveldb.Changes;
+import io.kittenfs.leveldb.Cursor;
+import io.kittenfs.leveldb.DatabaseFiles;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
@@ -21,6 +27,7 @@ import io.kittenfs.store.value.ValueRow;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -179,6 +186,42 @@ class ValueRowsTest {
     store.newCheckpoint(true);
 
     await().until(() -> store.damagedValues() == 1);
+  }
+
+  @Test
+  void noFamilyFollowsTheRowsOfValues() {
+    assertThat(UnsignedBytes.max(Bytes.concat(RowKeys.diskFamilies(), RowKeys.residentFamilies())))
+        .isEqualTo(RowKeys.valueRows()[0]);
+  }
+
+  /** The damage would fail a cursor that reads the deleted values. */
+  @Test
+  void aScanOfTheLastIndexDoesNotReadDeletedValues() throws IOException {
+    open();
+    for (int key = 0; key < 40; key++) {
+      TestStores.put(store, "key" + key, new byte[20_000], ANY);
+    }
+    store.close();
+    // Opening the store writes the content of its logs to a table.
+    store = TestStores.open(directory.resolve("store"));
+    for (int key = 0; key < 30; key++) {
+      assertThat(store.delete(Key.of("key" + key), ANY, true)).isPresent();
+    }
+    store.close();
+    for (Path table : FilesBelow.list(directory.resolve("store/db"))) {
+      if (DatabaseFiles.isTable(table) && Files.size(table) > 40 * 20_000) {
+        byte[] bytes = Files.readAllBytes(table);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(table, bytes);
+      }
+    }
+    store = TestStores.open(directory.resolve("store"));
+
+    try (Cursor cursor = store.parts.database.cursor()) {
+      cursor.seek(RowKeys.writeTimes());
+      assertThat(cursor.nextWithin(RowKeys.writeTimes())).isFalse();
+      assertThatThrownBy(() -> cursor.get(RowKeys.valueRows())).isInstanceOf(KittenException.class);
+    }
   }
 
   /** Stores a value, and replaces its row with so many zeros; a negative length removes it. */
