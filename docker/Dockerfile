@@ -30,8 +30,7 @@ RUN groupadd --gid 10001 kitten && \
     useradd --uid 10001 --gid kitten --home-dir /data --no-create-home kitten && \
     install -d -o kitten -g kitten /data
 WORKDIR /data
-COPY docker/node.sh docker/healthy.sh docker/own-server.sh scripts/archive.sh scripts/launch.sh scripts/java.options \
-  scripts/compiler-directives.json /opt/kittenfs/
+COPY docker/node.sh docker/healthy.sh docker/own-server.sh scripts/archive.sh scripts/launch.sh scripts/java.options /opt/kittenfs/
 COPY docker/kittenfs.sh /usr/local/bin/kittenfs
 # JAVA_OPTS replaces all of these. The heap gets half of the container's memory, because LevelDB and the page cache
 # need the rest. scripts/java.options explains the others.

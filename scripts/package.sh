@@ -34,7 +34,7 @@ install_files() { # DIRECTORY
     "$1/share/doc/kittenfs"
   install -m 755 "$ROOT/scripts/installed.sh" "$1/bin/kittenfs"
   install -m 755 "$ROOT/scripts/launch.sh" "$ROOT/scripts/archive.sh" "$1/lib/kittenfs"
-  install -m 644 "$(jar_of app)" "$ROOT/scripts/java.options" "$ROOT/scripts/compiler-directives.json" "$1/lib/kittenfs"
+  install -m 644 "$(jar_of app)" "$ROOT/scripts/java.options" "$1/lib/kittenfs"
   install -m 644 "$ROOT/LICENSE" "$libraries" "$ROOT"/docs/systemd/* "$1/share/doc/kittenfs"
   "$ROOT/kittenfs" generate-completion >"$1/share/bash-completion/completions/kittenfs"
   manual | gzip -9n >"$1/share/man/man1/kittenfs.1.gz"

@@ -418,7 +418,12 @@ archive_is_whole_or_missing() {
 }
 
 java_prints_nothing_before_cat() {
-  [[ "$("$ROOT/kittenfs" cat --help)" == Usage:* ]] || fail "the output of cat does not begin with its own"
+  local options
+  for options in -Dnothing -XX:+UseLargePages -XX:+PrintCommandLineFlags; do
+    [[ "$(JDK_JAVA_OPTIONS=$options "$ROOT/kittenfs" cat --help 2>/dev/null)" == Usage:* ]] ||
+      fail "with $options, the output of cat does not begin with its own"
+  done
+  contains "$(JDK_JAVA_OPTIONS=-XX:+UseG1GC "$ROOT/kittenfs" cat --help 2>&1 >/dev/null || true)" "garbage collectors"
 }
 
 # ---------------------------------------------------------------- side by side
@@ -450,7 +455,7 @@ java_prints_nothing_before_cat() {
   check "a cluster of another KITTEN_HOME is named, with the way to a second one" names_the_other_cluster
   check "a node warns neither of the variables of the scripts nor of its archive of classes" warns_of_nothing
   check "archive.sh leaves an archive that fits this Java, or none" archive_is_whole_or_missing
-  check "Java adds nothing to the output of cat" java_prints_nothing_before_cat
+  check "Java's messages go to standard error, and not into the output of cat" java_prints_nothing_before_cat
   ! command -v pwsh >/dev/null || check "the scripts for PowerShell work" pwsh -NoProfile -File "$ROOT/tests/scripts.ps1"
 } &
 wait

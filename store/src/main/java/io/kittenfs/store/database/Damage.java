@@ -143,7 +143,7 @@ public final class Damage {
               : !ObjectLock.of(damaged).isNone()
                   ? "It is locked, so it stays listed. Only a backup has its value"
                   : damaged.origin().born() == 0
-                      ? "Store it again, or delete the key"
+                      ? "Delete the key, and then store it again"
                       : "Remove its version "
                           + damaged.versionId()
                           + " with S3, or destroy all old ones with `kittenfs rm --old-versions kv:KEY`");
