@@ -1,19 +1,30 @@
 // The controls and blocks that all pages share.
 
 import { h, byId, show } from './dom.js';
-import { message, reason } from './format.js';
+import { message, number, reason, visible } from './format.js';
 import { icon } from './icons.js';
 
 /** @import {Child, Children, Properties} from './dom.js' */
 /** @import {Icon} from './icons.js' */
 
+const NAMES_SHOWN = 8;
+
+/** Ctrl+Z undoes the last change or nothing. An earlier change keeps only its button. */
+const endUndoShortcut = () => {
+  for (const control of byId('notices').querySelectorAll('[aria-keyshortcuts]')) {
+    control.removeAttribute('aria-keyshortcuts');
+    control.removeAttribute('title');
+  }
+};
+
 /**
- * Shows a message for a few seconds, or for a minute if it can be undone.
- * @param {string} text
- * @param {() => Promise<unknown>} [undo]
+ * Shows a message for a few seconds, or for a minute if it can be undone. One change has one message.
+ * @param {string} text names what was changed
+ * @param {() => Promise<unknown>} [undo] of the whole change; it stays on offer if it fails, so it must be repeatable
  * @param {string} [trouble] what has failed, or is left half done; then the message stays until it is dismissed
  */
 export function notice(text, undo, trouble) {
+  if (text) endUndoShortcut();
   /** @type {HTMLElement} */
   const line = h(
     'div.notice',
@@ -114,12 +125,58 @@ export const dialog = (title, ...content) => {
 };
 
 /**
- * Asks in a dialog, which stays open if the action fails.
+ * Names what a question is about: a heading with the count, and the first keys. Nothing if there are none.
+ * @type {(title: string, keys: string[], folder?: string, count?: number) => Child} the folder is left out of each key
+ */
+export const nameList = (title, keys, folder = '', count = keys.length) =>
+  count > 0 &&
+  h(
+    'div',
+    {},
+    h('h3', {}, `${title}: ${number(count)}`),
+    h(
+      'ul.quiet',
+      {},
+      keys.slice(0, NAMES_SHOWN).map((key) => h('li', {}, visible(key.slice(folder.length) || '(the folder)'))),
+      count > Math.min(keys.length, NAMES_SHOWN) && h('li', {}, '…'),
+    ),
+  );
+
+/**
+ * A question can open while the user types or clicks elsewhere. So a held key and the second click of a double click
+ * press no button, and neither does a space before the user has moved to a button with Tab.
+ * @type {(box: HTMLDialogElement, first: HTMLElement) => void}
+ */
+const ignoreStrayInput = (box, first) => {
+  let hasMoved = false;
+  box.addEventListener('keydown', (event) => {
+    const isOnButton = event.target instanceof HTMLButtonElement;
+    if (event.key === 'Tab') hasMoved = true;
+    else if (event.key === 'Enter' && event.repeat) event.preventDefault();
+    else if (isOnButton && event.key === ' ' && (event.repeat || !hasMoved)) event.preventDefault();
+    else if (isOnButton && /^\S$/u.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey) {
+      hasMoved = false;
+      first.focus();
+    }
+  });
+  // Browsers press a button when the space is released.
+  box.addEventListener('keyup', (event) => {
+    if (event.key === ' ' && !hasMoved && event.target instanceof HTMLButtonElement) event.preventDefault();
+  });
+  box.querySelector('button.danger')?.addEventListener('click', (event) => {
+    if (event instanceof MouseEvent && event.detail > 1) event.preventDefault();
+  });
+};
+
+/**
+ * Asks in a dialog, which stays open if the action fails. The default of a dangerous question is Cancel, and its title
+ * or content names what it is about.
  * @param {{title: string, content: Child, label: string, isDangerous?: boolean, word?: string | false, action: () => unknown}} question
- *     with a word to type, if the action cannot be undone
+ *     with a word to type, if the action cannot be undone; then the content says so
  */
 export function confirm({ title, content, label, isDangerous, word, action }) {
   const go = h(isDangerous ? 'button.danger' : 'button.primary', {}, label);
+  const cancel = button('Cancel', () => box.close());
   /** @type {HTMLDialogElement} */
   const box = dialog(
     title,
@@ -128,14 +185,20 @@ export function confirm({ title, content, label, isDangerous, word, action }) {
         typeof content === 'string' ? h('p', {}, content) : content,
         word && field(`Type ${word} to continue`, h('input', { autocomplete: 'off', required: true, pattern: word })),
       ],
-      [button('Cancel', () => box.close()), go],
+      [cancel, go],
       async () => {
+        endUndoShortcut();
         await action();
         box.close();
       },
     ),
   );
-  (box.querySelector('input') ?? box.querySelector('select') ?? go).focus();
+  // Enter in a field sends the form, so a dangerous question begins in a field only if that must be filled first.
+  const first = isDangerous
+    ? ([...box.querySelectorAll('input')].find((input) => input.required && !input.value) ?? cancel)
+    : (box.querySelector('input') ?? box.querySelector('select') ?? go);
+  ignoreStrayInput(box, first);
+  first.focus();
   return box;
 }
 
