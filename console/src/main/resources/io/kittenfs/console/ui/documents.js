@@ -1,6 +1,7 @@
 // Exchanges documents of S3 with the routes that offer them to the console.
 
-import { Refusal, transmit } from './api.js';
+import { Refusal } from './api.js';
+import { transmit } from './transmit.js';
 
 /** @typedef {[name: string, content: string | Tree][]} Tree elements of XML */
 

@@ -1,9 +1,10 @@
 // Uploads a large file in parts, so that each request fits through a proxy, and a failure costs only one part.
 
-import { Refusal, credentials, hasStatus, sha256, transmit, url } from './api.js';
+import { Refusal, credentials, hasStatus, url } from './api.js';
 import { ROOT } from './root.js';
+import { sha256, transmit } from './transmit.js';
 
-/** @import {Transfer} from './api.js' */
+/** @import {Transfer} from './transmit.js' */
 
 export const PART_BYTES = 8 << 20;
 

@@ -4,10 +4,13 @@ import { h, byId, show } from './dom.js';
 import { button, notice, showFailure } from './controls.js';
 import { counted, number, reason, size, visible } from './format.js';
 import { icon } from './icons.js';
-import { Refusal, hasStatus, inParallel, sha256, transmit, valueOf } from './api.js';
+import { Refusal, hasStatus, inParallel, valueOf } from './api.js';
 import { lookUp } from './folder.js';
 import { fullBucket } from './full.js';
 import { MIN_PART_BYTES, PART_BYTES, UploadInParts } from './parts.js';
+import { sha256, transmit } from './transmit.js';
+
+/** @import {Transfer} from './transmit.js' */
 
 /** @typedef {{file: File, key: string, replaces?: boolean, isTwin?: boolean, parts?: UploadInParts}} Upload */
 
@@ -36,7 +39,7 @@ const collect = async (entry, folder, found) => {
   }
 };
 
-/** @type {(upload: Upload, transfer: import('./api.js').Transfer) => Promise<void>} */
+/** @type {(upload: Upload, transfer: Transfer) => Promise<void>} */
 const storeWhole = async ({ file, key }, transfer) => {
   const hash = await sha256(file);
   const headers = {
@@ -60,7 +63,7 @@ const store = async (upload, signal, progress) => {
   if (!upload.replaces && !upload.parts && file.size > MAX_UNASKED_BYTES && (await lookUp(key).catch(() => false))) {
     throw new Refusal(412, '');
   }
-  /** @type {import('./api.js').Transfer} */
+  /** @type {Transfer} */
   const transfer = { headers: upload.replaces ? {} : { 'If-None-Match': '*' }, signal, progress };
   if (file.size > PART_BYTES) upload.parts ??= new UploadInParts(file, key);
   if (!upload.parts) {
