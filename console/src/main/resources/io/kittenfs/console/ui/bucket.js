@@ -9,8 +9,8 @@ import { createBucket, deleteBucket, findBucket, setBucket } from './directory.j
 import { BUCKET_NAME } from './folder.js';
 import { changed } from './live.js';
 import { quotaFields, quotaOf } from './quota.js';
-import { describeEvents, describeLifecycle, editEvents, editLifecycle } from './rules.js';
-import { askIfDue, freeSpace, lockExisting, mayFreeSpace, versionFields } from './versions.js';
+import { askIfDue, describeEvents, describeLifecycle, editEvents, editLifecycle } from './rules.js';
+import { freeSpace, lockExisting, mayFreeSpace, versionFields } from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.

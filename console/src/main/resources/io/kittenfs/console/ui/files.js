@@ -1,4 +1,4 @@
-// The pages of files: those of a folder, the deleted ones, and the page of a token that may only write.
+// The pages of files: those of a folder, and the deleted ones.
 
 import { h, released, show } from './dom.js';
 import { button, confirm, empty, field, heading, iconButton } from './controls.js';
@@ -230,24 +230,4 @@ export async function deletedFiles(visit) {
   show(page, heading(breadcrumbs(path, 'Deleted', 'deleted')), listing.element);
   drawOnChange(left, read);
   await (covers(caller, path) ? follow(path, left, read) : read());
-}
-
-/** @param {Visit} visit */
-export async function dropBox({ page, caller, path }) {
-  const folder = covers(caller, path) ? path : caller.prefixes[0];
-  show(
-    page,
-    heading(
-      'Send files',
-      caller.prefixes
-        .filter((other) => other !== folder)
-        .map((other) => h('a.button', { href: linkTo(other, 'send') }, visible(other))),
-    ),
-    empty(
-      'upload',
-      'Drop files or folders here',
-      h('p', {}, folder && `They go to ${visible(folder)}. `, 'Your token can store objects, but cannot show them.'),
-      h('div.row', {}, may(caller, 'put', folder) && uploadControls(caller, folder, page, changed)),
-    ),
-  );
 }

@@ -3,10 +3,10 @@
 import { h } from './dom.js';
 import { button, confirm, dialog, field, notice, select } from './controls.js';
 import { counted, number, size, visible } from './format.js';
+import { ask, url } from './api.js';
 import { changed } from './live.js';
 import { append, exchange, xmlOf } from './documents.js';
 import { typed } from './typed.js';
-import { askIfDue } from './versions.js';
 
 /** @typedef {'lifecycle' | 'events'} Kind */
 /** @import {Tree} from './documents.js' */
@@ -83,6 +83,26 @@ const edit = async (title, bucket, kind, rules, fields, submit) => {
   const box = submit
     ? confirm({ title, content, label: 'Add rule', action: () => submit((rule) => save((root) => append(root, rule))) })
     : dialog(title, content);
+};
+
+/**
+ * Runs an action that sets a rule, and asks first if that rule removes something at once.
+ * @type {(name: string, rule: {folder?: string, days?: string, noncurrent_days?: string}, action: () => Promise<unknown>) => Promise<unknown>}
+ */
+export const askIfDue = async (name, rule, action) => {
+  /** @type {DueTotals} */
+  const { objects, bytes, versions, version_bytes: oldBytes } = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
+  return objects + versions === 0
+    ? action()
+    : confirm({
+        title: 'This removes data at once',
+        content: objects
+          ? `It deletes ${counted(objects, 'object')} with ${size(bytes)} from ${name}.`
+          : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)} in ${name}. That cannot be undone.`,
+        label: 'Remove them',
+        isDangerous: true,
+        action,
+      });
 };
 
 /** @param {Bucket} bucket */

@@ -3,7 +3,7 @@
 import { h } from './dom.js';
 import { checkbox, confirm, notice } from './controls.js';
 import { counted, size } from './format.js';
-import { ask, changeFolder, url } from './api.js';
+import { changeFolder, url } from './api.js';
 import { changed } from './live.js';
 import { bytesOf, planOf, runSteps } from './plan.js';
 import { mayReadHistory, mayRewrite } from './rights.js';
@@ -52,26 +52,6 @@ export const versionFields = (settings) => {
     }),
     () => alsoExisting.checked,
   ];
-};
-
-/**
- * Runs an action that sets a rule, and asks first if that rule removes something at once.
- * @type {(name: string, rule: {folder?: string, days?: string, noncurrent_days?: string}, action: () => Promise<unknown>) => Promise<unknown>}
- */
-export const askIfDue = async (name, rule, action) => {
-  /** @type {DueTotals} */
-  const { objects, bytes, versions, version_bytes: oldBytes } = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
-  return objects + versions === 0
-    ? action()
-    : confirm({
-        title: 'This removes data at once',
-        content: objects
-          ? `It deletes ${counted(objects, 'object')} with ${size(bytes)} from ${name}.`
-          : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)} in ${name}. That cannot be undone.`,
-        label: 'Remove them',
-        isDangerous: true,
-        action,
-      });
 };
 
 /** @type {(caller: Caller, bucket: Bucket) => boolean} also false if there is nothing to free */
