@@ -28,9 +28,6 @@ export const parentOf = (key) => folderOf(key.slice(0, -1));
 /** @param {string} key of a file or a folder */
 export const nameOf = (key) => key.slice(parentOf(key).length).replace(/(?<=.)\/$/s, '');
 
-/** @type {(name: string, part: string) => boolean} macOS stores accents as separate characters */
-export const contains = (name, part) => name.normalize().toLowerCase().includes(part.normalize().toLowerCase());
-
 /** @param {string} folder */
 export const isBucket = (folder) => BUCKET.test(folder);
 

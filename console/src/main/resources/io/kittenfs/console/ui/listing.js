@@ -4,7 +4,8 @@ import { h, show } from './dom.js';
 import { attempt, badge, button, empty, iconButton } from './controls.js';
 import { counted, number, size, time, visible } from './format.js';
 import { icon } from './icons.js';
-import { contains, kindOf, sorted, timeOf } from './folder.js';
+import { isMarker, kindOf, parentOf, sorted, timeOf } from './folder.js';
+import { matcher } from './match.js';
 import { Thumbnails } from './pictures.js';
 
 /** @import {Child} from './dom.js' */
@@ -109,7 +110,7 @@ export class Listing {
       Home: -PAGE_ITEMS,
       End: PAGE_ITEMS,
     }[event.key];
-    const items = this.#chosen.size || position < 0 ? this.#selection() : [this.#matches[this.#first + position]];
+    const items = this.#chosen.size || position < 0 ? this.#targets() : [this.#matches[this.#first + position]];
     const shortcut = this.#behaviour.shortcuts[event.key];
     if (step && (position >= 0 || event.key === 'ArrowDown')) this.#focus(position < 0 ? 0 : position + step);
     else if (shortcut && items.length && !event.repeat) attempt(this.#body, () => shortcut(items));
@@ -132,15 +133,36 @@ export class Listing {
   /** @param {number} first the position of the page to show */
   #match(first) {
     const text = this.filter.value;
-    this.#matches = text ? this.#items.filter((item) => contains(this.#name(item), text)) : this.#items;
+    this.#matches = text ? this.#find(matcher(text)) : this.#items;
     // What the user cannot see must not be deleted.
     this.#chosen = new Set(this.#selection().map((item) => item.key));
     this.#first = first < this.#matches.length ? first : 0;
     this.#draw();
   }
 
+  /** @param {(name: string) => boolean} matches a deleted folder that does not match gives way to its files that do */
+  #find(matches) {
+    /** @param {Item} item */
+    const isWanted = (item) => matches(this.#name(item));
+    /** @param {Item} item */
+    const filesOf = ({ deleted = [] }) =>
+      deleted.filter((value) => !isMarker(value)).map((value) => ({ key: value.key, value }));
+    const found = this.#items.flatMap((item) => (isWanted(item) ? [item] : filesOf(item).filter(isWanted)));
+    return this.#behaviour.isDeleted ? sorted(found, this.#order) : found;
+  }
+
   #selection() {
     return this.#chosen.size ? this.#matches.filter((item) => this.#chosen.has(item.key)) : [];
+  }
+
+  /** The selection, without what is in a selected folder. A search can find both, and each must be changed once. */
+  #targets() {
+    const items = this.#selection();
+    if (this.#behaviour.isDeleted) return items;
+    const folders = new Set(items.filter((item) => !item.value).map((item) => item.key));
+    /** @type {(key: string) => boolean} */
+    const isInside = (key) => key !== '' && (folders.has(parentOf(key)) || isInside(parentOf(key)));
+    return folders.size ? items.filter((item) => !isInside(item.key)) : items;
   }
 
   /** @param {Item} item */
@@ -170,7 +192,7 @@ export class Listing {
       actions && this.#chosen.size > 0
         ? [
             h('strong', {}, `${number(this.#chosen.size)} selected`),
-            actions(this.#selection(), this.#isComplete && this.#chosen.size === this.#items.length),
+            actions(this.#targets(), this.#isComplete && this.#chosen.size === this.#items.length),
           ]
         : [
             search && this.filter.value && button('Search all folders below', () => search(this.filter.value)),
