@@ -13,6 +13,8 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
@@ -20,6 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
 
 /** The console stores all bytes of a folder or a large file, or nothing. */
@@ -138,6 +143,77 @@ class UploadsIT {
 
     awaitText("same.bin: another file of this upload has the same name");
     assertStored(SETUP.cluster(), first, "same.bin");
+  }
+
+  /** Only the first origin lets the browser hash. */
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", Chromium.HOST_NAME})
+  void filesThatAreThereAlreadyAreNoFailure(String host) throws IOException {
+    SmallCluster cluster = SETUP.cluster();
+    List<Path> files = new ArrayList<>();
+    for (int size : List.of(0, 1, 100_000, 9 * MEBIBYTE)) {
+      Path file = write("again-" + size, size, 1);
+      files.add(file);
+      cluster.master().sendBody("PUT", "/kv/" + host + "/again-" + size, Files.readAllBytes(file));
+    }
+    ConsolePage page = new ConsolePage(browser, "http://" + host + ":" + cluster.master().port());
+    page.open("keys/" + host + "/");
+    page.find("#files").sendKeys(Joiner.on('\n').join(files));
+    awaitText("4 objects were there already.");
+
+    for (Path file : files.subList(1, files.size())) {
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[bytes.length - 1]++;
+      Files.write(file, bytes);
+    }
+    page.find("#files").sendKeys(Joiner.on('\n').join(files));
+    awaitText("3 of 4 objects failed");
+    assertThat(page.texts("#uploads pre").get(0).lines())
+        .allMatch(line -> line.endsWith("exists already, with other content"));
+    assertThat(page.find("#uploads").getText()).doesNotContain("tags");
+    page.press("Replace");
+    awaitText("Stored 3 objects.");
+    for (Path file : files) {
+      assertStored(cluster, file, host + "/" + file.getFileName());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tagged, '', Kitten-Tags: a=b", "expiring, ?ttl=1d, Kitten-Metadata: a"})
+  void replaceSaysWhatItDrops(String name, String query, String header) throws IOException {
+    SETUP.cluster().master().sendText("PUT", "/kv/" + name + query, "old", header);
+    upload(SETUP.cluster(), "files", write(name, 3, 1));
+    awaitText("A replaced object loses its tags and its expiry.");
+  }
+
+  @Test
+  void aDroppedFolderKeepsItsEmptyFolders() throws IOException {
+    write("dropped/file", 3, 1);
+    Files.createDirectories(directory.resolve("dropped/deep/empty"));
+    ConsolePage page = new ConsolePage(SETUP);
+    page.open("keys/dropping/");
+    page.awaitText("This folder is empty");
+    Map<String, Object> data =
+        Map.of(
+            "items",
+            List.of(),
+            "files",
+            List.of(directory.resolve("dropped").toString()),
+            "dragOperationsMask",
+            1);
+    for (String type : List.of("dragEnter", "dragOver", "drop")) {
+      browser.executeCdpCommand(
+          "Input.dispatchDragEvent", Map.of("type", type, "x", 600, "y", 200, "data", data));
+    }
+    awaitText("Stored 1 object and 1 empty folder.");
+    assertThat(
+            SETUP
+                .cluster()
+                .master()
+                .send("GET", "/kv?prefix=dropping/")
+                .json()
+                .findValuesAsText("key"))
+        .containsExactly("dropping/dropped/deep/empty/", "dropping/dropped/file");
   }
 
   @Test

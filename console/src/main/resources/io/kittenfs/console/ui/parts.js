@@ -2,7 +2,7 @@
 
 import { Refusal, credentials, hasStatus, url } from './api.js';
 import { ROOT } from './root.js';
-import { sha256, transmit } from './transmit.js';
+import { persist, sha256, toHex, transmit } from './transmit.js';
 
 /** @import {Transfer} from './transmit.js' */
 
@@ -12,10 +12,8 @@ export const PART_BYTES = 8 << 20;
 export const MIN_PART_BYTES = 512 << 10;
 const MAX_PARTS = 10_000;
 
-/** Each request may be repeated. With these statuses that is done for two minutes, which outlasts a restart. */
+/** A request is repeated after these statuses. */
 const OUTAGES = [0, 408, 502, 503, 504];
-const ATTEMPTS = 60;
-const PAUSE_MS = 2000;
 
 /** @type {Record<string, number>} a completion that takes long reports its failure with the status 200 */
 const LATE_FAILURES = { PreconditionFailed: 412, SlowDown: 503, InsufficientStorage: 507 };
@@ -105,14 +103,8 @@ export class UploadInParts {
     const start = this.#storedBytes;
     const least = Math.max(MIN_PART_BYTES, Math.ceil((this.#file.size - start) / (MAX_PARTS - this.#etags.length)));
     const body = this.#file.slice(start, start + Math.max(least, this.#partBytes));
-    // A file that has changed cannot be read, which a request would report as an outage.
-    await body.slice(0, 1).arrayBuffer();
     const hash = await sha256(body);
-    const headers = {
-      'X-Amz-Content-Sha256': hash
-        ? [...hash].map((byte) => byte.toString(16).padStart(2, '0')).join('')
-        : 'UNSIGNED-PAYLOAD',
-    };
+    const headers = { 'X-Amz-Content-Sha256': hash ? toHex(hash) : 'UNSIGNED-PAYLOAD' };
     try {
       this.#etags.push(
         await this.#send(
@@ -135,16 +127,13 @@ export class UploadInParts {
    * @param {(answer: XMLHttpRequest) => string | null} resultOf finds what only a success has
    * @param {number} [partNumber]
    */
-  async #send(method, transfer, resultOf, partNumber) {
-    for (let attempt = 1; ; attempt++) {
-      const answer = await transmit(method, this.#path(partNumber), transfer);
+  #send(method, transfer, resultOf, partNumber) {
+    return persist(OUTAGES, transfer.signal, async (patience) => {
+      const answer = await transmit(method, this.#path(partNumber), { ...transfer, patience });
       const result = answer.status === 200 && resultOf(answer);
-      if (result) return result;
-      const refusal = refusalOf(answer);
-      if (attempt === ATTEMPTS || !OUTAGES.includes(refusal.status) || transfer.signal.aborted) throw refusal;
-      await new Promise((done) => setTimeout(done, PAUSE_MS));
-      if (transfer.signal.aborted) throw refusal;
-    }
+      if (!result) throw refusalOf(answer);
+      return result;
+    });
   }
 
   /** @param {number} [partNumber] */

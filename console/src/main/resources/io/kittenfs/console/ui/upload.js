@@ -2,17 +2,31 @@
 
 import { h, byId, show } from './dom.js';
 import { button, notice, showFailure } from './controls.js';
-import { counted, number, reason, size, visible } from './format.js';
+import { counted, duration, number, reason, size, visible } from './format.js';
 import { icon } from './icons.js';
 import { Refusal, hasStatus, inParallel, valueOf } from './api.js';
-import { lookUp } from './folder.js';
+import { findExisting } from './existing.js';
 import { fullBucket } from './full.js';
 import { MIN_PART_BYTES, PART_BYTES, UploadInParts } from './parts.js';
-import { sha256, transmit } from './transmit.js';
+import { persist, sha256, toHex, transmit } from './transmit.js';
 
 /** @import {Transfer} from './transmit.js' */
 
-/** @typedef {{file: File, key: string, replaces?: boolean, isTwin?: boolean, parts?: UploadInParts}} Upload */
+/**
+ * @typedef {object} Upload
+ * @property {File} file
+ * @property {string} key ends with a slash for an empty folder
+ * @property {boolean} [replaces]
+ * @property {boolean} [isTwin]
+ * @property {string} [id] lets the store recognise a repeated request
+ * @property {UploadInParts} [parts]
+ * @property {import('./existing.js').Existing} [existing] the object that has its name
+ */
+/** @typedef {{upload: Upload, cause: unknown}} Failure */
+
+/** A whole file is sent again only if the connection has failed. After another refusal, the next file may succeed. */
+const NO_ANSWER = [0, 408];
+const STALLED_SECONDS = 10;
 
 /** Asking whether a smaller file exists takes as long as sending it. */
 const MAX_UNASKED_BYTES = 64 << 10;
@@ -31,40 +45,36 @@ const collect = async (entry, folder, found) => {
     return;
   }
   const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
-  for (;;) {
+  for (let isEmpty = true; ; isEmpty = false) {
     /** @type {FileSystemEntry[]} some at a time, and none at the end */
     const some = await new Promise((done, failed) => reader.readEntries(done, failed));
+    if (some.length === 0 && isEmpty)
+      found.push({ file: new File([], '', { type: 'application/x-directory' }), key: `${folder}${entry.name}/` });
     if (some.length === 0) return;
     await Promise.all(some.map((child) => collect(child, `${folder}${entry.name}/`, found)));
   }
 };
 
 /** @type {(upload: Upload, transfer: Transfer) => Promise<void>} */
-const storeWhole = async ({ file, key }, transfer) => {
+const storeWhole = async (upload, transfer) => {
+  const { file, key } = upload;
   const hash = await sha256(file);
   const headers = {
     ...transfer.headers,
+    'Idempotency-Key': (upload.id ??= toHex(crypto.getRandomValues(new Uint8Array(16)))),
     ...(hash && { 'Repr-Digest': `sha-256=:${btoa(String.fromCharCode(...hash))}:` }),
   };
   // The browser names no charset for text. Without a type, the cluster finds both.
-  const { status, responseText } = await transmit('PUT', valueOf(key), {
-    ...transfer,
-    headers,
-    body: file.type.startsWith('text/') ? file.slice() : file,
+  const body = file.type.startsWith('text/') ? file.slice() : file;
+  await persist(NO_ANSWER, transfer.signal, async (patience) => {
+    const { status, responseText } = await transmit('PUT', valueOf(key), { ...transfer, headers, body, patience });
+    if (status < 200 || status >= 300) throw new Refusal(status, responseText);
   });
-  if (status < 200 || status >= 300) throw new Refusal(status, responseText);
 };
 
-/** @type {(upload: Upload, signal: AbortSignal, progress: (bytes: number) => void) => Promise<void>} */
-const store = async (upload, signal, progress) => {
+/** @type {(upload: Upload, transfer: Transfer) => Promise<void>} */
+const store = async (upload, transfer) => {
   const { file, key } = upload;
-  if (upload.isTwin) throw new Error('another file of this upload has the same name');
-  // Only the condition of the PUT is safe from other uploads. A token that may only write cannot ask.
-  if (!upload.replaces && !upload.parts && file.size > MAX_UNASKED_BYTES && (await lookUp(key).catch(() => false))) {
-    throw new Refusal(412, '');
-  }
-  /** @type {Transfer} */
-  const transfer = { headers: upload.replaces ? {} : { 'If-None-Match': '*' }, signal, progress };
   if (file.size > PART_BYTES) upload.parts ??= new UploadInParts(file, key);
   if (!upload.parts) {
     await storeWhole(upload, transfer).catch((failure) => {
@@ -74,32 +84,82 @@ const store = async (upload, signal, progress) => {
     });
   }
   await upload.parts?.store(transfer);
-  progress(file.size);
+};
+
+/**
+ * Returns false if the store has the same bytes under that name already.
+ * @type {(upload: Upload, isTooLarge: boolean, signal: AbortSignal, progress: (bytes: number) => void) => Promise<boolean>}
+ */
+const storeUnlessThere = async (upload, isTooLarge, signal, progress) => {
+  const { file, key, replaces } = upload;
+  if (upload.isTwin) throw new Error('another file of this upload has the same name');
+  /** @type {Transfer} only its condition is safe from other uploads */
+  const transfer = { headers: replaces ? {} : { 'If-None-Match': '*' }, signal, progress };
+  const asksFirst = isTooLarge || (!replaces && !upload.parts && file.size > MAX_UNASKED_BYTES);
+  upload.existing = asksFirst ? await findExisting(file, key, transfer) : undefined;
+  if (isTooLarge && !upload.existing) throw new Error('not sent, since it would exceed the quota, too');
+  try {
+    if (!upload.existing) {
+      await store(upload, transfer);
+      return true;
+    }
+  } catch (failure) {
+    // A full bucket may refuse a file before it checks the condition.
+    if (replaces || !(hasStatus(failure, 412) || exceedsQuota(failure))) throw failure;
+    upload.existing = await findExisting(file, key, transfer);
+    if (!upload.existing) throw failure;
+  }
+  signal.throwIfAborted();
+  if (!upload.existing.isSame) throw new Refusal(412, '');
+  upload.parts?.discard();
+  return false;
 };
 
 /** @param {unknown} cause */
 const exceedsQuota = (cause) => cause instanceof Refusal && cause.exceedsQuota;
 
-/** @param {{upload: Upload, cause: unknown}[]} failures */
+/** @param {Failure} failure */
+const explain = ({ upload, cause }) => {
+  if (hasStatus(cause, 412)) return `exists already${upload.existing?.isSame === false ? ', with other content' : ''}`;
+  return exceedsQuota(cause) ? `its ${size(upload.file.size)} exceed the quota` : reason(cause);
+};
+
+/** @param {Failure[]} failures */
 const describe = (failures) =>
   failures
     .slice(0, MAX_NAMED_FAILURES)
-    .map(
-      ({ upload, cause }) =>
-        `${visible(upload.key)}: ${hasStatus(cause, 412) ? 'exists already' : exceedsQuota(cause) ? `its ${size(upload.file.size)} exceed the quota` : reason(cause)}`,
-    )
+    .map((failure) => `${visible(failure.upload.key)}: ${explain(failure)}`)
     .concat(failures.length > MAX_NAMED_FAILURES ? ['…'] : [])
     .join('\n');
+
+/** @type {(added: Upload[], same: number) => string} */
+const summary = (added, same) => {
+  const folders = added.filter(({ key }) => key.endsWith('/')).length;
+  const amounts = [
+    added.length > folders && counted(added.length - folders, 'object'),
+    folders && counted(folders, 'empty folder'),
+  ];
+  return [
+    added.length && `Stored ${amounts.filter(Boolean).join(' and ')}.`,
+    same && `${counted(same, 'object')} ${same === 1 ? 'was' : 'were'} there already.`,
+    added.some(({ file }) => file.webkitRelativePath) && 'To include empty folders, drop the folder on the page.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+};
 
 /** @type {(caller: Caller, uploads: Upload[], stored: () => Promise<void>) => Promise<void>} */
 const run = async (caller, uploads, stored) => {
   const total = uploads.length > MAX_SUMMED_FILES ? 0 : uploads.reduce((sum, { file }) => sum + file.size, 0);
-  /** @type {{upload: Upload, cause: unknown}[]} */
+  /** @type {Failure[]} */
   const failures = [];
+  /** @type {Upload[]} */
+  const added = [];
   const stop = new AbortController();
-  const [bar, text] = [
+  const [bar, text, stall] = [
     h('progress', { max: total || uploads.length, value: 0, 'aria-label': 'Upload' }),
     h('span', {}, 'Uploading…'),
+    h('p.warn'),
   ];
   const place = h(
     'div.card.stack',
@@ -111,32 +171,40 @@ const run = async (caller, uploads, stored) => {
       button('Cancel', () => stop.abort(new Error('cancelled'))),
     ),
     bar,
+    stall,
   );
   byId('uploads').append(place);
-  let [done, bytes] = [0, 0];
+  let [done, bytes, progressedAt] = [0, 0, Date.now()];
+  const idleSeconds = () => Math.floor((Date.now() - progressedAt) / 1000);
   const drawing = setInterval(() => {
     bar.value = total ? bytes : done + failures.length;
     text.textContent = `${number(done)} of ${counted(uploads.length, 'object')}, ${size(bytes)}${total ? ` of ${size(total)}` : ''}`;
+    show(stall, idleSeconds() >= STALLED_SECONDS && `No progress for ${duration(idleSeconds())}. Still trying…`);
   }, 250);
   addEventListener('beforeunload', (event) => event.preventDefault(), { signal: stop.signal });
   /** @type {Map<string, number>} the size of the smallest file that the quota of each bucket has refused */
   const refused = new Map();
   await inParallel(uploads, async (upload) => {
     const [bucket] = upload.key.split('/');
-    let sent = 0;
+    let most = 0;
+    /** @param {number} loaded starts anew when a request is repeated, which is no progress */
+    const progress = (loaded) => {
+      if (loaded > most) [bytes, most, progressedAt] = [bytes + loaded - most, loaded, Date.now()];
+    };
     try {
       stop.signal.throwIfAborted();
-      if (!upload.replaces && refused.has(bucket) && upload.file.size >= Number(refused.get(bucket)))
-        throw new Error('not sent, since it would exceed the quota, too');
-      await store(upload, stop.signal, (loaded) => {
-        bytes += loaded - sent;
-        sent = loaded;
-      });
+      const isTooLarge = !upload.replaces && upload.file.size >= (refused.get(bucket) ?? Infinity);
+      if (await storeUnlessThere(upload, isTooLarge, stop.signal, progress)) added.push(upload);
+      progress(upload.file.size);
       done++;
     } catch (cause) {
       if (exceedsQuota(cause)) refused.set(bucket, Math.min(upload.file.size, refused.get(bucket) ?? Infinity));
+      // Each further file would wait as long.
+      if (hasStatus(cause, 0) && idleSeconds() >= STALLED_SECONDS)
+        stop.abort(new Error('stopped, since KittenFS does not answer'));
       failures.push({ upload, cause });
     }
+    progressedAt = Date.now();
   });
   stop.abort();
   clearInterval(drawing);
@@ -156,9 +224,10 @@ const run = async (caller, uploads, stored) => {
     place.remove();
     failures.forEach(({ upload }) => upload.parts?.discard());
   };
+  const clashes = failures.filter(({ cause }) => hasStatus(cause, 412));
   if (failures.length === 0) {
     place.remove();
-    notice(`Stored ${counted(done, 'object')}.`);
+    notice(summary(added, done - added.length));
   } else {
     show(
       place,
@@ -166,12 +235,13 @@ const run = async (caller, uploads, stored) => {
       [...refused.keys()].map((bucket) => fullBucket(caller, bucket)),
       h('pre.preview', { tabIndex: 0 }, describe(failures)),
       h(
-        'div.row.end',
+        'div.row.end.choices',
         {},
+        clashes.some(({ upload }) => !upload.existing?.isBare) &&
+          h('small', {}, 'A replaced object loses its tags and its expiry.'),
         button('Dismiss', dismiss),
         button('Try again', () => retry(false)),
-        failures.some(({ cause }) => hasStatus(cause, 412)) &&
-          button('Replace', () => retry(true), { className: 'primary' }),
+        clashes.length > 0 && button('Replace', () => retry(true), { className: 'primary' }),
       ),
     );
   }
@@ -219,10 +289,7 @@ export function uploadControls(caller, folder, area, stored) {
     /** @type {Upload[]} */
     const found = [];
     await Promise.all(entries.map((entry) => collect(entry, folder, found))).then(
-      () =>
-        found.length || !entries.length
-          ? start(found)
-          : showFailure('Nothing was uploaded: there are no files in that folder.'),
+      () => start(found),
       (failure) => showFailure(`Nothing was uploaded: ${reason(failure)}`),
     );
   });
