@@ -10,6 +10,7 @@ import io.kittenfs.http.Exchange;
 import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.request.ByteRange;
+import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
@@ -17,13 +18,16 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.eclipse.jetty.io.Content;
 
 /** Writes the result of a read as the response to a GET or HEAD. */
@@ -52,7 +56,26 @@ record ValueResponse(Exchange exchange, ReadSource source, VisibleFields visible
 
   private void begin(ValueInfo info, Optional<ByteRange.Part> range) {
     exchange.status(range.isPresent() ? 206 : 200);
-    ValueHeaders.write(info, range, visible.filtering(exchange::header));
+    ValueHeaders.write(info, range, visible.filtering(retyping()));
+  }
+
+  /** Sets header fields, with the type that the console asks for. Neither type runs scripts. */
+  private BiConsumer<String, String> retyping() {
+    return switch (exchange.query().get(KvProtocol.CONSOLE_TYPE_PARAMETER).orElse("")) {
+      case "pdf" ->
+          replacing(
+              Map.of(
+                  RepresentationFields.CONTENT_TYPE,
+                  "application/pdf",
+                  RepresentationFields.DISPOSITION,
+                  "inline"));
+      case "bytes" -> replacing(Map.of(RepresentationFields.CONTENT_TYPE, MediaTypes.BYTES));
+      default -> exchange::header;
+    };
+  }
+
+  private BiConsumer<String, String> replacing(Map<String, String> fields) {
+    return (name, stored) -> exchange.header(name, fields.getOrDefault(name, stored));
   }
 
   @Override

@@ -166,5 +166,11 @@ public final class KvProtocol {
   /** The route at which the console uploads in parts. */
   public static final String CONSOLE_UPLOADS_ROUTE = "/ui/uploads";
 
+  /**
+   * The parameter with which the console has a value sent under another type: {@code pdf} to show
+   * it in a frame, and {@code bytes} to save it without an added extension.
+   */
+  public static final String CONSOLE_TYPE_PARAMETER = "kitten-console-as";
+
   private KvProtocol() {}
 }

@@ -7,13 +7,19 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import javax.sound.sampled.AudioFileFormat;
 import javax.sound.sampled.AudioFormat;
 import javax.sound.sampled.AudioInputStream;
 import javax.sound.sampled.AudioSystem;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.Point;
 
 /** Each file has a preview or a reason for none, and no preview runs what is stored. */
 @NeedsChromium
@@ -74,6 +80,34 @@ class PreviewsIT extends WithAndWithoutSecret {
   }
 
   @Test
+  void aPictureFillsTheWindowAndNextStaysInPlace() throws IOException {
+    cluster.master().sendBody("PUT", "/kv/" + folder + "a.jpg", Photos.jpeg(2000, 1500), ADMIN);
+    browser.showOn(1280, "light");
+    openWith("b", "c".repeat(200));
+    page.press("a.jpg");
+    By next = By.xpath("//dialog[@open]//button[.='Next object']");
+    Point place = browser.findElement(next).getLocation();
+    assertThat(page.find("dialog canvas").getSize().getHeight()).isBetween(640, 800);
+    page.press("Enlarge the picture");
+    assertThat(page.find("dialog canvas").getSize()).isEqualTo(new Dimension(2000, 1500));
+    assertThat(browser.findElement(next).getLocation()).isEqualTo(place);
+    for (String text : List.of("b", "c".repeat(200))) {
+      browser.findElement(next).click();
+      await().until(() -> page.texts("dialog[open] pre").contains(text));
+      assertThat(browser.findElement(next).getLocation()).isEqualTo(place);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Content-Type: binary/octet-stream", "Content-Disposition: attachment"})
+  void aPdfHoweverItWasStored(String header) {
+    cluster.master().sendText("PUT", "/kv/" + folder + "a.pdf", "%PDF-1.4\n\0", ADMIN, header);
+    openWith();
+    page.press("a.pdf");
+    awaitTrue("iframe", "contentDocument?.contentType === 'application/pdf'");
+  }
+
+  @Test
   void videoAndAudio() throws IOException {
     openWith("c");
     ByteArrayOutputStream sound = new ByteArrayOutputStream();
@@ -129,7 +163,8 @@ class PreviewsIT extends WithAndWithoutSecret {
     page.press("Next object");
     awaitTrue("iframe", "contentDocument?.contentType === 'application/pdf'");
     page.press("Next object");
-    awaitTrue("iframe", "contentDocument?.body?.textContent === 'loaded'");
+    awaitTrue("iframe", "contentDocument?.URL.includes(\"d.pdf\")");
+    awaitTrue("iframe", "contentDocument?.contentType === 'application/pdf'");
     browser.get(picture);
     assertThat(browser.executeScript("return localStorage.getItem('stolen')")).isNull();
   }

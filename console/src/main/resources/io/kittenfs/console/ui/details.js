@@ -30,7 +30,7 @@ function expire(value) {
   });
 }
 
-/** @type {(value: Value, caller: Caller, isPublic: boolean, steps: import('./dom.js').Child) => HTMLDialogElement} */
+/** @type {(value: Value, caller: Caller, isPublic: boolean, steps: HTMLElement | false) => HTMLDialogElement} */
 const details = (value, caller, isPublic, steps) => {
   const { key } = value;
   const name = visible(nameOf(key));
@@ -46,7 +46,6 @@ const details = (value, caller, isPublic, steps) => {
     });
   const box = dialog(
     name,
-    steps,
     content,
     h(
       'div.row',
@@ -74,7 +73,8 @@ const details = (value, caller, isPublic, steps) => {
     ),
     mayReadHistory(caller, key) && history(value, caller, () => box.close()),
   );
-  box.classList.add('wide');
+  box.classList.add('viewer');
+  if (steps) box.querySelector('h2')?.after(steps);
   if (mayGet)
     preview(value, caller).then(
       (shown) => show(content, shown),
@@ -106,7 +106,7 @@ export function viewer({ caller, left }, files, isPublic) {
       value,
       caller,
       isPublic(value.key),
-      position >= 0 && all.length > 1 && h('div.row.apart', {}, steps),
+      position >= 0 && all.length > 1 && h('div.row.steps', {}, steps),
     ));
     if (pressed !== undefined) steps[pressed].focus();
     box.addEventListener('close', () => box === shown && !left.aborted && address().open === value.key && leaveFile());

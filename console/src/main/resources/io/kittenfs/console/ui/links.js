@@ -20,9 +20,11 @@ export const pathOf = (key) =>
 /** @type {(method: 'GET' | 'ZIP', key: string, ttl: string) => Promise<{url: string}>} */
 const sign = (method, key, ttl) => ask('POST', '/kv:sign', { key, method, ttl });
 
-/** @type {(caller: Caller, key: string, ttl: string) => Promise<string>} */
-export const linkToFile = async (caller, key, ttl) =>
-  ROOT + (caller.kind === 'anybody' ? pathOf(key) : (await sign('GET', key, ttl)).url);
+/** @type {(caller: Caller, key: string, ttl: string, as?: 'pdf' | 'bytes') => Promise<string>} `as` replaces the stored type */
+export const linkToFile = async (caller, key, ttl, as) => {
+  const path = caller.kind === 'anybody' ? pathOf(key) : (await sign('GET', key, ttl)).url;
+  return ROOT + path + (as ? `${path.includes('?') ? '&' : '?'}kitten-console-as=${as}` : '');
+};
 
 /**
  * Saves one file as it is, and anything else as a ZIP file.
@@ -30,8 +32,10 @@ export const linkToFile = async (caller, key, ttl) =>
  */
 export const download = async (caller, folder, items) => {
   const [{ key, value }] = items;
+  // Browsers add the extension of its type to a name without one.
+  const as = /.\.[^.]/s.test(nameOf(key)) ? undefined : 'bytes';
   if (items.length === 1 && value)
-    return h('a', { href: await linkToFile(caller, key, '1h'), download: nameOf(key) }).click();
+    return h('a', { href: await linkToFile(caller, key, '1h', as), download: nameOf(key) }).click();
   const prefix = items.length === 1 ? key : folder;
   const names =
     items.length === 1 ? [] : items.map((item) => `&name=${encodeURIComponent(item.key.slice(folder.length))}`);
