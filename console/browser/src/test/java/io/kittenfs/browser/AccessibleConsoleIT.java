@@ -33,6 +33,7 @@ class AccessibleConsoleIT {
     page.press("a");
     page.checkAccessible("dialog pre", width);
     page.press("Share");
+    page.find("dialog[open] select").sendKeys("An hour");
     page.press("Create the link");
     page.checkAccessible(".qr", width);
     page.press("Close");

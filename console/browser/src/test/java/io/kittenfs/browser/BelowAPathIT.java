@@ -178,6 +178,7 @@ class BelowAPathIT {
     page.awaitText("meow");
     page.press("Share");
     if (hasSecret) {
+      page.find("dialog[open] select").sendKeys("An hour");
       page.press("Create the link");
     }
     page.find(".qr");

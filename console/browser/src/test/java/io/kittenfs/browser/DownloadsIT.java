@@ -50,13 +50,22 @@ class DownloadsIT extends WithAndWithoutSecret {
   }
 
   @Test
+  void aNameWithoutAnExtension() {
+    openWith("README");
+    page.press("README");
+    page.press("Download");
+    assertThat(saved("README")).hasContent("README");
+  }
+
+  @Test
   void aSharedLink() {
     cluster.master().sendText("PUT", "/kv/" + folder + "export.zip", "bytes", ADMIN);
     openWith();
     page.press("export.zip");
     page.press("Share");
+    page.awaitText("Share " + folder + "export.zip");
     if (hasSecret) {
-      page.press("Create the link");
+      page.confirmWith(s3.token());
     }
     page.find(".qr");
     browser.get(link());

@@ -170,6 +170,7 @@ class FirstDayIT {
     requireUncovered("Share");
     page.press("Close");
     page.press("Share this folder");
+    page.find("dialog[open] select").sendKeys("An hour");
     page.press("Create the link");
     look("share", ".qr");
     page.awaitText("download this folder");

@@ -63,7 +63,7 @@ class LoginIT {
     page.open("keys/press/");
     page.press("logo");
     page.press("Share");
-    page.find("dialog select").sendKeys("Seven");
+    assertThat(page.texts("dialog option:checked")).containsExactly("Seven days");
     page.confirmWith(GuardedRoutes.SECRET);
     String link = page.find(".copyable pre").getDomProperty("textContent");
     assertThat(cluster.master().send("GET", link.substring(page.origin().length())).text())

@@ -86,6 +86,7 @@ class TextStaysTextIT {
           .isEqualTo(names.get(row - 1));
       assertThat(page.texts("dialog[open] h2")).containsExactly(names.get(row - 1));
       page.press("Share");
+      page.find("dialog[open] select").sendKeys("An hour");
       page.press("Create the link");
       page.find("dialog[open] + dialog[open] pre");
       assertHarmless();

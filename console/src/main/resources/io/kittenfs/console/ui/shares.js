@@ -26,6 +26,9 @@ const LINKS = '/tokens/links';
 /** @type {(asker?: typeof ask) => Promise<SharedLink[]>} */
 export const listLinks = (asker = ask) => asker('GET', LINKS);
 
+/** @param {string} key */
+const titleOf = (key) => `Share ${key.endsWith('/') ? 'the folder ' : ''}${visible(key) || 'all objects'}`;
+
 /** @param {string} link */
 async function qrCode(link) {
   if (['localhost', '127.0.0.1', '[::1]'].includes(location.hostname))
@@ -60,7 +63,7 @@ const presentListed = ({ key, url: path = '', expires_at: end }) =>
 export const share = async (caller, { key, value }, isPublic) => {
   if (caller.kind === 'anybody' || isPublic) {
     return dialog(
-      'Share',
+      titleOf(key),
       await present(
         value ? pathOf(key) : url('/kv:zip', { prefix: key }),
         'Anyone who reaches this store can open this link.',
@@ -69,10 +72,10 @@ export const share = async (caller, { key, value }, isPublic) => {
   }
   const lifetime = select(
     { '1h': 'An hour', '12h': 'Up to twelve hours', '1d': 'A day', '7d': 'Seven days', '30d': '30 days' },
-    '12h',
+    '7d',
   );
   const own = asOwner(caller);
-  const password = h('div');
+  const password = h('div', {}, own.field);
   const outlastsSession = () => lifetime.value.endsWith('d');
   lifetime.addEventListener('change', () => show(password, outlastsSession() && own.field));
   const place = h('div.stack');
@@ -92,7 +95,7 @@ export const share = async (caller, { key, value }, isPublic) => {
       place.querySelector('button')?.focus();
     }),
   );
-  return dialog('Share', place);
+  return dialog(titleOf(key), place);
 };
 
 /**
@@ -100,7 +103,7 @@ export const share = async (caller, { key, value }, isPublic) => {
  * @type {(link: SharedLink, caller: Caller) => Promise<unknown>}
  */
 const showAgain = async (link, caller) => {
-  if (link.url) return dialog('Share', await presentListed(link));
+  if (link.url) return dialog(titleOf(link.key), await presentListed(link));
   const own = ownPassword(caller);
   const place = h('div.stack');
   show(
@@ -112,7 +115,7 @@ const showAgain = async (link, caller) => {
       place.querySelector('button')?.focus();
     }),
   );
-  dialog('Share', place);
+  dialog(titleOf(link.key), place);
   return place.querySelector('input')?.focus();
 };
 
