@@ -2,6 +2,7 @@ package io.kittenfs.http;
 
 import com.google.common.base.Splitter;
 import com.google.common.escape.Escaper;
+import com.google.common.html.HtmlEscapers;
 import com.google.common.xml.XmlEscapers;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpStatus;
 
 /**
@@ -28,6 +30,24 @@ import org.eclipse.jetty.http.HttpStatus;
 public record Problem(
     int status, String detail, Map<String, Object> members, Map<String, String> headers) {
   private static final String CONTENT_TYPE = "application/problem+json";
+
+  private static final String PAGE_FOR_VISITOR =
+      """
+      <!doctype html>
+      <html lang="en">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <title>This link cannot be opened</title>
+      <style>
+      :root { color-scheme: light dark; background: Canvas; }
+      body { font: 18px/1.5 system-ui, sans-serif; max-width: 30em; margin: 14vh auto 0; }
+      main { padding: 1em; overflow-wrap: anywhere; }
+      h1 { font-size: 1.5em; line-height: 1.25; }
+      </style>
+      <main>
+      <h1>This link cannot be opened</h1>
+      <p>%s</p>
+      </main>
+      """;
 
   /** Copies the maps. */
   public Problem {
@@ -120,8 +140,10 @@ public record Problem(
       return;
     }
     if (isForVisitorOfLink(exchange)) {
-      exchange.begin(status, "text/plain; charset=utf-8");
-      exchange.output().write((detail + "\n").getBytes(StandardCharsets.UTF_8));
+      exchange.begin(status, "text/html; charset=utf-8");
+      exchange.header("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
+      String page = PAGE_FOR_VISITOR.formatted(HtmlEscapers.htmlEscaper().escape(detail));
+      exchange.output().write(page.getBytes(StandardCharsets.UTF_8));
       return;
     }
     if (status == 401 && exchange.header("Kitten-Console").isPresent()) {
@@ -141,7 +163,7 @@ public record Problem(
     return (status == 403 || status == 404)
         && exchange.method().equals("GET")
         && exchange.header("Accept").orElse("").contains("application/xhtml+xml")
-        && exchange.query().raw().contains("&signature=");
+        && Stream.of("&until=", "&signature=").anyMatch(exchange.query().raw()::contains);
   }
 
   /**

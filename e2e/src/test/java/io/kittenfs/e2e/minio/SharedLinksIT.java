@@ -180,7 +180,7 @@ class SharedLinksIT {
                 .master()
                 .send("GET", link.path("url").asText(), "Accept: text/html,application/xhtml+xml")
                 .text())
-        .startsWith("This link does not work");
+        .contains("<p>This link does not work");
   }
 
   @Test
