@@ -32,6 +32,7 @@
         <targetPath>io/kittenfs/console/manual</targetPath>
         <includes>
           <include>**/*.md</include>
+          <include>monitoring/*</include>
         </includes>
       </resource>
     </resources>
