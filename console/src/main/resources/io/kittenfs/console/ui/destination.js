@@ -17,8 +17,8 @@ export const nameInput = (value) =>
   h('input', {
     value,
     required: true,
-    pattern: '(?!\\.\\.?$)[^\\/]+',
-    title: 'A name without a slash',
+    pattern: '(?!\\.\\.?$|\\s+$)[^\\/]+',
+    title: 'A name without a slash, and not only spaces',
     autocapitalize: 'none',
   });
 

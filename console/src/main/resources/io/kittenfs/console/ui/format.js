@@ -4,6 +4,7 @@ import { h } from './dom.js';
 
 const NUMBERS = new Intl.NumberFormat('en');
 const TIMES = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+const MOMENTS = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
 const DAYS = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeZone: 'UTC' });
 
 /** @param {number} value */
@@ -52,6 +53,9 @@ export const day = (text) => text && DAYS.format(new Date(text));
 
 /** @param {string | undefined} text a time in RFC 3339 */
 export const time = (text) => text && h('time', { dateTime: text, title: text }, timeText(text));
+
+/** @param {string} text a time in RFC 3339, which is shown with its seconds */
+export const exactTime = (text) => h('time', { dateTime: text, title: text }, MOMENTS.format(new Date(text)));
 
 /** A count of bytes, also as the first of two: 900 of the 1,000 bytes. */
 const BYTES = /(?<![\w.,/-])\d[\d,]*(?= of (?:the |its )?\d[\d,]* bytes\b)|(?<![\w.,/-])\d[\d,]* bytes\b/g;

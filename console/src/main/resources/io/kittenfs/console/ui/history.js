@@ -2,7 +2,7 @@
 
 import { h, show } from './dom.js';
 import { button, notice, table } from './controls.js';
-import { author, counted, reason, size, time, timeText, visible } from './format.js';
+import { author, counted, exactTime, reason, size, timeText, visible } from './format.js';
 import { ask, send, url } from './api.js';
 import { may } from './login.js';
 import { nameOf } from './folder.js';
@@ -66,7 +66,7 @@ export const history = ({ key, etag }, caller, close) => {
   const row = (entry) => {
     const isFormer = Boolean(entry.value) && !entry.latest;
     return [
-      time(entry.stored_at),
+      exactTime(entry.stored_at),
       describe(entry) + locked(entry),
       ...(isAdmin ? [author(entry.stored_by ?? '')] : []),
       h(
