@@ -22,6 +22,8 @@ import java.time.Instant;
  * @param held whether this former value is held; null for a present one
  * @param version its id in the history of its key; null unless its bucket has versions
  * @param nullVersion true if S3 calls that version {@code null}; otherwise null
+ * @param deletion the same text for all keys that one deletion took; null if the key was deleted by
+ *     itself, or through S3. Only a list of deleted keys has it
  */
 public record ListingEntry(
     String key,
@@ -36,4 +38,5 @@ public record ListingEntry(
     @JsonInclude(JsonInclude.Include.NON_NULL) Instant deletedAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held,
     @JsonInclude(JsonInclude.Include.NON_NULL) String version,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String deletion) {}

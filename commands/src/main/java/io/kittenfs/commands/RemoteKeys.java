@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,6 +45,7 @@ public final class RemoteKeys {
   private final Transport nodeTransport;
   private final KittenClient client;
   private final boolean hasPartialLists;
+  private final String deletion = UUID.randomUUID().toString();
 
   /**
    * Connects to the cluster that {@code KITTEN_URL}, {@code KITTEN_TOKEN} and {@code KITTEN_TLS_CA}
@@ -456,7 +458,13 @@ public final class RemoteKeys {
   /** Sends the lines of a batch. The caller closes the answer. */
   public InputStream batch(byte[] lines) throws CommandFailure {
     return runTranslatingFailure(() ->
-        nodeTransport.streamWithRetries(Call.of("POST", "/kv:batch").withBody(Body.of(lines))));
+        nodeTransport.streamWithRetries(
+            asPartOfDeletion(Call.of("POST", "/kv:batch").withBody(Body.of(lines)))));
+  }
+
+  /** Marks a request as a part of this command's deletion, which one undo then reverts. */
+  public Call asPartOfDeletion(Call call) {
+    return call.withHeaders(Map.of(KvProtocol.DELETION_HEADER, deletion));
   }
 
   /** Sends a request that changes many keys, and returns its totals. */

@@ -11,6 +11,7 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.kv.request.DeletionId;
 import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
@@ -45,6 +46,7 @@ final class BatchRun {
   private final ClusterKeys keys;
   private final AccessControl control;
   private final int maxSmallValueBytes;
+  private final DeletionId deletion;
 
   /** The lines whose answers are not written yet. */
   private final Deque<PendingLine> pending = new ArrayDeque<>();
@@ -74,6 +76,7 @@ final class BatchRun {
     this.exchange = exchange;
     this.keys = keys;
     this.control = control;
+    this.deletion = DeletionId.of(exchange);
     this.maxSmallValueBytes = Math.min(MAX_SMALL_VALUE_BYTES, MEMORY_BUDGET_BYTES / lines.size());
     Optional<IdempotencyKey> once = WriteHeaders.idempotencyKey(exchange);
     Optional<Credential> token = control.tokenOf(exchange);
@@ -147,10 +150,11 @@ final class BatchRun {
                   token -> control.bucketCreation().refuseIfDenied(token, next.line.key().text()));
         }
         calls.add(
-            next.line.toKeyCall(
-                next.change,
-                Math.max(maxSmallValueBytes, next.reservedValueBytes),
-                control.rules()));
+            deletion.addTo(
+                next.line.toKeyCall(
+                    next.change,
+                    Math.max(maxSmallValueBytes, next.reservedValueBytes),
+                    control.rules())));
         allowed.add(next);
       } catch (KittenException e) {
         fail(next, e);

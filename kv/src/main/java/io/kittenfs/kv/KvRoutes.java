@@ -14,6 +14,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.ReadSource;
+import io.kittenfs.kv.request.DeletionId;
 import io.kittenfs.kv.request.ReadConsistency;
 import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.kv.watch.WatchRoutes;
@@ -184,6 +185,7 @@ public final class KvRoutes {
             PrefixOperations.STEPS_PARAMETER,
             PrefixOperations.SINCE_PARAMETER,
             PrefixOperations.REPLACED_PARAMETER,
+            PrefixOperations.LAST_PARAMETER,
             VersionRoutes.AT_TIME_PARAMETER);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
@@ -296,7 +298,7 @@ public final class KvRoutes {
                 exchange,
                 key,
                 holds ? StepCalls.optionsKeepingValue(options, key, control.rules()) : options,
-                removal));
+                DeletionId.of(exchange).addTo(removal)));
   }
 
   private void touch(Exchange exchange, Key key) throws IOException {

@@ -13,9 +13,12 @@ import io.kittenfs.http.request.Conditions;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
+import io.kittenfs.keys.folders.FolderLists;
 import io.kittenfs.keys.folders.FolderPlans;
 import io.kittenfs.keys.folders.FolderStep;
+import io.kittenfs.keys.folders.LastDeletion;
 import io.kittenfs.kv.past.HistoryGaps;
+import io.kittenfs.kv.request.DeletionId;
 import io.kittenfs.kv.request.ListQuery;
 import io.kittenfs.kv.request.ListStream;
 import io.kittenfs.kv.request.WriteHeaders;
@@ -46,6 +49,7 @@ import java.util.function.Supplier;
 final class PrefixOperations {
   static final String SINCE_PARAMETER = "since";
   static final String REPLACED_PARAMETER = "replaced";
+  static final String LAST_PARAMETER = "last";
   static final String DRY_RUN_PARAMETER = "dry_run";
   static final String STEPS_PARAMETER = "steps";
 
@@ -156,6 +160,10 @@ final class PrefixOperations {
     if (at.isPresent() && (undo.since().isPresent() || undo.withReplaced())) {
       throw invalid("Give ?at= without ?since= and ?replaced=.");
     }
+    boolean isOnlyLast = exchange.query().flag(LAST_PARAMETER);
+    if (isOnlyLast && (at.isPresent() || undo.since().isPresent() || undo.withReplaced())) {
+      throw invalid("Give ?last= without ?at=, ?since= and ?replaced=.");
+    }
     requireHistoryForSteps(exchange);
     Supplier<List<Gap>> gaps =
         () ->
@@ -170,8 +178,12 @@ final class PrefixOperations {
                 FolderRun.Kind.RESTORED,
                 at.isPresent()
                     ? plans.restoreTo(at.get(), isInAnyGap(gaps.get()))
-                    : plans.undo(undo),
+                    : (isOnlyLast ? ofLastDeletion(plans.lists()) : plans).undo(undo),
                 gaps));
+  }
+
+  private static FolderPlans ofLastDeletion(FolderLists lists) {
+    return new FolderPlans(LastDeletion.in(lists).restrict(lists));
   }
 
   /** The folders with values that were deleted since a time, and then erased to make room. */
@@ -200,7 +212,12 @@ final class PrefixOperations {
   private void answer(Exchange exchange, ListScope scope, Function<FolderPlans, FolderRun> run)
       throws IOException {
     ChangeOptions options = WriteHeaders.of(exchange, new Precondition.None());
-    answer(exchange, scope, run, step -> new StepCalls(options, control.rules()).of(step));
+    DeletionId deletion = DeletionId.ofFolder(exchange);
+    answer(
+        exchange,
+        scope,
+        run,
+        step -> deletion.addTo(new StepCalls(options, control.rules()).of(step)));
   }
 
   private void answer(

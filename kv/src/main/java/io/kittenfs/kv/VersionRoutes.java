@@ -13,6 +13,7 @@ import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.VersionListing;
+import io.kittenfs.keys.folders.OldVersionTotals;
 import io.kittenfs.kv.past.HistoryGaps;
 import io.kittenfs.kv.request.ClientBody;
 import io.kittenfs.kv.request.ListQuery;
@@ -28,6 +29,7 @@ import io.kittenfs.wire.VersionDetails;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -42,6 +44,7 @@ record VersionRoutes(
     ClusterKeys keys, AccessControl control, Bulkheads limits, InstantSource clock) {
   static final String AT_TIME_PARAMETER = "at";
   private static final String DETAILS_PARAMETER = "details";
+  private static final String TOTALS_PARAMETER = "totals";
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1_000;
 
@@ -63,6 +66,7 @@ record VersionRoutes(
             "former",
             KvProtocol.PARTIAL_PARAMETER,
             AT_TIME_PARAMETER,
+            TOTALS_PARAMETER,
             DETAILS_PARAMETER)
         .getKey(
             KvProtocol.VERSIONS_ROUTE,
@@ -72,6 +76,7 @@ record VersionRoutes(
             "after",
             "after_version",
             "limit",
+            TOTALS_PARAMETER,
             DETAILS_PARAMETER);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
@@ -94,6 +99,10 @@ record VersionRoutes(
 
   private void listFolder(Exchange exchange) throws IOException {
     ListQuery query = ListQuery.of(exchange);
+    if (exchange.query().flag(TOTALS_PARAMETER)) {
+      sumUp(exchange, query.scope().withKind(ListScope.Kind.FORMER));
+      return;
+    }
     ListScope all =
         query
             .scope()
@@ -113,6 +122,31 @@ record VersionRoutes(
                         : null));
   }
 
+  /** Counts only the locks that the caller may see. */
+  private void sumUp(Exchange exchange, ListScope scope) throws IOException {
+    if (Stream.of(
+            "delimiter",
+            "after",
+            "after_version",
+            "limit",
+            AT_TIME_PARAMETER,
+            KvProtocol.VERSION_PARAMETER)
+        .anyMatch(name -> exchange.query().get(name).isPresent())) {
+      throw KittenException.invalid("Give ?totals= only with a key or a prefix.");
+    }
+    Optional<Credential> token = control.tokenOf(exchange);
+    limits
+        .lists()
+        .run(() -> {
+          Iterator<VersionEntry> entries =
+              new VersionListing(keys, scope)
+                  .entries()
+                  .map(entry -> control.visibleFields(token, entry.key()).of(entry))
+                  .iterator();
+          Json.write(exchange, 200, OldVersionTotals.of(entries, clock.instant()));
+        });
+  }
+
   private static Optional<VersionId> afterVersion(Exchange exchange) {
     return exchange.query().get("after_version").filter(text -> !text.isEmpty()).map(VersionId::of);
   }
@@ -124,6 +158,12 @@ record VersionRoutes(
         .filter(text -> !text.isEmpty() && !text.equals(key.text()))
         .isPresent()) {
       throw KittenException.invalid("In the history of one key, ?after= can only name that key.");
+    }
+    if (exchange.query().flag(TOTALS_PARAMETER)) {
+      sumUp(
+          exchange,
+          ListScope.of("").withKind(ListScope.Kind.HISTORY).ofKeyBeforeId(key, Long.MAX_VALUE));
+      return;
     }
     Optional<VersionId> id = ValueHandler.version(exchange);
     if (id.isEmpty()) {

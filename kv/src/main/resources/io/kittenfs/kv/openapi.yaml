@@ -126,6 +126,7 @@ paths:
         - {name: since, in: query, description: "with forever or held: what was stored earlier stays in the history", schema: {type: string, format: date-time}}
         - {name: held, in: query, description: destroys only the held values, schema: {type: boolean}}
         - {name: hold, in: query, description: the deleted value stays on a full disk, schema: {type: boolean}}
+        - {$ref: "#/components/parameters/Deletion"}
         - {$ref: "#/components/parameters/IdempotencyKey"}
       responses:
         "204": {description: it is gone}
@@ -216,6 +217,7 @@ paths:
         - {$ref: "#/components/parameters/At"}
         - {name: details, in: query, description: "also what a backup needs: all gaps, and details of each entry", schema: {type: boolean}}
         - {name: partial, in: query, description: "leave out the keys of disks that do not answer, instead of failing with 503", schema: {type: boolean}}
+        - {name: totals, in: query, description: "instead of the entries, the totals of the old versions that are locked or null", schema: {type: boolean}}
         - {name: former, in: query, description: only keys that have a former value, schema: {type: boolean}}
         - {name: after, in: query, description: the member next of the last page, schema: {type: string}}
         - {$ref: "#/components/parameters/AfterVersion"}
@@ -224,7 +226,7 @@ paths:
         "200":
           description: a page of entries
           content:
-            application/json: {schema: {$ref: "#/components/schemas/Versions"}}
+            application/json: {schema: {anyOf: [{$ref: "#/components/schemas/Versions"}, {$ref: "#/components/schemas/OldVersionTotals"}]}}
         default: {$ref: "#/components/responses/Problem"}
     delete:
       tags: [keys]
@@ -250,6 +252,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/Version"}
         - {$ref: "#/components/parameters/AfterVersion"}
+        - {name: totals, in: query, description: "instead of the entries, the totals of the old versions that are locked or null", schema: {type: boolean}}
         - {name: details, in: query, description: also what a backup needs of each entry, schema: {type: boolean}}
         - {name: after, in: query, description: "the member next of the last page, which is this key", schema: {type: string}}
         - {name: partial, in: query, description: "as in the list of all keys, but the disk of this key must answer", schema: {type: boolean}}
@@ -258,7 +261,7 @@ paths:
         "200":
           description: a page of entries; with version, its value
           content:
-            application/json: {schema: {$ref: "#/components/schemas/Versions"}}
+            application/json: {schema: {anyOf: [{$ref: "#/components/schemas/Versions"}, {$ref: "#/components/schemas/OldVersionTotals"}]}}
             "*/*": {schema: {type: string, format: binary}}
         "206": {$ref: "#/components/responses/Value"}
         "304": {description: the value is unchanged}
@@ -345,6 +348,7 @@ paths:
         - {name: prefix, in: query, required: true, schema: {type: string}, example: photos/}
         - {name: exact, in: query, description: required for a prefix without a final slash, schema: {type: boolean}}
         - {name: since, in: query, description: "only keys that were deleted in this time, or since this timestamp", schema: {type: string}, example: 2h}
+        - {name: last, in: query, description: only the keys that the last deletion took, schema: {type: boolean}}
         - {name: replaced, in: query, description: "replaced values too, if they are older than the present ones; with since, the values of that time", schema: {type: boolean}}
         - {$ref: "#/components/parameters/At"}
         - {name: dry_run, in: query, description: only count, schema: {type: boolean}}
@@ -420,6 +424,8 @@ paths:
     post:
       tags: [keys]
       summary: Send many small requests in one, a line each; not atomic
+      parameters:
+        - {$ref: "#/components/parameters/Deletion"}
       requestBody:
         required: true
         content:
@@ -1179,6 +1185,7 @@ components:
     Versioning: {name: versioning, in: query, schema: {enum: [enabled, suspended]}}
     KeepVersions: {name: keep_versions, in: query, description: "the days after which an old version is removed, or forever", schema: {type: string}, example: "30"}
     LockDays: {name: lock_days, in: query, description: "lock each new value until so many days after it is deleted or replaced; none ends that for new values", schema: {anyOf: [{type: integer, minimum: 1}, {const: none}]}}
+    Deletion: {name: Kitten-Deletion, in: header, description: "any text that is the same for all requests of one deletion, which an undo with last then reverts together", schema: {type: string}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: "with the same one, a repeated request gets the same answer for ten minutes", schema: {type: string, maxLength: 255}}
     IfMatch: {name: If-Match, in: header, description: the ETag the key must have, schema: {type: string}}
     IfNoneMatch: {name: If-None-Match, in: header, description: "*, for a key that must not exist; to read, the ETag that you have", schema: {type: string}}
@@ -1247,6 +1254,7 @@ components:
         modified_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
         deleted_at: {type: string, format: date-time}
+        deletion: {type: string, description: the same for all keys that one deletion took}
         held: {type: boolean, description: whether a token with safe_write deleted or replaced this value}
         version: {type: string, description: in a bucket with versions}
         null_version: {type: boolean, description: whether S3 calls that version null}
@@ -1318,6 +1326,21 @@ components:
         deleted: {type: integer}
         not_kept: {type: integer, description: "with since or dry_run: the keys that hold an earlier value. Undo brings back the deleted one first"}
         locked: {type: integer, description: "the old versions that stay, because they are locked or held; with forever, the keys that have a locked version"}
+    OldVersionTotals:
+      type: object
+      required: [locked, legal_holds, null_versions]
+      properties:
+        locked: {$ref: "#/components/schemas/OldVersionGroup"}
+        locked_until: {type: string, format: date-time, description: the end of the last retention period}
+        legal_holds: {$ref: "#/components/schemas/OldVersionGroup"}
+        null_versions: {$ref: "#/components/schemas/OldVersionGroup"}
+    OldVersionGroup:
+      type: object
+      required: [versions, bytes, keys]
+      properties:
+        versions: {type: integer}
+        bytes: {type: integer}
+        keys: {type: array, items: {type: string}, description: the first few}
     Restored:
       type: object
       required: [keys, bytes]

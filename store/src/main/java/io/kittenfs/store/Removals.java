@@ -62,8 +62,9 @@ final class Removals {
             .withOnce(
                 commands.rememberedChange(
                     key, options.idempotencyKey(), List.of("delete", options.condition(), what)));
+    Removal logged = commands.options().upgrade().isOpen() ? removal : removal.partOf(0);
     RemoveCommand command =
-        new RemoveCommand(commands.slotOf(key), key, removal, options.condition(), now, context);
+        new RemoveCommand(commands.slotOf(key), key, logged, options.condition(), now, context);
     boolean mayBeMany =
         (removal.kind() == Removal.Kind.FOREVER || removal.kind() == Removal.Kind.HELD)
             && hasManyFormerValues(key);

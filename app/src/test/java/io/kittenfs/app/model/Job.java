@@ -51,7 +51,7 @@ record Job(
     Map<String, String> wanted = new TreeMap<>(Snapshot.below(now.kept(), folder));
     now.below(folder).forEach(withReplaced ? wanted::putIfAbsent : wanted::put);
     Job job = new Job(List.of("undo", folder), folder, wanted, place -> false, false);
-    return withReplaced ? job.with("--replaced") : job;
+    return withReplaced ? job.with("--replaced") : job.with("--since=2000-01-01T00:00:00Z");
   }
 
   /**

@@ -136,7 +136,7 @@ final class KeyChanges {
           case RESTORE -> Call.of("POST", "/kv:undo").with("key", change.key());
           case DESTROY_VERSION ->
               Call.of("DELETE", KvProtocol.VERSIONS_ROUTE).with("key", change.key());
-          default -> Call.ofKey("DELETE", change.key());
+          default -> keys.asPartOfDeletion(Call.ofKey("DELETE", change.key()));
         };
     for (Map.Entry<String, Object> member : change.members().entrySet()) {
       String text = member.getValue().toString();

@@ -260,7 +260,7 @@ public final class Rm extends ClientCommand {
   }
 
   private boolean removeInOneRequest(RemoteKeys keys, String folder) throws IOException {
-    Call call = deletion(isForever).with("prefix", folder);
+    Call call = keys.asPartOfDeletion(deletion(isForever).with("prefix", folder));
     if (isOnlyHeld) {
       call = call.with(KvProtocol.HELD_PARAMETER, "true");
     }

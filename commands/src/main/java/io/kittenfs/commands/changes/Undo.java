@@ -17,11 +17,14 @@ import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.keys.folders.FolderPlans;
 import io.kittenfs.keys.folders.FolderStep.Note;
+import io.kittenfs.keys.folders.LastDeletion;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +42,8 @@ import picocli.CommandLine.Parameters;
     name = "undo",
     description =
         "Reverts the last deletion or replacement of an object. If the name ends in a slash, the"
-            + " command brings back all deleted objects in that folder, and fails if some were"
-            + " erased to make room.")
+            + " command brings back what the last deletion took from that folder, and fails if"
+            + " objects were erased to make room.")
 public final class Undo extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -60,7 +63,7 @@ public final class Undo extends ClientCommand {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Revert only changes since this time, such as 10m or 2026-03-01T12:00:00Z. Needs a folder"
+          "Revert all deletions since this time, such as 10m or 2026-03-01T12:00:00Z. Needs a folder"
               + " or --by.")
   private TimeOption since;
 
@@ -211,13 +214,15 @@ public final class Undo extends ClientCommand {
   }
 
   private int restoreFolder(RemoteKeys keys, String folder) throws IOException {
+    Optional<LastDeletion> last = lastOfSeveralDeletions(keys, folder);
     Totals totals =
-        selection.needsKeyListing()
-            ? restoreKeyByKey(keys, folder)
+        selection.needsKeyListing() || last.isPresent()
+            ? restoreKeyByKey(keys, folder, last)
             : restoreInOneRequest(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages().printf("Restored %s.%n", Display.count(totals.restored(), "object"));
     }
+    last.ifPresent(deletion -> reportEarlier(deletion, folder));
     if (totals.notOlder() > 0) {
       messages()
           .printf(
@@ -255,6 +260,29 @@ public final class Undo extends ClientCommand {
           CommandFailure.NOT_FOUND);
     }
     return ExitCode.OK;
+  }
+
+  /** Empty if the options say what to bring back, or if one deletion took all deleted keys. */
+  private Optional<LastDeletion> lastOfSeveralDeletions(RemoteKeys keys, String folder)
+      throws IOException {
+    if (since != null || includesReplacedVersions) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(LastDeletion.in(new RemoteLists(keys, folder)))
+          .filter(last -> last.earlier() > 0);
+    } catch (UncheckedIOException e) {
+      throw CommandFailure.of(e);
+    }
+  }
+
+  private void reportEarlier(LastDeletion last, String folder) {
+    messages()
+        .printf(
+            "Not restored: %s deleted earlier. To restore all, run `kittenfs undo --since %s %s`.%n",
+            Display.count(last.earlier(), "object that was", "objects that were"),
+            last.oldest().truncatedTo(ChronoUnit.SECONDS),
+            printable(quoted("kv:" + folder)));
   }
 
   /** Reports the folders with objects that should have come back, but of which nothing is left. */
@@ -301,14 +329,15 @@ public final class Undo extends ClientCommand {
         totals.gaps());
   }
 
-  private Totals restoreKeyByKey(RemoteKeys keys, String folder) throws IOException {
+  private Totals restoreKeyByKey(RemoteKeys keys, String folder, Optional<LastDeletion> last)
+      throws IOException {
     FolderUndo undo =
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())),
             includesReplacedVersions);
     RemoteLists lists = new RemoteLists(keys, folder);
     try (FolderWork work = new FolderWork(this, selection, folder)) {
-      work.addAll(new FolderPlans(lists).undo(undo));
+      work.addAll(new FolderPlans(last.map(it -> it.restrict(lists)).orElse(lists)).undo(undo));
       FolderWork.Result done = work.run(keys, false);
       return new Totals(
           done.restored(),

@@ -14,6 +14,8 @@ import java.util.Set;
  *     is the id of the next one, or 0 for none
  * @param added the request that restored the value from a backup
  * @param dates see {@link Metadata#stored} and {@link Metadata#written}
+ * @param deletion the id that a deleted value shares with the others of the same deletion; 0 for
+ *     none
  */
 @RecordBuilder
 public record Origin(
@@ -24,7 +26,8 @@ public record Origin(
     Timeline timeline,
     long twin,
     BackupRestore added,
-    WriteTimes dates)
+    WriteTimes dates,
+    long deletion)
     implements OriginBuilder.With {
   /** The origin of a value for which none is stored. */
   public static final Origin NONE = new Origin(0, Set.of(), "", "");
@@ -84,7 +87,8 @@ public record Origin(
         Timeline.UNINTERRUPTED,
         0,
         BackupRestore.NONE,
-        WriteTimes.NONE);
+        WriteTimes.NONE,
+        0);
   }
 
   /** Copies the set. */

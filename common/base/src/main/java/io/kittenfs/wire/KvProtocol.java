@@ -141,6 +141,9 @@ public final class KvProtocol {
   /** Header field between nodes: the version in {@link #VERSION_ID_HEADER} is a delete marker. */
   public static final String DELETE_MARKER_HEADER = "Kitten-Delete-Marker";
 
+  /** Header field with any text that is the same for all requests of one deletion. */
+  public static final String DELETION_HEADER = "Kitten-Deletion";
+
   /** Header field between nodes: names the token that a write comes from. */
   public static final String AUTHOR_HEADER = "Kitten-Author";
 

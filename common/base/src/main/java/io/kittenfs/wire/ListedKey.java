@@ -17,6 +17,7 @@ import io.kittenfs.model.bucket.LockRule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 
@@ -110,6 +111,7 @@ public final class ListedKey {
             null,
             null,
             null,
+            null,
             null));
   }
 
@@ -162,6 +164,7 @@ public final class ListedKey {
    */
   private static ListingEntry entryOf(Metadata metadata, Boolean isHeld, boolean withVersion) {
     boolean isFormer = isHeld != null;
+    long deletion = metadata.origin().deletion();
     return new ListingEntry(
         metadata.key().text(),
         metadata.size(),
@@ -175,7 +178,8 @@ public final class ListedKey {
         isFormer ? metadata.written() : null,
         isHeld,
         withVersion ? new VersionId(metadata.historyId()).text() : null,
-        (withVersion && !metadata.hasId()) ? true : null);
+        (withVersion && !metadata.hasId()) ? true : null,
+        isFormer && deletion != 0 ? HexFormat.of().toHexDigits(deletion) : null);
   }
 
   /** A prefix that stands for all keys that begin with it. */

@@ -56,6 +56,8 @@ public record BucketDirectory(
   public enum DeletionObstacle {
     NOT_EMPTY("The bucket has objects. Delete them first."),
     HAS_VERSIONS("The bucket has old versions or delete markers."),
+    HAS_VERSIONS_AND_LOCK(
+        "The bucket has old versions or delete markers, and a lock keeps each locked version until that lock ends."),
     HAS_UPLOADS(
         "The bucket has unfinished uploads, and the right safe_write does not abort them all."),
     FLAGGED(
@@ -68,7 +70,9 @@ public record BucketDirectory(
     }
 
     public String message(String bucket) {
-      return this == HAS_VERSIONS ? message + Remedies.removeOldVersions(bucket) : message;
+      return this == HAS_VERSIONS || this == HAS_VERSIONS_AND_LOCK
+          ? message + Remedies.removeOldVersions(bucket)
+          : message;
     }
   }
 
@@ -267,7 +271,10 @@ public record BucketDirectory(
                 1)
             .next()
             .isPresent()) {
-      return Optional.of(DeletionObstacle.HAS_VERSIONS);
+      return Optional.of(
+          settings(name).lock().enabled()
+              ? DeletionObstacle.HAS_VERSIONS_AND_LOCK
+              : DeletionObstacle.HAS_VERSIONS);
     }
     if (flagged.contains(name)) {
       return Optional.of(DeletionObstacle.FLAGGED);

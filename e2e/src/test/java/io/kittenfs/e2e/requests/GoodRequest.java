@@ -36,6 +36,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       any PUT /kv:held/{key} with hello
       any GET /kv:versions?prefix={key}&delimiter=/&after={key}&limit={number}
       any GET /kv:versions?prefix={key}&at={time}
+      any GET /kv:versions?prefix={key}&totals=true
       any DELETE /kv:versions?prefix={key}&exact=true&dry_run=true unless unknown=1
       any DELETE /kv:versions/{key}?dry_run=true unless unknown=1
       any POST /kv:protect?prefix={key}&exact=true&dry_run=true unless unknown=1

@@ -283,11 +283,17 @@ public class History {
   /** Deletes the key, and returns the new delete marker if the key has versions. */
   @CanIgnoreReturnValue
   public Optional<StoredRecord> delete(long version) {
+    return delete(version, 0);
+  }
+
+  /** Deletes the key as a part of the deletion with this id; see {@link Origin#deletion}. */
+  Optional<StoredRecord> delete(long version, long deletion) {
     displaceNullVersion(version);
     Optional<StoredRecord> deleted = hasVersions() ? row : present();
     boolean hadRow = hasRow();
     removePresent();
-    deleted.ifPresent(value -> retire(value, version));
+    deleted.ifPresent(value ->
+        retire(value.withOrigin(value.metadata().origin().withDeletion(deletion)), version));
     if (!hasVersions()) {
       if (hadRow) {
         reportRemoval(EventType.DELETE, Optional.empty());
@@ -485,6 +491,7 @@ public class History {
             value
                 .withOrigin(
                     was.withIdAndEndedBy(was.born(), "")
+                        .withDeletion(0)
                         .with(Trait.HELD, false)
                         .withTimeline(resumedTimeline(old, version).expiringFrom(0)))
                 .withVersion(version)));

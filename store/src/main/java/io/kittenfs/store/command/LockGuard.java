@@ -40,6 +40,9 @@ final class LockGuard {
   private boolean mayReleaseLegalHolds;
   private boolean ignoresAllLocks;
 
+  /** Only chooses the message of a refusal. */
+  private Instant wallClock = Instant.EPOCH;
+
   private record Version(Key key, long id) {
     Version(Metadata value) {
       this(value.key(), value.historyId());
@@ -59,6 +62,11 @@ final class LockGuard {
 
   LockTimes times() {
     return times;
+  }
+
+  /** Lets a refusal explain why a lock lasts beyond its date. */
+  void noteWallClock(long nowMillis) {
+    wallClock = Instant.ofEpochMilli(nowMillis);
   }
 
   /** Allows this command to ignore retention periods in governance mode. */
@@ -134,7 +142,7 @@ final class LockGuard {
   void check() {
     lockedBefore.forEach((version, was) -> {
       if (protects(was) && !isLockPreserved(was, lockedAfter.get(version))) {
-        throw refusal(was.value());
+        throw isOverdue(was) ? overdue() : refusal(was.value());
       }
     });
   }
@@ -161,6 +169,19 @@ final class LockGuard {
                         it -> it.mode() == period.mode() && !it.until().isBefore(period.until()))
                     .isPresent())
             .orElse(true);
+  }
+
+  /** Whether only a period whose date has passed protects an entry. */
+  private boolean isOverdue(LockedEntry place) {
+    return !place.lock().isHeld()
+        && place.lock().periodAt(wallClock).isEmpty()
+        && !(place.isPresent() && place.lock().daysAfter() > 0);
+  }
+
+  private static Refusal overdue() {
+    return new Refusal(
+        ErrorCode.FORBIDDEN,
+        "A version of this key is locked beyond its date, because a lock counts only the time for which the server has run. Nothing was changed; if the clock is right, run `kittenfs confirm-time` on that machine.");
   }
 
   /** The message leaves the lock itself out, because its reader may lack the right to see it. */

@@ -36,6 +36,7 @@ public record RemoveCommand(
     if (removal.kind() == Removal.Kind.VERSION) {
       transaction.gaps().recordGapsPerKey();
     }
+    transaction.locks().noteWallClock(nowMillis);
     if (removal.bypassesGovernance()) {
       transaction.locks().bypassGovernance();
     }
@@ -78,7 +79,9 @@ public record RemoveCommand(
       // of this deletion does not bring back the wrong value.
       history.entries().newest(Set.of(Layer.KEPT)).ifPresent(history::remove);
     }
-    return history.delete(transaction.nextVersion(history.time().millis())).or(() -> present);
+    return history
+        .delete(transaction.nextVersion(history.time().millis()), removal.deletion())
+        .or(() -> present);
   }
 
   /**

@@ -205,7 +205,8 @@ public class VersionInsertion {
         Timeline.UNINTERRUPTED.presentOnlyIn(spansBefore(founded)),
         0,
         new Origin.BackupRestore(put.context().author(), put.nowMillis()),
-        Origin.WriteTimes.NONE);
+        Origin.WriteTimes.NONE,
+        0);
   }
 
   private List<Span> spansBefore(long foundedMillis) {

@@ -15,7 +15,7 @@ import java.util.Set;
  * Encodes an {@link Origin}, on the disk and between nodes: born(8) traits(1) stored by(1+n) ended
  * by(1+n). With the highest bit of the traits follow: earlier spans(1+16n) since(8) lost(16)
  * expiring since(8) twin(8) added by(1+n) added at(8). With the next bit follow: stored(8)
- * written(8).
+ * written(8). The id of a deletion stands before "ended by", as 0xff(1) id(8); no name is so long.
  */
 final class OriginFormat {
   /** The traits in the order of their bits, from the lowest. */
@@ -30,6 +30,7 @@ final class OriginFormat {
 
   private static final int EXTENDED_FLAG = 0x80;
   private static final int DATED_FLAG = 0x40;
+  private static final byte DELETION_TAG = (byte) 0xff;
 
   private OriginFormat() {}
 
@@ -38,6 +39,7 @@ final class OriginFormat {
         + 3
         + origin.storedBy().length()
         + origin.endedBy().length()
+        + (origin.deletion() == 0 ? 0 : 1 + Long.BYTES)
         + (isExtended(origin)
             ? 2
                 + (6 + 2 * origin.timeline().earlier().size()) * Long.BYTES
@@ -64,6 +66,9 @@ final class OriginFormat {
     }
     out.put((byte) bits);
     put(out, origin.storedBy());
+    if (origin.deletion() != 0) {
+      out.put(DELETION_TAG).putLong(origin.deletion());
+    }
     put(out, origin.endedBy());
     if ((bits & EXTENDED_FLAG) != 0) {
       Timeline timeline = origin.timeline();
@@ -94,10 +99,13 @@ final class OriginFormat {
     Set<Origin.Trait> traits = EnumSet.allOf(Origin.Trait.class);
     traits.removeIf(trait -> (bits & (1 << TRAITS.indexOf(trait))) == 0);
     boolean isExtended = (bits & EXTENDED_FLAG) != 0;
+    String storedBy = readText(in);
+    long deletion =
+        in.get(in.position()) == DELETION_TAG ? in.position(in.position() + 1).getLong() : 0;
     return new Origin(
         born,
         traits,
-        readText(in),
+        storedBy,
         readText(in),
         isExtended ? readTimeline(in) : Timeline.UNINTERRUPTED,
         isExtended ? in.getLong() : 0,
@@ -106,7 +114,8 @@ final class OriginFormat {
             : Origin.BackupRestore.NONE,
         (bits & DATED_FLAG) == 0
             ? Origin.WriteTimes.NONE
-            : new Origin.WriteTimes(in.getLong(), in.getLong()));
+            : new Origin.WriteTimes(in.getLong(), in.getLong()),
+        deletion);
   }
 
   private static Timeline readTimeline(ByteBuffer in) {

@@ -281,7 +281,8 @@ public final class SampleCommands {
             new Timeline(List.of(span), now + 2, span, now + 3),
             71,
             new Origin.BackupRestore("third", now),
-            Origin.WriteTimes.NONE);
+            Origin.WriteTimes.NONE,
+            0);
     all.put(
         "MoveInCommand.Write.twin",
         new MoveInCommand.Write(

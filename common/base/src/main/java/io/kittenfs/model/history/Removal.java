@@ -15,8 +15,11 @@ import java.util.List;
  * @param since for {@link Kind#FOREVER} and {@link Kind#HELD}: values that were stored before this
  *     stay
  * @param bypassesGovernance whether a lock in governance mode is overridden
+ * @param deletion the id that the deleted value shares with the others of the same deletion; 0 for
+ *     none
  */
-public record Removal(Kind kind, VersionId version, Instant since, boolean bypassesGovernance) {
+public record Removal(
+    Kind kind, VersionId version, Instant since, boolean bypassesGovernance, long deletion) {
   private static final String BYPASS_SUFFIX = " bypass";
 
   /** An ordinary deletion. */
@@ -58,6 +61,11 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
     PURGE
   }
 
+  /** A removal that is not a part of a larger deletion. */
+  public Removal(Kind kind, VersionId version, Instant since, boolean bypassesGovernance) {
+    this(kind, version, since, bypassesGovernance, 0);
+  }
+
   private static Removal of(Kind kind) {
     return new Removal(kind, VersionId.NULL, Instant.EPOCH, false);
   }
@@ -82,12 +90,17 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
 
   /** A copy that removes only values that were stored from this time on. */
   public Removal onlySince(Instant time) {
-    return new Removal(kind, version, time, bypassesGovernance);
+    return new Removal(kind, version, time, bypassesGovernance, deletion);
   }
 
   /** A copy with or without a bypass of governance. */
   public Removal bypassingGovernance(boolean bypasses) {
-    return new Removal(kind, version, since, bypasses);
+    return new Removal(kind, version, since, bypasses, deletion);
+  }
+
+  /** A copy that is a part of the deletion with this id. */
+  public Removal partOf(long deletionId) {
+    return new Removal(kind, version, since, bypassesGovernance, deletionId);
   }
 
   /** Whether it is an ordinary deletion for a key without versions. */
@@ -97,18 +110,26 @@ public record Removal(Kind kind, VersionId version, Instant since, boolean bypas
 
   /** This removal as text, for requests between nodes. */
   public String text() {
-    return kind + " " + version + " " + since + (bypassesGovernance ? BYPASS_SUFFIX : "");
+    return kind
+        + " "
+        + version
+        + " "
+        + since
+        + (deletion == 0 ? "" : " " + deletion)
+        + (bypassesGovernance ? BYPASS_SUFFIX : "");
   }
 
   /** Reads {@link #text}, and refuses anything else with INVALID_REQUEST. */
   public static Removal parse(String text) {
     List<String> parts = Splitter.on(' ').splitToList(text);
+    boolean bypasses = text.endsWith(BYPASS_SUFFIX);
     try {
       return new Removal(
           Kind.valueOf(parts.get(0)),
           VersionId.of(parts.get(1)),
           Instant.parse(parts.get(2)),
-          text.endsWith(BYPASS_SUFFIX));
+          bypasses,
+          parts.size() > (bypasses ? 4 : 3) ? Long.parseLong(parts.get(3)) : 0);
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
       throw new KittenException(
           ErrorCode.INVALID_REQUEST, "This kind of deletion is unknown. Nothing was changed.", e);
