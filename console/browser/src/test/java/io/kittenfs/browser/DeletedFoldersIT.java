@@ -70,5 +70,6 @@ class DeletedFoldersIT extends OwnStore {
     page.press("Select trips/beach");
     page.press("Free space");
     page.awaitText("Nothing can be freed. A lock keeps 2 objects with 2.0 kB.");
+    page.awaitText("locked/trips/beach/ is locked until");
   }
 }

@@ -114,12 +114,12 @@ class SameAsCommandsIT {
     MOVE_FOLDER(""),
     UNDO_OF_RENAME("transfer.moveBack POST"),
     RENAME_BUCKET("transfer.createLike, directory.deleteEmptied"),
-    DELETE("details.details, deletion.remove DELETE DELETE"),
-    DELETE_FOLDER("files.files, plan.runSteps POST"),
-    RESTORE("files.deletedFiles, deletion.restore POST POST"),
+    DELETE("details.details, deletion.remove DELETE"),
+    DELETE_FOLDER("files.files, change.Change POST"),
+    RESTORE("files.deletedFiles, deletion.restore POST"),
     FREE_DELETED("deleted.destroy, deleted.planDestruction DELETE"),
-    TAG("properties.properties PUT"),
-    RESTORE_VERSION("history.history, history.restore POST"),
+    TAG("properties.properties PUT, locks.unlockButtons PUT"),
+    RESTORE_VERSION("history.history"),
     PUT_BACK("past.past, past.putBack POST"),
     EXPIRE("details.expire PATCH"),
     FREE_SPACE("versions.freeSpace DELETE DELETE, full.fullBucket"),
@@ -434,8 +434,9 @@ class SameAsCommandsIT {
       case DELETE_BUCKET -> {
         selectBucket("Delete");
         page.awaitText("Delete 3 objects");
+        page.awaitText(kind == Kind.PLAIN ? "are removed" : "stays with its settings");
         finish("Delete", "Deleted 3 objects.");
-        assertThat(page.texts(".notice .bad")).hasSize(kind == Kind.PLAIN ? 0 : 1);
+        assertThat(page.texts(".notice .bad")).isEmpty();
       }
       case DELETE_EMPTY_BUCKET -> {
         open("buckets", settings + "2", "Delete");

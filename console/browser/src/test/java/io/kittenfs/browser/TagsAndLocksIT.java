@@ -96,6 +96,43 @@ class TagsAndLocksIT extends OwnStore {
   }
 
   @Test
+  void anAdminUnlocksADeletedObject() throws IOException {
+    openLocked("cases", store.token());
+    page.press("Change retention");
+    page.type("2d", Keys.ENTER);
+    page.awaitText("(governance)");
+    page.press("Set legal hold");
+    page.press("Hold");
+    page.awaitText("Release");
+    page.press("Delete");
+    page.awaitText("Deleted 1 object.");
+
+    page.open("keys/");
+    page.press("Select cases");
+    page.press("Delete");
+    page.awaitText(
+        "The bucket cases stays with its settings while it has old versions. Locked until");
+
+    page.open("deleted/cases/");
+    page.awaitText("and by a legal hold");
+    Screens.check(page, "locked", ".badge");
+    page.press("History of a");
+    for (String label : List.of("Release the hold", "End the retention")) {
+      page.press(label);
+      page.awaitText("can then be destroyed");
+      page.press(label);
+      await().until(() -> !page.texts("dialog button").contains(label));
+    }
+    page.press("Close");
+    await().until(() -> page.texts(".name .badge").isEmpty());
+    page.press("Select a");
+    page.press("Free space");
+    page.awaitText("That cannot be undone.");
+    page.type("delete", Keys.ENTER);
+    page.awaitText("Destroyed 1 object");
+  }
+
+  @Test
   void theRoutesCheckTheRights() {
     send("PUT", "/kv/closed/a", "meow");
     for (String token :

@@ -34,6 +34,17 @@ interface VersionLock {
   legal_hold: boolean;
   days_after: number;
 }
+interface OldVersionGroup {
+  versions: number;
+  bytes: number;
+  keys: string[];
+}
+interface OldVersionTotals {
+  locked: OldVersionGroup;
+  locked_until?: string;
+  legal_holds: OldVersionGroup;
+  null_versions: OldVersionGroup;
+}
 interface LockRule {
   mode?: string;
   days?: number;
@@ -63,7 +74,7 @@ interface FolderStep {
   bytes: number;
   version?: string;
   note?: string;
-  line?: { delete?: string; undo?: string; if_match?: string; if_none_match?: string };
+  line?: { delete?: string; undo?: string; version?: string; if_match?: string; if_none_match?: string };
 }
 interface DueTotals {
   objects: number;

@@ -109,9 +109,6 @@ export const changeFolder = async (method, path, done) => {
   return last;
 };
 
-/** @type {(method: string, path: string, done: 'deleted' | 'restored') => Promise<number>} */
-export const changeMany = async (method, path, done) => (await changeFolder(method, path, done))[done];
-
 /**
  * The pages of a list. The first one is small, so that it shows soon.
  * @param {Parameters} parameters

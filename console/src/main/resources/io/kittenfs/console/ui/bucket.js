@@ -10,7 +10,7 @@ import { BUCKET_NAME } from './folder.js';
 import { changed } from './live.js';
 import { quotaFields, quotaOf } from './quota.js';
 import { askIfDue, describeEvents, describeLifecycle, editEvents, editLifecycle } from './rules.js';
-import { freeSpace, lockExisting, mayFreeSpace, versionFields } from './versions.js';
+import { askIfEndangered, freeSpace, lockExisting, mayFreeSpace, versionFields } from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.
@@ -72,11 +72,7 @@ function changeVersions({ name, settings = {} }) {
   const [fields, read, locksExisting] = versionFields(settings);
   confirm({
     title: `Versions of ${name}`,
-    content: [
-      fields,
-      settings.versioning &&
-        h('p.quiet', {}, 'A shorter time removes older versions at once. Turning versions off keeps those that exist.'),
-    ],
+    content: [fields, settings.versioning && h('p.quiet', {}, 'A shorter time removes older versions at once.')],
     label: 'Save',
     action: async () => {
       const wanted = await read();
@@ -86,6 +82,7 @@ function changeVersions({ name, settings = {} }) {
         const days = wanted.lock_days ?? settings.object_lock?.days ?? settings.object_lock?.years;
         if (Number(days) && locksExisting()) await lockExisting(name);
       };
+      if (wanted.versioning === 'suspended') return askIfEndangered(name, save);
       return Number(wanted.keep_versions) ? askIfDue(name, { noncurrent_days: wanted.keep_versions }, save) : save();
     },
   });

@@ -24,18 +24,25 @@ const endUndoShortcut = () => {
  * @param {string} [trouble] what has failed, or is left half done; then the message stays until it is dismissed
  */
 export function notice(text, undo, trouble) {
-  if (text) endUndoShortcut();
+  if (text || undo) endUndoShortcut();
   /** @type {HTMLElement} */
   const line = h(
     'div.notice',
     {},
     h('p', {}, trouble && h('span.bad', {}, message(trouble), ' '), message(text)),
     undo &&
-      button('Undo', () => undo().then(() => line.remove()), { title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z' }),
+      button(
+        'Undo',
+        () => {
+          clearTimeout(timer);
+          return undo().then(() => line.remove());
+        },
+        { title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z' },
+      ),
     iconButton('close', 'Dismiss', () => line.remove()),
   );
   byId('notices').append(line);
-  if (!trouble) setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
+  const timer = trouble ? undefined : setTimeout(() => line.remove(), undo ? 60_000 : 10_000);
 }
 
 /**

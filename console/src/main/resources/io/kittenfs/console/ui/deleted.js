@@ -1,14 +1,16 @@
 // Groups deleted objects by the folders that were deleted with them, and frees their space.
 
 import { h } from './dom.js';
-import { confirm, notice } from './controls.js';
-import { counted, size } from './format.js';
+import { confirm, nameList, notice } from './controls.js';
+import { counted, size, visible } from './format.js';
 import { ask, inParallel, url } from './api.js';
+import { Change } from './change.js';
 import { findBucket } from './directory.js';
 import { folderOf, isBucket, usageOf } from './folder.js';
 import { changed } from './live.js';
+import { whatLocksKeep } from './locks.js';
 import { covers } from './login.js';
-import { bytesOf, planOf, runSteps } from './plan.js';
+import { bytesOf, planOf } from './plan.js';
 
 /** @import {Item} from './folder.js' */
 
@@ -79,16 +81,26 @@ const amount = (steps) => counted(steps.filter(({ key, bytes }) => bytes > 0 || 
 export async function destroy(items) {
   const steps = await planDestruction(items);
   const [locked, free] = [true, false].map((isLocked) => steps.filter(({ note }) => (note === 'locked') === isLocked));
-  const stays = locked.length ? `A lock keeps ${amount(locked)} with ${size(bytesOf(locked))}.` : '';
+  const first = items.find(({ key, value }) => (value ? key === locked[0]?.key : locked[0]?.key.startsWith(key)));
+  const lock = first && (await whatLocksKeep(first.value ? { key: first.key } : { prefix: first.key })).label;
+  const stays = first
+    ? `A lock keeps ${amount(locked)} with ${size(bytesOf(locked))}.${lock ? ` ${visible(first.key)} is ${lock}.` : ''}`
+    : '';
   if (free.length === 0)
     throw new Error(`Nothing can be freed. ${stays || 'These objects exist again, or are no longer kept.'}`);
+  /** @type {FolderStep[]} those that this or a broken attempt has sent */
+  let same = [];
   confirm({
     title: 'Free space',
     content: [
+      nameList(
+        'Are destroyed',
+        free.map(({ key }) => key),
+      ),
       h(
         'p',
         {},
-        `This destroys ${amount(free)} with all old versions, and frees ${size(bytesOf(free))}. They can then no longer be restored.`,
+        `This destroys ${amount(free)} with all old versions, and frees ${size(bytesOf(free))}. That cannot be undone.`,
       ),
       stays && h('p', {}, stays),
     ],
@@ -98,10 +110,12 @@ export async function destroy(items) {
     action: async () => {
       // A step takes all versions of its key, so a key that has got another one stays.
       const present = new Map((await planDestruction(items)).map((step) => [step.key, step]));
-      const same = free.filter(
+      const before = same.filter(({ key }) => !present.has(key));
+      const unchanged = free.filter(
         ({ key, version, bytes }) => present.get(key)?.version === version && present.get(key)?.bytes === bytes,
       );
-      const { left } = await runSteps(same).finally(changed);
+      same = [...before, ...unchanged];
+      const { left } = await new Change(unchanged).run().finally(changed);
       // The store answers alike for a key without a present value, whether or not it had former ones.
       const kept = new Set([...left, ...(await planDestruction(items))].map(({ key }) => key));
       const gone = new Set(same.filter(({ key }) => !kept.has(key)));

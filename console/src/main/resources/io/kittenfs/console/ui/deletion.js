@@ -1,80 +1,76 @@
 // Deletes files and folders, and brings them back.
 
 import { h } from './dom.js';
-import { confirm, notice, showFailure } from './controls.js';
-import { counted, duration, reason, size } from './format.js';
-import { ask, changeMany, hasStatus, inParallel, send, url, valueOf } from './api.js';
+import { nameList } from './controls.js';
+import { counted, duration, message, size, visible } from './format.js';
+import { ask, inParallel } from './api.js';
+import { Change, askAndRun, deleting, restoring, runAtOnce } from './change.js';
 import { SETTINGS_GO, deleteEmptied, findBucket } from './directory.js';
-import { isBucket, isMarker, isWholeBucket } from './folder.js';
-import { changed } from './live.js';
-import { bytesOf, planOf, runSteps } from './plan.js';
+import { isBucket, isWholeBucket, nameOf, parentOf } from './folder.js';
+import { whatLocksKeep } from './locks.js';
+import { bytesOf, planOf } from './plan.js';
 import { mayRewrite } from './rights.js';
 
 /** @import {Item} from './folder.js' */
 
-/**
- * Returns how many files an action has changed; a failure says so, too.
- * @type {(items: Item[], verb: string, action: (item: Item) => Promise<number>) => Promise<number>}
- */
-const changeAll = async (items, verb, action) => {
-  let done = 0;
-  await inParallel(items, async (item) => {
-    const count = await action(item);
-    done += count;
-  }).catch((failure) => {
-    throw new Error(`${reason(failure)}${done ? ` Before that, ${verb} ${counted(done, 'object')}.` : ''}`);
-  });
-  return done;
+/** @param {Item[]} items */
+const namesOf = (items) => (items.length === 1 ? visible(nameOf(items[0].key)) : counted(items.length, 'item'));
+
+/** @type {(items: Item[], plan: (item: Item) => Promise<FolderStep[]>) => Promise<FolderStep[]>} */
+const planAll = async (items, plan) => {
+  /** @type {FolderStep[][]} */
+  const plans = [];
+  await inParallel(items, async (item) => plans.push(await plan(item)));
+  return plans.flat();
 };
 
-/** @type {(count: number, items: Item[]) => string} */
-const amount = (count, items) =>
-  count === 0 && items.every(isWholeBucket) ? counted(items.length, 'empty bucket') : counted(count, 'object');
-
-/** @type {(request: Promise<unknown>, ...skipped: number[]) => Promise<number>} */
-const countOne = (request, ...skipped) =>
-  request.then(
-    () => 1,
-    (failure) => {
-      if (skipped.some((status) => hasStatus(failure, status))) return 0;
-      throw failure;
-    },
-  );
+/** @param {FolderStep[]} steps the empty value that marks a folder counts only if there is nothing else */
+const files = (steps) =>
+  counted(steps.filter(({ key, bytes }) => bytes > 0 || !key.endsWith('/')).length || steps.length, 'object');
 
 /**
+ * A folder gets back only what its last deletion took.
  * @param {Item[]} items
- * @param {number} expected how many files they have
- * @param {number} deletedAt by Date.now(); files of folders that were deleted earlier stay deleted
  */
-export async function restore(
-  items,
-  expected = items.reduce((sum, { deleted }) => sum + (deleted?.length ?? 1), 0),
-  deletedAt = 0,
-) {
-  const done = await changeAll(items, 'restored', ({ key, value }) =>
-    value
-      ? countOne(send('POST', url('/kv:undo', { key }), { headers: { 'If-None-Match': '*' } }), 404, 412)
-      : changeMany(
-          'POST',
-          url('/kv:undo', { prefix: key, since: deletedAt ? `${Date.now() - deletedAt + 1000}ms` : null }),
-          'restored',
-        ),
-  ).finally(changed);
-  const markers = items.flatMap(({ deleted = [] }) => deleted.filter(isMarker)).length;
-  if (done >= expected) notice(`Restored ${counted(done - markers || done, 'object')}.`);
-  else
-    showFailure(
-      `Restored only ${done} of ${counted(expected, 'object')}. The others exist again, or are no longer kept.`,
-    );
+export async function restore(items) {
+  const steps = await planAll(items, async ({ key, value }) =>
+    value ? [restoring(key)] : (await planOf('POST', '/kv:undo', { prefix: key, last: true })).steps,
+  );
+  if (steps.length === 0) throw new Error('Nothing was restored. These objects exist again, or are no longer kept.');
+  const planned = new Set(steps.map(({ key }) => key));
+  const earlier = items.flatMap(({ deleted = [] }) => deleted).filter(({ key }) => !planned.has(key)).length;
+  return runAtOnce(`Restore ${namesOf(items)}`, new Change(steps), {
+    text: (done) =>
+      `Restored ${files(done)}.${earlier ? ` Still under Deleted: ${counted(earlier, 'object')} from earlier deletions.` : ''}`,
+    whyLeft: (left) => `Not restored: ${files(left)}, which may exist again, or no longer be kept.`,
+    undone: (done) => `Deleted ${counted(done.length, 'object')} again.`,
+  });
 }
 
-/** @type {(items: Item[]) => Promise<boolean>} whether all are known to be in buckets with versions */
-const keepVersions = async (items) => {
-  for (const folder of new Set(items.map(({ key }) => key.slice(0, key.indexOf('/') + 1)))) {
-    if (!isBucket(folder) || (await findBucket(folder).catch(() => undefined))?.settings?.versioning !== 'enabled')
-      return false;
+/**
+ * Whether a change of some keys or folders can be undone. A nearly full disk makes that uncertain.
+ * @type {(keys: string[]) => Promise<{hasVersions: boolean, kept: number, isCertain: boolean, isPossible: boolean}>} kept in seconds
+ */
+export const undoLimits = async (keys) => {
+  /** @type {ClusterStatus} */
+  const { keep_deleted_seconds: kept = 0, problems } = await ask('GET', '/').catch(() => ({ problems: [] }));
+  let hasVersions = true;
+  for (const folder of new Set(keys.map((key) => key.slice(0, key.indexOf('/') + 1)))) {
+    hasVersions &&=
+      isBucket(folder) && (await findBucket(folder).catch(() => undefined))?.settings?.versioning === 'enabled';
   }
-  return true;
+  const hasRoom = !problems.some((problem) => problem.type === 'disk-nearly-full');
+  return { hasVersions, kept, isCertain: hasVersions || (kept > 0 && hasRoom), isPossible: hasVersions || kept > 0 };
+};
+
+export const MAY_BE_FINAL = 'It may be for good: undo is off, or a disk is nearly full.';
+
+/** @type {(folder: string, steps: FolderStep[]) => Promise<string>} why a bucket outlasts its objects; empty if it goes */
+const whyBucketStays = async (folder, steps) => {
+  const { settings, usage } = (await findBucket(folder).catch(() => undefined)) ?? {};
+  if (!settings?.versioning || !(usage?.versions || steps.some(({ key }) => key.startsWith(folder)))) return '';
+  const locks = (await whatLocksKeep({ prefix: folder })).text;
+  return `The bucket ${nameOf(folder)} stays with its settings while it has old versions. ${locks || (settings.object_lock?.mode ? 'Its lock keeps what you delete.' : 'Free space in its settings removes them.')}`;
 };
 
 /**
@@ -83,66 +79,44 @@ const keepVersions = async (items) => {
  * @param {Item[]} items
  */
 export async function remove(caller, items) {
-  /** @type {ClusterStatus} */
-  const { keep_deleted_seconds: kept = 0, problems } = await ask('GET', '/').catch(() => ({ problems: [] }));
-  const hasVersions = await keepVersions(items);
-  const mayUndo = items.every(({ key }) => mayRewrite(caller, key));
-  const canUndo = hasVersions || (kept > 0 && !problems.some((problem) => problem.type === 'disk-nearly-full'));
-  /** @param {() => Promise<{done: number, left?: number}>} deleteAll */
-  const run = async (deleteAll) => {
-    const began = Date.now();
-    const { done, left } = await deleteAll().catch(async (failure) => {
-      await changed().catch(() => {});
-      throw failure;
-    });
-    const trouble = [
-      left && `Others changed ${counted(left, 'object')} meanwhile, so that is not deleted.`,
-      await deleteEmptied(items.filter(isWholeBucket).map(({ key }) => key)),
-    ]
-      .filter(Boolean)
-      .join(' ');
-    await changed().catch(() => {});
-    if (trouble && !done) showFailure(trouble);
-    else
-      notice(
-        `Deleted ${amount(done, items)}.`,
-        mayUndo && (hasVersions || kept > 0) && done > 0 ? () => restore(items, done, began) : undefined,
-        trouble,
-      );
+  const keys = items.map(({ key }) => key);
+  const { hasVersions, kept, isCertain, isPossible } = await undoLimits(keys);
+  const mayUndo = keys.every((key) => mayRewrite(caller, key));
+  const steps = await planAll(items, async ({ key, value }) =>
+    value ? [deleting(key, value.etag, value.size)] : (await planOf('DELETE', '/kv', { prefix: key })).steps,
+  );
+  /** @type {string[][]} */
+  const [going, staying] = [[], []];
+  await inParallel(items.filter(isWholeBucket), async ({ key }) => {
+    const why = await whyBucketStays(key, steps);
+    return why ? staying.push(why) : going.push(key);
+  });
+  if (staying.length && steps.length + going.length === 0) throw new Error(staying.join(' '));
+  /** @param {FolderStep[]} some */
+  const amount = ({ length }) =>
+    steps.length === 0 && going.length ? counted(going.length, 'empty bucket') : counted(length, 'object');
+  /** @type {import('./change.js').Outcome} */
+  const outcome = {
+    text: (done) => `Deleted ${amount(done)}.`,
+    whyLeft: (left) => `Others changed ${amount(left)} meanwhile, so that is not deleted.`,
+    undone: mayUndo && isPossible && ((done) => `Restored ${amount(done)}.`),
+    then: () => deleteEmptied(going),
   };
-  if (canUndo && mayUndo && items.length <= 100 && items.every((item) => item.value)) {
-    return run(async () => ({
-      done: await changeAll(items, 'deleted', ({ key }) => countOne(send('DELETE', valueOf(key)), 404)),
-    }));
-  }
-  /** @type {FolderStep[][]} */
-  const plans = [];
-  await inParallel(items, async ({ key, value }) => {
-    const some = value
-      ? [{ key, bytes: value.size, line: { delete: key, if_match: value.etag } }]
-      : (await planOf('DELETE', '/kv', { prefix: key })).steps;
-    plans.push(some);
-  });
-  const steps = plans.flat();
-  confirm({
-    title: `Delete ${amount(steps.length, items)}`,
-    content: [
-      steps.length > 0 &&
-        h(
-          'p',
-          {},
-          `That is ${size(bytesOf(steps))}. `,
-          hasVersions
-            ? 'The bucket keeps them as old versions, so they can be put back, and still take space.'
-            : canUndo
-              ? `${mayUndo ? 'You' : 'An admin'} can undo it for ${duration(kept)}.`
-              : 'It may be for good: undo is off, or a disk is nearly full.',
-        ),
-      items.some(isWholeBucket) && h('p', {}, SETTINGS_GO),
-    ],
-    word: !canUndo && 'delete',
-    label: 'Delete',
-    isDangerous: true,
-    action: () => run(() => runSteps(steps).then(({ done, left }) => ({ done: done.length, left: left.length }))),
-  });
+  if (isCertain && mayUndo && items.length <= 100 && items.every((item) => item.value))
+    return runAtOnce(`Delete ${namesOf(items)}`, new Change(steps), outcome);
+  const folder = parentOf(keys[0]);
+  const limit = hasVersions
+    ? 'The bucket keeps them as old versions, so they can be put back, and still take space.'
+    : `${mayUndo ? 'You' : 'An admin'} can undo it for ${duration(kept)}.`;
+  const content = [
+    nameList('Selected', keys, keys.every((key) => key.startsWith(folder)) ? folder : ''),
+    steps.length > 0 && h('p', {}, `That is ${size(bytesOf(steps))}. `, isCertain ? limit : MAY_BE_FINAL),
+    going.length > 0 && h('p', {}, SETTINGS_GO),
+    staying.map((why) => h('p', {}, message(why))),
+  ];
+  return askAndRun(
+    { title: `Delete ${amount(steps)}`, content, word: !isCertain && 'delete', label: 'Delete', isDangerous: true },
+    new Change(steps),
+    outcome,
+  );
 }

@@ -15,7 +15,7 @@ import { viewer } from './details.js';
 import { destroy, withFolders } from './deleted.js';
 import { remove, restore } from './deletion.js';
 import { askWhereTo, nameInput, rename } from './destination.js';
-import { deleters } from './history.js';
+import { deleters, lockBadges } from './history.js';
 import { download } from './links.js';
 import { share } from './shares.js';
 import { askWhen } from './past.js';
@@ -198,12 +198,20 @@ export async function files(visit) {
 /** @param {Visit} visit */
 export async function deletedFiles(visit) {
   const { page, caller, path, left } = visit;
+  const lockOf = lockBadges(caller, left);
   const listing = new Listing(
     {
       folder: folderOf(path),
       isDeleted: true,
-      opener: ({ key, value }, content) =>
-        value ? h('div.item', { tabIndex: -1 }, content) : h('a.item', { href: linkTo(key, 'deleted') }, content),
+      opener: (item, content) =>
+        h(
+          'div',
+          {},
+          item.value
+            ? h('div.item', { tabIndex: -1 }, content)
+            : h('a.item', { href: linkTo(item.key, 'deleted') }, content),
+          lockOf(item),
+        ),
       isPublic: () => false,
       measure: async () => undefined,
       actions:

@@ -1,22 +1,21 @@
 // The history of one file: its old versions, its deletions, and what undo keeps.
 
 import { h, show } from './dom.js';
-import { button, notice, table } from './controls.js';
 import { author, counted, exactTime, reason, size, timeText, visible } from './format.js';
+import { badge, button, dialog, table } from './controls.js';
 import { ask, send, url } from './api.js';
+import { Change, restoring, runAtOnce } from './change.js';
 import { may } from './login.js';
-import { nameOf } from './folder.js';
-import { changed } from './live.js';
-import { mayRewrite } from './rights.js';
+import { nameOf, timeOf } from './folder.js';
+import { unlockButtons, whatLocksKeep } from './locks.js';
+import { mayReadHistory, mayRewrite } from './rights.js';
+
+/** @import {Item} from './folder.js' */
 
 const PAGE = 20;
 
 /** @type {[string]} the column that only admins get */
 const BY = ['By'];
-
-/** @type {(key: string, etag: string, version?: string) => Promise<{etag: string}>} */
-const restore = (key, etag, version) =>
-  ask('POST', url('/kv:undo', { key, version }), undefined, { headers: { 'If-Match': etag } });
 
 /**
  * No link opens an old version, so its bytes pass through this page. Without a type, no browser shows them as a page.
@@ -42,7 +41,8 @@ const locked = ({ latest, lock }) => {
   const period =
     latest && lock.days_after
       ? `until ${counted(lock.days_after, 'day')} after it is deleted or replaced`
-      : lock.until && `until ${timeText(lock.until)}`;
+      : lock.until && Date.parse(lock.until) > Date.now() && `until ${timeText(lock.until)} (${lock.mode})`;
+  if (!period && !lock.legal_hold) return '';
   return `, locked ${[period, lock.legal_hold && 'by a legal hold'].filter(Boolean).join(' and ')}`;
 };
 
@@ -56,11 +56,14 @@ export const history = ({ key, etag }, caller, close) => {
   /** @type {Version[]} */
   const entries = [];
   /** @param {Version} entry */
-  const bringBack = async (entry) => {
+  const bringBack = ({ version }) => {
+    const name = visible(nameOf(key));
     close();
-    const restored = await restore(key, etag, entry.version);
-    notice(`Restored a former version of ${visible(nameOf(key))}.`, () => restore(key, restored.etag).then(changed));
-    await changed();
+    return runAtOnce(`Restore a version of ${name}`, new Change([restoring(key, etag, version)]), {
+      text: () => `Restored a former version of ${name}.`,
+      whyLeft: () => `Not restored: ${name} was changed meanwhile, or that version is no longer kept.`,
+      undone: (done) => (done.length ? `Undid that change of ${name}.` : ''),
+    });
   };
   /** @param {Version} entry */
   const row = (entry) => {
@@ -74,6 +77,7 @@ export const history = ({ key, etag }, caller, close) => {
         {},
         isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => downloadVersion(entry)),
         isFormer && mayRewrite(caller, key) && button('Restore that version', () => bringBack(entry)),
+        isFormer && isAdmin && unlockButtons(entry, () => load()),
       ),
     ];
   };
@@ -81,6 +85,7 @@ export const history = ({ key, etag }, caller, close) => {
   const load = async (after) => {
     /** @type {VersionPage} */
     const page = await ask('GET', url('/kv:versions', { key, after_version: after, limit: PAGE }));
+    if (!after) entries.length = 0;
     entries.push(...page.versions);
     const older = page.next_version;
     show(
@@ -97,28 +102,70 @@ export const history = ({ key, etag }, caller, close) => {
 };
 
 /**
- * Returns a function that names who has deleted an object. It asks once for each, and one at a time, so that other requests do not wait.
- * @param {AbortSignal} left
+ * Returns a function that gives an element for a row of Deleted, and fills it later. It fills each once, and one at a time,
+ * so that other requests do not wait.
+ * @returns {(item: Item, fill: (label: HTMLElement) => Promise<unknown>) => HTMLElement}
  */
-export function deleters(left) {
+function lazyLabels() {
   /** @type {Map<string, HTMLElement>} */
   const labels = new Map();
+  /** @type {Promise<unknown>} */
   let last = Promise.resolve();
-  return (/** @type {Value} */ { key, deleted_at: at }) => {
-    const id = `${at} ${key}`;
+  return (item, fill) => {
+    const id = `${timeOf(item)} ${item.key}`;
     const label = labels.get(id) ?? h('small');
-    if (!labels.has(id)) {
-      last = last
-        .then(async () => {
-          if (!label.isConnected) return void labels.delete(id);
-          /** @type {VersionPage} */
-          const { versions } = await ask('GET', url('/kv:versions', { key, limit: PAGE }), undefined, { signal: left });
-          const name = versions.find((entry) => entry.value)?.ended_by;
-          show(label, name && `by ${author(name.replace(/ \([^(]*$/, ''))}`);
-        })
-        .catch(() => void labels.delete(id));
-    }
+    if (!labels.has(id))
+      last = last.then(() => (label.isConnected ? fill(label) : labels.delete(id))).catch(() => labels.delete(id));
     labels.set(id, label);
     return label;
   };
 }
+
+/**
+ * Returns a function that names who has deleted an object.
+ * @param {AbortSignal} left
+ */
+export function deleters(left) {
+  const labelOf = lazyLabels();
+  return (/** @type {Value} */ value) =>
+    labelOf({ key: value.key, value }, async (label) => {
+      /** @type {VersionPage} */
+      const { versions } = await ask('GET', url('/kv:versions', { key: value.key, limit: PAGE }), undefined, {
+        signal: left,
+      });
+      const name = versions.find((entry) => entry.value)?.ended_by;
+      show(label, name && `by ${author(name.replace(/ \([^(]*$/, ''))}`);
+    });
+}
+
+/**
+ * Returns a function that shows the lock of a deleted folder or object. That of an object opens its history.
+ * @type {(caller: Caller, left: AbortSignal) => (item: Item) => HTMLElement | false}
+ */
+export const lockBadges = (caller, left) => {
+  const labelOf = lazyLabels();
+  /** @type {(item: Item, place: HTMLElement) => Promise<void>} */
+  const fill = async (item, place) => {
+    const { key, value } = item;
+    const { label } = await whatLocksKeep(value ? { key } : { prefix: key }, left);
+    /** @param {Value} deleted */
+    const open = (deleted) => {
+      /** @type {HTMLDialogElement} */
+      const box = dialog(
+        visible(nameOf(key)),
+        history(deleted, caller, () => box.close()),
+      );
+      box.classList.add('wide');
+      box.addEventListener('close', () => fill(item, place));
+    };
+    show(
+      place,
+      label && [
+        badge('warn', label),
+        value &&
+          button('History', () => open(value), { className: 'text dotted', 'aria-label': `History of ${nameOf(key)}` }),
+      ],
+    );
+  };
+  return (item) => mayReadHistory(caller, item.key) && labelOf(item, (place) => fill(item, place));
+};

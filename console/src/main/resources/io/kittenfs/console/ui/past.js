@@ -1,19 +1,19 @@
 // A folder as it was at a time, and the way back to that.
 
 import { h, show } from './dom.js';
-import { badge, button, confirm, empty, heading, notice, table } from './controls.js';
+import { badge, button, confirm, empty, heading, nameList, notice, table } from './controls.js';
 import { counted, number, size, time, visible } from './format.js';
 import { icon } from './icons.js';
 import { ask, url } from './api.js';
 import { address, linkTo } from './address.js';
+import { Change, askAndRun } from './change.js';
+import { MAY_BE_FINAL, undoLimits } from './deletion.js';
 import { kindOf, nameOf } from './folder.js';
 import { downloadVersion } from './history.js';
 import { may } from './login.js';
-import { planOf, runSteps } from './plan.js';
+import { planOf } from './plan.js';
 import { mayRewrite } from './rights.js';
 import { typed } from './typed.js';
-
-const NAMES_SHOWN = 8;
 
 /** @type {(folder: string, at: string) => string} */
 export const linkToPast = (folder, at) => `${linkTo(folder, 'past')}?at=${encodeURIComponent(at)}`;
@@ -63,50 +63,33 @@ const putBack = async (prefix, at) => {
     return notice(
       stays.length + gaps.length ? 'Nothing that is known of that time differs.' : 'This folder is as it was then.',
     );
-  /** @type {(keys: string[], what: string) => import('./dom.js').Child} */
-  const part = (keys, what) =>
-    keys.length > 0 &&
-    h(
-      'div',
-      {},
-      h('h3', {}, `${what}: ${number(keys.length)}`),
-      h(
-        'ul.quiet',
-        {},
-        keys.slice(0, NAMES_SHOWN).map((key) => h('li', {}, visible(key.slice(prefix.length) || '(the folder)'))),
-        keys.length > NAMES_SHOWN && h('li', {}, '…'),
-      ),
-    );
-  /** @type {ClusterStatus} */
-  const { keep_deleted_seconds: kept } = await ask('GET', '/');
-  return confirm({
-    title: `Put ${visible(nameOf(prefix))} back`,
-    content: [
-      part(returns, 'Come back'),
-      part(reverts, 'Get their earlier content'),
-      part(goes, 'Are deleted, being newer'),
-      part(stays, 'Stay, since their past is unknown'),
-      incomplete(gaps),
-      !kept && h('p.warn', {}, 'Undo is off, so without versions this is final.'),
-    ],
-    label: 'Put back',
-    isDangerous: goes.length > 0,
-    action: async () => {
-      const { done, left } = await runSteps(steps);
-      const deleted = done.filter(({ line }) => line?.delete).length;
-      location.assign(linkTo(prefix));
-      notice(
-        `Restored ${counted(done.length - deleted, 'object')}${deleted ? `, and deleted ${number(deleted)}` : ''}.`,
-        undefined,
-        [
-          stays.length + gaps.length && 'Some of the past is unknown, so objects may differ.',
-          left.length && `Others changed ${counted(left.length, 'object')} meanwhile.`,
-        ]
-          .filter(Boolean)
-          .join(' '),
-      );
+  const { isCertain, isPossible } = await undoLimits([prefix]);
+  const name = visible(nameOf(prefix));
+  const content = [
+    h('p', {}, `${visible(prefix)} becomes as it was on `, time(at), '.'),
+    nameList('Come back', returns, prefix),
+    nameList('Get their earlier content', reverts, prefix),
+    nameList('Are deleted, being newer', goes, prefix),
+    nameList('Stay, since their past is unknown', stays, prefix),
+    incomplete(gaps),
+    !isCertain && h('p.warn', {}, MAY_BE_FINAL),
+  ];
+  return askAndRun(
+    { title: `Put ${name} back`, content, word: !isCertain && 'back', label: 'Put back', isDangerous: true },
+    new Change(steps),
+    {
+      text: (done) => {
+        const deleted = done.filter(({ line }) => line?.delete).length;
+        return `Restored ${counted(done.length - deleted, 'object')}${deleted ? `, and deleted ${number(deleted)}` : ''}.`;
+      },
+      whyLeft: (left) => `Others changed ${counted(left.length, 'object')} meanwhile.`,
+      undone: isPossible && ((done) => `Undid Put back for ${counted(done.length, 'object')} in ${name}.`),
+      then: async () => {
+        location.assign(linkTo(prefix));
+        return stays.length + gaps.length && 'Some of the past is unknown, so objects may differ.';
+      },
     },
-  });
+  );
 };
 
 /** @param {import('./console.js').Visit} visit */

@@ -1,11 +1,13 @@
 // Asks for the versions and the lock of a bucket, and frees the space of old versions.
 
 import { h } from './dom.js';
-import { checkbox, confirm, notice } from './controls.js';
+import { checkbox, confirm, nameList, notice } from './controls.js';
 import { counted, size } from './format.js';
 import { changeFolder, url } from './api.js';
+import { Change } from './change.js';
 import { changed } from './live.js';
-import { bytesOf, planOf, runSteps } from './plan.js';
+import { oldVersions, whatLocksKeep } from './locks.js';
+import { bytesOf, planOf } from './plan.js';
 import { mayReadHistory, mayRewrite } from './rights.js';
 import { typed } from './typed.js';
 
@@ -37,7 +39,7 @@ export const versionFields = (settings) => {
     h(
       'small',
       {},
-      'A lock keeps each object for so long after it is deleted or replaced. Nobody can end it early, not even you.',
+      'A lock keeps each object for so long after it is deleted or replaced. That is final: nobody can end it early, not even you, and versions then stay on.',
     ),
   );
   isKept.addEventListener('change', () => details.toggleAttribute('hidden', !isKept.checked));
@@ -62,31 +64,51 @@ export const mayFreeSpace = (caller, { name, usage }) =>
 export async function freeSpace({ name }) {
   const prefix = `${name}/`;
   const planHeld = async () => (await planOf('DELETE', '/kv', { prefix, held: true })).steps;
-  const [{ steps: old }, held] = await Promise.all([planOf('DELETE', '/kv:versions', { prefix }), planHeld()]);
+  const [{ steps: old }, held, locks] = await Promise.all([
+    planOf('DELETE', '/kv:versions', { prefix }),
+    planHeld(),
+    whatLocksKeep({ prefix }),
+  ]);
   const unlocked = [...old.filter(({ note }) => note !== 'locked'), ...held];
+  const locked = old.length + held.length - unlocked.length;
+  const stays = locked ? locks.text || `A lock still keeps ${counted(locked, 'version')}.` : '';
+  if (unlocked.length === 0) throw new Error(`Nothing can be freed. ${stays}`);
+  /** @type {FolderStep[]} those that this or a broken attempt has sent */
+  let sent = [];
+  const ofOld = new Change(old.filter(({ note }) => note !== 'locked'));
   confirm({
     title: `Remove the old versions of ${name}`,
-    content: `This frees up to ${size(bytesOf(unlocked))} in ${counted(unlocked.length, 'old version')}. What was deleted or replaced can then no longer be put back. Present objects and locked versions stay.`,
+    content: [
+      h(
+        'p',
+        {},
+        `This frees up to ${size(bytesOf(unlocked))} in ${counted(unlocked.length, 'old version')}. That cannot be undone: what was deleted or replaced can then no longer be put back. Present objects stay.`,
+      ),
+      stays && h('p', {}, stays),
+    ],
     word: 'remove',
     label: 'Remove',
     isDangerous: true,
     action: async () => {
+      await ofOld.run().finally(changed);
       // A step takes all held versions of its key, so a key that has got more stays.
       const counts = new Map(held.map((step) => [step.key, step]));
-      const same = held.length
-        ? (await planHeld()).filter(
-            ({ key, version, bytes }) => version === counts.get(key)?.version && bytes <= (counts.get(key)?.bytes ?? 0),
-          )
-        : [];
-      const { done, left } = await runSteps([...old.filter(({ note }) => note !== 'locked'), ...same]).finally(changed);
-      const locked = old.length + held.length - unlocked.length;
+      const present = held.length ? await planHeld() : [];
+      const same = present.filter(
+        ({ key, version, bytes }) => version === counts.get(key)?.version && bytes <= (counts.get(key)?.bytes ?? 0),
+      );
+      const remaining = new Set(present.map(({ key }) => key));
+      const before = sent.filter(({ key }) => !remaining.has(key));
+      sent = [...before, ...same];
+      const ofHeld = await new Change(same).run().finally(changed);
+      const [done, left] = [[...ofOld.done, ...before, ...ofHeld.done], ofOld.left.length + ofHeld.left.length];
       notice(
         `Removed ${counted(done.length, 'old version')} with ${size(bytesOf(done))}.`,
         undefined,
         [
-          locked && `A lock still keeps ${counted(locked, 'version')}.`,
-          left.length &&
-            `The store still holds ${counted(left.length, 'version')}: for the time of undo after a change by a user who may not destroy, or after a jump of the clock.`,
+          stays,
+          left &&
+            `The store still holds ${counted(left, 'version')}. It keeps what a user who may not destroy has changed for the time of undo. And a lock ends late by the time for which the store was off, unless an admin runs \`kittenfs confirm-time\`.`,
         ]
           .filter(Boolean)
           .join(' '),
@@ -94,6 +116,30 @@ export async function freeSpace({ name }) {
     },
   });
 }
+
+/**
+ * Runs an action that turns versions off, and asks first if that endangers old versions.
+ * @type {(name: string, action: () => Promise<unknown>) => Promise<unknown>}
+ */
+export const askIfEndangered = async (name, action) => {
+  const { versions, keys } = (await oldVersions({ prefix: `${name}/` })).null_versions;
+  return versions === 0
+    ? action()
+    : confirm({
+        title: `Turn versions off for ${name}`,
+        content: [
+          h(
+            'p',
+            {},
+            'Content that was stored while versions were off is lost for good when its object is changed or deleted again. Other old versions stay.',
+          ),
+          nameList('Have such content as an old version', keys, `${name}/`, versions),
+        ],
+        label: 'Turn off',
+        isDangerous: true,
+        action,
+      });
+};
 
 /**
  * Gives the lock of a bucket to the objects that lack it.

@@ -1,0 +1,194 @@
+// Runs the steps of a plan as one change with one undo, however often the connection breaks.
+
+import { confirm, notice } from './controls.js';
+import { counted, number, reason, visible } from './format.js';
+import { Refusal, send } from './api.js';
+import { changed } from './live.js';
+
+const MAX_LINES = 1000;
+
+/** Far below what proxies take by default. */
+const MAX_BYTES = 256 << 10;
+
+/** For so long the store answers a repeated request as it answered the first. */
+const REMEMBERED_MILLISECONDS = 600_000;
+
+/** @param {FolderStep[]} steps */
+function* batches(steps) {
+  let [start, bytes] = [0, 0];
+  for (const [index, { line }] of steps.entries()) {
+    bytes += new TextEncoder().encode(JSON.stringify(line)).length;
+    if (index + 1 - start === MAX_LINES || bytes >= MAX_BYTES || index + 1 === steps.length) {
+      yield steps.slice(start, index + 1);
+      [start, bytes] = [index + 1, 0];
+    }
+  }
+}
+
+/** @type {(key: string, etag?: string, version?: string) => FolderStep} brings a former value back, unless the key has changed */
+export const restoring = (key, etag, version) => ({
+  key,
+  bytes: 0,
+  line: { undo: key, version, ...(etag ? { if_match: etag } : { if_none_match: '*' }) },
+});
+
+/** @type {(key: string, etag: string, bytes?: number) => FolderStep} deletes a key, unless it has changed */
+export const deleting = (key, etag, bytes = 0) => ({ key, bytes, line: { delete: key, if_match: etag } });
+
+export class Change {
+  #id = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  /** Those that have not succeeded yet. */
+  #batches;
+  /** @type {Map<FolderStep, string>} with the ETag of what was restored */
+  #done = new Map();
+  /** @type {Set<FolderStep>} */
+  #left = new Set();
+  /** When the next batch was first sent, if its outcome is unknown. */
+  #doubtedSince = 0;
+  /** @type {Change | undefined} */
+  #inverse;
+
+  /** @param {FolderStep[]} steps */
+  constructor(steps) {
+    this.#batches = [...batches(steps.filter((step) => step.line))];
+  }
+
+  /** The steps that are done. */
+  get done() {
+    return [...this.#done.keys()];
+  }
+
+  /** The steps whose keys stay as they are. A key that is gone already is neither done nor left. */
+  get left() {
+    return [...this.#left];
+  }
+
+  /** Whether anything may have changed. */
+  get hasBegun() {
+    return this.#done.size > 0 || this.#doubtedSince > 0;
+  }
+
+  /** Runs the steps. After a failure, the next call goes on where this one has stopped. */
+  async run(isWanted = () => true) {
+    while (this.#batches.length) {
+      if (!isWanted()) throw new Error('Stopped.');
+      const failure = await this.#send();
+      if (failure) throw failure;
+      this.#batches.shift();
+    }
+    return this;
+  }
+
+  /** Reverts what is done, and returns that change. It can be repeated after a failure, too. */
+  async undo() {
+    // Only its repetition shows what a broken request has changed.
+    const failure = this.#doubtedSince && (await this.#send());
+    if (failure && this.#doubtedSince) throw failure;
+    this.#inverse ??= new Change(
+      [...this.#done].map(([{ key, line }, etag]) =>
+        line?.undo && !line.if_match ? deleting(key, etag) : restoring(key, etag),
+      ),
+    );
+    return this.#inverse.run();
+  }
+
+  /** Sends the next batch, and returns the first failure of a line. */
+  async #send() {
+    const [batch] = this.#batches;
+    const doubted = this.#doubtedSince;
+    this.#doubtedSince ||= Date.now();
+    const response = await send('POST', '/kv:batch', {
+      headers: { 'Idempotency-Key': `${this.#id}/${this.#batches.length}`, 'Kitten-Deletion': this.#id },
+      body: batch.map(({ line }) => JSON.stringify(line)).join('\n'),
+    }).catch((failure) => {
+      if (failure.status >= 400 && failure.status < 500) this.#doubtedSince = doubted;
+      throw failure;
+    });
+    const answers = (await response.text().catch(() => ''))
+      .split('\n')
+      .slice(0, -1)
+      .map((text) => JSON.parse(text));
+    if (answers.length < batch.length) throw new Refusal(0, '');
+    const isForgotten = Date.now() - this.#doubtedSince > REMEMBERED_MILLISECONDS;
+    answers.forEach(({ status, etag }, index) => {
+      const step = batch[index];
+      const isUnmet = status === 404 || status === 412;
+      const stays = etag || (status === 412 && step.line?.if_none_match) || step.line?.undo || step.note;
+      if (this.#done.has(step)) return;
+      this.#left.delete(step);
+      if (status < 300 || (isUnmet && !stays && isForgotten)) this.#done.set(step, etag);
+      else if (isUnmet && stays) this.#left.add(step);
+    });
+    const failures = answers.filter(({ status }) => status >= 300 && status !== 404 && status !== 412);
+    if (!failures.some(({ status }) => status >= 500 && status !== 507 && (doubted || status !== 503)))
+      this.#doubtedSince = 0;
+    const [failed] = failures;
+    return failed && new Error(`${visible(failed.key)}: ${new Refusal(failed.status, JSON.stringify(failed)).message}`);
+  }
+}
+
+/**
+ * @typedef {object} Outcome what the user is told after a change
+ * @property {(done: FolderStep[]) => string} text
+ * @property {(left: FolderStep[]) => string} whyLeft
+ * @property {((done: FolderStep[]) => string) | false} undone the text after an undo; false if there is none
+ * @property {() => Promise<unknown>} [then] runs once all steps have run; a text that it returns is a trouble
+ */
+
+/** @type {(change: Change, outcome: Outcome, failure?: string) => Promise<void>} */
+const report = async (change, { text, whyLeft, undone, then }, failure) => {
+  const { done, left } = change;
+  const trouble = [failure, left.length && whyLeft(left), !failure && (await then?.())].filter(Boolean).join(' ');
+  await changed().catch(() => {});
+  const undo =
+    undone &&
+    (async () => {
+      const back = await change.undo().finally(() => changed().catch(() => {}));
+      notice(
+        undone(back.done),
+        undefined,
+        back.left.length
+          ? `Not undone for ${counted(back.left.length, 'object')}, changed meanwhile or no longer kept.`
+          : '',
+      );
+    });
+  notice(done.length || !trouble ? text(done) : '', (change.hasBegun && undo) || undefined, trouble);
+};
+
+/**
+ * Asks, and runs a change. After a failure the question stays, and its button goes on. Cancel then offers the undo of
+ * what is done.
+ * @type {(question: Omit<Parameters<typeof confirm>[0], 'action'>, change: Change, outcome: Outcome, failure?: string) => void}
+ */
+export const askAndRun = (question, change, outcome, failure = '') => {
+  const box = confirm({
+    ...question,
+    action: async () => {
+      failure = '';
+      const cause = await change.run(() => box.open).then(() => '', reason);
+      if (!cause || !box.open) return report(change, outcome, cause);
+      failure = cause;
+      throw new Error(
+        change.hasBegun
+          ? `${cause} Done so far: ${number(change.done.length)}. Press ${question.label} to go on.`
+          : cause,
+      );
+    },
+  });
+  box.addEventListener('close', () => failure && change.hasBegun && report(change, outcome, failure));
+};
+
+/** @type {(title: string, change: Change, outcome: Outcome) => Promise<void>} asks only if the change breaks off */
+export const runAtOnce = (title, change, outcome) =>
+  change.run().then(
+    () => report(change, outcome),
+    (failure) => {
+      if (!change.hasBegun) throw failure;
+      askAndRun(
+        { title, content: reason(failure), label: 'Try again', isDangerous: true },
+        change,
+        outcome,
+        reason(failure),
+      );
+    },
+  );
