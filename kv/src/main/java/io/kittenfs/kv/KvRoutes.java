@@ -206,7 +206,7 @@ public final class KvRoutes {
     ReadSource source = ReadConsistency.of(exchange);
     return KeyPages.areAskedFor(exchange, key) || sites.folderOf(exchange, key).isPresent()
         ? NonBlockingRoute.NEEDS_THREAD
-        : new ValueHandler(keysFor(exchange), control::visibleFields).tryGet(exchange, key, source);
+        : new ValueHandler(keysFor(exchange), control).tryGet(exchange, key, source);
   }
 
   private CompletableFuture<Boolean> tryPut(Exchange exchange, Key key, byte[] body) {
@@ -261,7 +261,7 @@ public final class KvRoutes {
     answer(
         exchange,
         values ->
-            new ValueHandler(values.keys(), control::visibleFields)
+            new ValueHandler(values.keys(), control)
                 .get(exchange, key, ReadConsistency.of(exchange)));
   }
 

@@ -1,5 +1,6 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.VisibleFields;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.PreconditionFailedException;
@@ -21,6 +22,7 @@ import io.kittenfs.kv.request.TimeToLive;
 import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -29,16 +31,24 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Translates requests about a value into {@link KeyOperations}, and their results into responses:
  * for {@code /kv}, {@code /local/kv} and node-local keys. Safe for use by many threads.
  */
 public record ValueHandler(
-    KeyOperations keys, BiFunction<Exchange, String, VisibleFields> visibleFields) {
+    KeyOperations keys,
+    BiFunction<Exchange, String, VisibleFields> visibleFields,
+    Supplier<ClusterSettings> rules) {
   /** A handler that shows all tags and locks: for changes, and for reads by other nodes. */
   public ValueHandler(KeyOperations keys) {
-    this(keys, (exchange, key) -> VisibleFields.ALL);
+    this(keys, (exchange, key) -> VisibleFields.ALL, () -> ClusterSettings.NONE);
+  }
+
+  /** A handler for the reads of clients. */
+  ValueHandler(KeyOperations keys, AccessControl control) {
+    this(keys, control::visibleFields, control::rules);
   }
 
   /** Answers GET and HEAD with the current value or a part of it. */
@@ -49,7 +59,7 @@ public record ValueHandler(
   /** Answers GET and HEAD with the value that {@code source} selects, or a part of it. */
   public void get(Exchange exchange, Key key, ReadSource source) throws IOException {
     ValueResponse response =
-        new ValueResponse(exchange, source, visibleFields.apply(exchange, key.text()));
+        new ValueResponse(exchange, key, source, visibleFields.apply(exchange, key.text()), rules);
     try {
       Optional<Value> value = open(exchange, key, source);
       if (value.isPresent()) {
@@ -90,7 +100,7 @@ public record ValueHandler(
    */
   public CompletableFuture<Boolean> tryGet(Exchange exchange, Key key, ReadSource source) {
     ValueResponse response =
-        new ValueResponse(exchange, source, visibleFields.apply(exchange, key.text()));
+        new ValueResponse(exchange, key, source, visibleFields.apply(exchange, key.text()), rules);
     return keys.tryGet(key, readOptions(exchange, source), response)
         .exceptionally(failure -> {
           try {

@@ -11,6 +11,7 @@ import io.kittenfs.http.NonBlockingRoute;
 import io.kittenfs.http.Problem;
 import io.kittenfs.http.request.ByteRange;
 import io.kittenfs.http.request.MediaTypes;
+import io.kittenfs.keys.DueRemovals;
 import io.kittenfs.keys.NotModifiedException;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ReplayableBody;
@@ -18,20 +19,30 @@ import io.kittenfs.keys.Value;
 import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.ValueReceiver;
+import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.bucket.ClusterSettings;
+import io.kittenfs.text.PercentEncoding;
 import io.kittenfs.wire.KvProtocol;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.eclipse.jetty.io.Content;
 
 /** Writes the result of a read as the response to a GET or HEAD. */
-record ValueResponse(Exchange exchange, ReadSource source, VisibleFields visible)
+record ValueResponse(
+    Exchange exchange,
+    Key key,
+    ReadSource source,
+    VisibleFields visible,
+    Supplier<ClusterSettings> rules)
     implements ValueReceiver {
   /** Up to this size a value is sent at once, and no thread waits until the client has it. */
   private static final int SMALL_BYTES = 32 << 10;
@@ -57,6 +68,23 @@ record ValueResponse(Exchange exchange, ReadSource source, VisibleFields visible
   private void begin(ValueInfo info, Optional<ByteRange.Part> range) {
     exchange.status(range.isPresent() ? 206 : 200);
     ValueHeaders.write(info, range, visible.filtering(retyping()));
+    if (exchange.method().equals("HEAD")
+        && !(source instanceof ReadSource.Version || source instanceof ReadSource.Held)) {
+      setRuleExpiry(info);
+    }
+  }
+
+  private void setRuleExpiry(ValueInfo info) {
+    Instant arrival = info.fields().arrival(info.modified());
+    DueRemovals.firstRuleToDelete(rules.get(), key, arrival, info.fields(), info.size())
+        .filter(rule -> info.expires().map(rule.expiryOfValue(arrival)::isBefore).orElse(true))
+        .ifPresent(rule ->
+            exchange.header(
+                KvProtocol.RULE_EXPIRY_HEADER,
+                "at="
+                    + rule.expiryOfValue(arrival)
+                    + "&rule="
+                    + PercentEncoding.encode(rule.id())));
   }
 
   /** Sets header fields, with the type that the console asks for. Neither type runs scripts. */

@@ -182,7 +182,7 @@ record VersionRoutes(
     limits
         .forwarding()
         .run(() ->
-            new ValueHandler(cluster, control::visibleFields)
+            new ValueHandler(cluster, control)
                 .get(exchange, key, source(exchange, id.get(), control)));
   }
 

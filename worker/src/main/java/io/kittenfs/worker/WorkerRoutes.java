@@ -10,6 +10,7 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ReadSource;
 import io.kittenfs.kv.ValueHandler;
 import io.kittenfs.kv.request.NamedIds;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.cluster.NodeAddress;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.Store;
@@ -57,7 +58,10 @@ final class WorkerRoutes {
     CloneRoutes clones =
         new CloneRoutes(nodeLocal, new PeerDirectory(identity, client, facts::master), client);
     ValueHandler values =
-        new ValueHandler(new StoreKeys(nodeLocal, bodies), routes.control()::visibleFields);
+        new ValueHandler(
+            new StoreKeys(nodeLocal, bodies),
+            routes.control()::visibleFields,
+            () -> ClusterSettings.NONE);
     routes
         .openTo(Access.NODES)
         .delete("/clear", this::clear)

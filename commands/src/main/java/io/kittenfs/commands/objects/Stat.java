@@ -1,5 +1,6 @@
 package io.kittenfs.commands.objects;
 
+import com.google.common.base.Splitter;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.client.Value;
 import io.kittenfs.commands.ClientCommand;
@@ -15,6 +16,10 @@ import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -59,7 +64,11 @@ public final class Stat extends ClientCommand {
     print("Key", key);
     print("Size", Long.toString(value.size()));
     print("Modified", Display.timeInSeconds(value.modifiedAt()));
-    value.expiresAt().ifPresent(end -> print("Expires", Display.timeInSeconds(end)));
+    value
+        .header(KvProtocol.RULE_EXPIRY_HEADER)
+        .map(Stat::describeRuleExpiry)
+        .or(() -> value.expiresAt().map(Display::timeInSeconds))
+        .ifPresent(text -> print("Expires", text));
     print("ETag", value.etag());
     print("SHA-256", Metadata.parseReprDigest(digest).toString());
     for (String name : RepresentationFields.STORED_FIELD_NAMES) {
@@ -77,6 +86,13 @@ public final class Stat extends ClientCommand {
     value
         .header(KvProtocol.LOCK_WITHHELD_HEADER)
         .ifPresent(any -> print("Hidden", "the retention or the legal hold"));
+  }
+
+  private static String describeRuleExpiry(String header) {
+    Map<String, String> parts = Splitter.on('&').withKeyValueSeparator('=').split(header);
+    return Display.timeInSeconds(Instant.parse(parts.get("at")))
+        + ", by the lifecycle rule "
+        + URLDecoder.decode(parts.get("rule"), StandardCharsets.UTF_8);
   }
 
   private void print(String name, String value) {

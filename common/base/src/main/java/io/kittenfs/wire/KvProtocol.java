@@ -38,6 +38,12 @@ public final class KvProtocol {
   /** Header field for a reader who may not see the retention or the legal hold of a value. */
   public static final String LOCK_WITHHELD_HEADER = "Kitten-Lock-Withheld";
 
+  /**
+   * Header field of the response to HEAD if a lifecycle rule deletes the value before its own
+   * expiry: {@code at=TIME&rule=ID}, as a query string.
+   */
+  public static final String RULE_EXPIRY_HEADER = "Kitten-Rule-Expiry";
+
   /** Route on which owners report to other nodes what they know of a key. */
   public static final String EXPLAIN_ROUTE = "/local/explain";
 

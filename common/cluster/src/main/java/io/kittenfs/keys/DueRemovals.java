@@ -12,6 +12,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.model.history.SkippedTime;
@@ -21,13 +22,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the objects, versions and delete markers that a lifecycle rule removes at a given time. A
@@ -58,21 +62,31 @@ public record DueRemovals(
 
   /** Counts what is due, and removes nothing. */
   public DueTotals count() throws IOException {
+    Set<String> examples = new LinkedHashSet<>();
     LongSummaryStatistics objects =
-        rule.deletesKeys() ? sizes(scanCurrentValues()) : new LongSummaryStatistics();
+        rule.deletesKeys() ? sizes(scanCurrentValues(), examples) : new LongSummaryStatistics();
     LongSummaryStatistics old =
-        rule.removesOldVersions() ? sizes(scanOldVersions()) : new LongSummaryStatistics();
-    return new DueTotals(objects.getCount(), objects.getSum(), old.getCount(), old.getSum());
+        rule.removesOldVersions()
+            ? sizes(scanOldVersions(), examples)
+            : new LongSummaryStatistics();
+    return new DueTotals(
+        objects.getCount(), objects.getSum(), old.getCount(), old.getSum(), List.copyOf(examples));
   }
 
-  private static LongSummaryStatistics sizes(RemovalScan scan) throws IOException {
+  private static LongSummaryStatistics sizes(RemovalScan scan, Set<String> examples)
+      throws IOException {
     LongSummaryStatistics sizes = new LongSummaryStatistics();
     List<DueRemoval> due = new ArrayList<>();
     while (scan.addNext(due)) {
       due.stream()
           .map(DueRemoval::value)
           .filter(Objects::nonNull)
-          .forEach(value -> sizes.accept(value.size()));
+          .forEach(value -> {
+            sizes.accept(value.size());
+            if (examples.size() < DueTotals.MAX_KEYS) {
+              examples.add(value.key());
+            }
+          });
       due.clear();
     }
     return sizes;
@@ -129,6 +143,24 @@ public record DueRemovals(
       }
     }
     return deletions;
+  }
+
+  /**
+   * The rule that deletes a present value first. Empty if none does, or if that depends on a size
+   * that is unknown.
+   *
+   * @param arrival when the value came to its key
+   * @param size negative if it is unknown
+   */
+  public static Optional<LifecycleRule> firstRuleToDelete(
+      ClusterSettings settings, Key key, Instant arrival, RepresentationFields fields, long size) {
+    return settings.of(key.text()).lifecycleRules().stream()
+        .filter(
+            rule -> rule.isActive() && rule.deletesKeys() && key.text().startsWith(rule.prefix()))
+        .filter(rule -> hasTags(rule, fields.tags()))
+        .filter(rule -> size < 0 || rule.appliesToSize(size))
+        .min(Comparator.comparing(rule -> rule.expiryOfValue(arrival)))
+        .filter(rule -> size >= 0 || !rule.filtersBySize());
   }
 
   /**
