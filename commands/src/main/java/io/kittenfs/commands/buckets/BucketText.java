@@ -141,28 +141,18 @@ final class BucketText {
     Optional<Usage> usage = Optional.ofNullable(bucket.usage());
     List<String> limits = new ArrayList<>();
     if (quota.bytes() != null) {
-      limits.add(
-          Display.size(quota.bytes())
-              + percentUsedSuffix(
-                  usage.map(it ->
-                      Math.max(
-                          percent(it.bytes(), quota.bytes()),
-                          percent(it.overheadBytes(), quota.maxOverhead())))));
+      limits.add(Display.size(quota.bytes()) + percentUsedSuffix(usage.flatMap(quota::useOfBytes)));
     }
     if (quota.objects() != null) {
       limits.add(
           Display.count(quota.objects(), "object")
-              + percentUsedSuffix(usage.map(it -> percent(it.objects(), quota.objects()))));
+              + percentUsedSuffix(usage.flatMap(quota::useOfObjects)));
     }
     return limits.isEmpty() ? "none" : String.join(", ", limits);
   }
 
-  private static String percentUsedSuffix(Optional<Long> percent) {
-    return percent.map(it -> " (" + it + " % used)").orElse("");
-  }
-
-  private static long percent(long used, long limit) {
-    return limit == 0 ? 100 : (long) (100.0 * used / limit);
+  private static String percentUsedSuffix(Optional<Quota.Use> use) {
+    return use.map(it -> " (" + it.percent() + " % used)").orElse("");
   }
 
   private static String lifecycle(LifecycleRule rule) {

@@ -1,12 +1,15 @@
 package io.kittenfs.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kittenfs.model.bucket.BucketSettings;
+import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Usage;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A bucket, as {@code /kv:buckets} describes it. A null is not written.
@@ -34,6 +37,24 @@ public record BucketInfo(
   public BucketInfo(
       String name, Instant createdAt, Usage usage, boolean counting, BucketSettings settings) {
     this(name, createdAt, usage, counting, settings, null, null);
+  }
+
+  /** The objects that a list of the bucket shows; null if the usage is unknown. */
+  @JsonProperty(value = "present_objects", access = JsonProperty.Access.READ_ONLY)
+  public Long presentObjects() {
+    return usage == null ? null : usage.objects() - usage.versions();
+  }
+
+  /** The use of each limit of the quota, as "bytes" and "objects"; empty if that is unknown. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  @JsonProperty(value = "quota_use", access = JsonProperty.Access.READ_ONLY)
+  public Map<String, Quota.Use> quotaUse() {
+    Map<String, Quota.Use> uses = new TreeMap<>();
+    if (usage != null && settings != null) {
+      settings.quota().useOfBytes(usage).ifPresent(use -> uses.put("bytes", use));
+      settings.quota().useOfObjects(usage).ifPresent(use -> uses.put("objects", use));
+    }
+    return uses;
   }
 
   /**

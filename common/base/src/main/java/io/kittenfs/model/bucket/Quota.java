@@ -1,12 +1,15 @@
 package io.kittenfs.model.bucket;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.Comparators;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Longs;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.error.Refusal;
 import io.kittenfs.error.Remedies;
+import io.kittenfs.text.WireName;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -220,6 +223,45 @@ public record Quota(Long bytes, Long objects) {
 
   private static String formatNumber(long value) {
     return String.format(Locale.ROOT, "%,d", value);
+  }
+
+  /** How full a limit is. */
+  public enum Level implements WireName {
+    OK,
+    /** Nine tenths or more are used. */
+    NEARLY_FULL,
+    FULL
+  }
+
+  /**
+   * The use of one limit.
+   *
+   * @param percent rounded down
+   */
+  public record Use(long percent, Level level) {
+    private static Use of(long used, long limit) {
+      return new Use(
+          limit == 0 ? 100 : (long) (100.0 * used / limit),
+          used >= limit ? Level.FULL : isNearLimit(used, limit) ? Level.NEARLY_FULL : Level.OK);
+    }
+  }
+
+  /**
+   * The use of the limit of bytes, if there is one. Names and headers have a second allowance, so
+   * the fuller one counts.
+   */
+  public Optional<Use> useOfBytes(Usage used) {
+    return Optional.ofNullable(bytes)
+        .map(limit ->
+            Comparators.max(
+                Use.of(used.bytes(), limit),
+                Use.of(used.overheadBytes(), maxOverhead()),
+                Comparator.comparing(Use::level).thenComparingLong(Use::percent)));
+  }
+
+  /** The use of the limit of objects, if there is one. */
+  public Optional<Use> useOfObjects(Usage used) {
+    return Optional.ofNullable(objects).map(limit -> Use.of(used.objects(), limit));
   }
 
   /** The given share of each limit, rounded down. */
