@@ -77,7 +77,7 @@ final class VersionFlags {
   String describeEffectOn(String bucket) {
     return (enablesVersions()
             ? "The bucket %s keeps a version of each object that is deleted or replaced."
-            : "The bucket %s keeps no further versions. Those that it has stay, and take space.")
+            : "The bucket %s keeps no further versions. Those that it has stay, and take space; only a version from a time without versions goes with the next change of its object.")
         .formatted(bucket);
   }
 
