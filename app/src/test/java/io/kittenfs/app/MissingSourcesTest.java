@@ -116,13 +116,34 @@ class MissingSourcesTest {
   void aBucketOrFolderWithOnlyOldVersionsHasTheirSize() {
     owner.run("bucket create hist --versions");
     List.of("1", "22", "333").forEach(text -> owner.machine.put("hist/sub/a", text));
-    assertThat(owner.run("du kv:hist/")).contains("2 old versions take another 3 B");
+    assertThat(owner.run("du kv:hist/")).contains("2 old versions take 3 B of that");
     owner.run("rm kv:hist/sub/a");
 
     for (String folder : List.of("kv:", "kv:hist", "kv:hist/", "kv:hist/sub/")) {
-      assertThat(owner.run("du " + folder)).contains("3 old versions take another 6 B");
+      assertThat(owner.run("du " + folder)).contains("3 old versions take 6 B of that");
     }
     assertThat(owner.run("du kv:photos/")).doesNotContain("old version");
+  }
+
+  @Test
+  void duCountsOldVersionsInTheirFolders() {
+    owner.run("bucket create used --versions");
+    List.of("a/gone", "b/kept", "c/back", "top", "z/gone")
+        .forEach(key -> owner.machine.put("used/" + key, "meow"));
+    List.of("b/kept", "top").forEach(key -> owner.machine.put("used/" + key, "1"));
+    List.of("a/gone", "c/back", "z/gone").forEach(key -> owner.run("rm kv:used/" + key));
+    owner.run("undo kv:used/c/back");
+
+    assertThat(owner.run("du -b kv:used").lines().limit(5))
+        .containsExactly(
+            "4\t0\tkv:used/a/",
+            "5\t1\tkv:used/b/",
+            "4\t1\tkv:used/c/",
+            "4\t0\tkv:used/z/",
+            "22\t3\tkv:used");
+    assertThat(owner.machine.send("GET", "/kv:buckets/used", "").json().at("/usage/bytes").asInt())
+        .isEqualTo(22);
+    assertThat(owner.run("du kv:used/top")).contains("5 B", "(4 B in old versions)");
   }
 
   @ParameterizedTest

@@ -1,18 +1,17 @@
 package io.kittenfs.commands.objects;
 
-import io.kittenfs.api.VersionEntry;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
-import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.HumanSizes;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.Sources;
-import io.kittenfs.error.ErrorCode;
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "du",
     description =
-        "Shows each subfolder's size and number of objects, and the total. Also says how much old versions take.")
+        "Shows each subfolder's size and number of objects, and the total. The sizes include old versions.")
 public final class Du extends ClientCommand {
   @Parameters(
       arity = "0..1",
@@ -51,7 +50,17 @@ public final class Du extends ClientCommand {
    */
   private String currentFolder = "";
 
-  private LongSummaryStatistics currentFolderSizes = new LongSummaryStatistics();
+  private Sizes currentFolderSizes = new Sizes();
+
+  private record Sizes(LongSummaryStatistics present, LongSummaryStatistics old) {
+    Sizes() {
+      this(new LongSummaryStatistics(), new LongSummaryStatistics());
+    }
+
+    long bytes() {
+      return present.getSum() + old.getSum();
+    }
+  }
 
   public Du(CommandContext context) {
     super(context);
@@ -60,21 +69,34 @@ public final class Du extends ClientCommand {
   @Override
   protected int run(RemoteKeys keys) throws IOException {
     String top = prefix(folderArgument);
+    OldVersionSizes versions =
+        new OldVersionSizes(
+            keys, KeyVersions.firstCall(RemoteKeys.folder(top), Map.of("former", "true")));
     // This comes first, so that a server that is too old is refused before any row is printed.
-    LongSummaryStatistics old = oldVersions(keys, RemoteKeys.folder(top));
-    LongSummaryStatistics total = new LongSummaryStatistics();
+    var _ = versions.hasNext();
+    Sizes total = new Sizes();
+    LongSummaryStatistics old = total.old();
+    ObjLongConsumer<String> addVersion =
+        (key, size) -> {
+          enter(subfolderOf(key, top));
+          currentFolderSizes.old().accept(size);
+          old.accept(size);
+        };
+    if (!top.equals(RemoteKeys.folder(top))) {
+      new OldVersionSizes(keys, KeyVersions.firstCallOf(top))
+          .readUpTo(Optional.empty(), addVersion);
+    }
     keys.walk(
         top,
         entry -> {
-          enter(
-              entry
-                  .key()
-                  .substring(0, entry.key().indexOf('/', RemoteKeys.folder(top).length()) + 1));
-          currentFolderSizes.accept(entry.size());
-          total.accept(entry.size());
+          versions.readUpTo(Optional.of(entry.key()), addVersion);
+          enter(subfolderOf(entry.key(), top));
+          currentFolderSizes.present().accept(entry.size());
+          total.present().accept(entry.size());
         });
+    versions.readUpTo(Optional.empty(), addVersion);
     enter("");
-    if (total.getCount() == 0 && old.getCount() == 0) {
+    if (total.present().getCount() == 0 && old.getCount() == 0) {
       if (top.equals("/")) {
         throw emptyNameError(folderArgument);
       }
@@ -84,7 +106,7 @@ public final class Du extends ClientCommand {
     if (old.getCount() > 0) {
       messages()
           .printf(
-              "%s another %s. `kittenfs ls -r --versions %s` lists them.%n",
+              "%s %s of that. `kittenfs ls -r --versions %s` lists them.%n",
               Display.count(old.getCount(), "old version takes", "old versions take"),
               isExact ? Display.count(old.getSum(), "byte") : Display.size(old.getSum()),
               printable(quoted("kv:" + RemoteKeys.folder(top))));
@@ -92,26 +114,9 @@ public final class Du extends ClientCommand {
     return ExitCode.OK;
   }
 
-  /** The sizes of the old and held versions in a folder; none if the token may not list them. */
-  private static LongSummaryStatistics oldVersions(RemoteKeys keys, String folder)
-      throws IOException {
-    LongSummaryStatistics sizes = new LongSummaryStatistics();
-    try {
-      new KeyVersions(keys)
-          .history(folder, Map.of("former", "true"))
-          .forEach(entry -> {
-            if (entry.value() != null
-                && (entry.kind() == VersionEntry.Kind.VERSION ? !entry.latest() : entry.held())) {
-              sizes.accept(entry.value().size());
-            }
-          });
-    } catch (CommandFailure e) {
-      // The past of a bucket refuses the list as an invalid request.
-      if (!e.hasStatusOf(ErrorCode.FORBIDDEN) && !e.hasStatusOf(ErrorCode.INVALID_REQUEST)) {
-        throw e;
-      }
-    }
-    return sizes;
+  /** The folder directly below the top that has a key; empty text for a key in no such folder. */
+  private static String subfolderOf(String key, String top) {
+    return key.substring(0, key.indexOf('/', RemoteKeys.folder(top).length()) + 1);
   }
 
   private void enter(String folder) {
@@ -120,18 +125,24 @@ public final class Du extends ClientCommand {
         print(currentFolderSizes, currentFolder);
       }
       currentFolder = folder;
-      currentFolderSizes = new LongSummaryStatistics();
+      currentFolderSizes = new Sizes();
     }
   }
 
-  private void print(LongSummaryStatistics sizes, String folder) {
+  private void print(Sizes sizes, String folder) {
+    long count = sizes.present().getCount();
     if (isExact) {
-      out().println(sizes.getSum() + "\t" + sizes.getCount() + "\tkv:" + printable(folder));
+      out().println(sizes.bytes() + "\t" + count + "\tkv:" + printable(folder));
     } else {
       out()
           .printf(
-              "%8s %,12d  kv:%s%n",
-              Display.size(sizes.getSum()), sizes.getCount(), printable(folder));
+              "%8s %,12d  kv:%s%s%n",
+              Display.size(sizes.bytes()),
+              count,
+              printable(folder),
+              sizes.old().getCount() == 0
+                  ? ""
+                  : "  (" + Display.size(sizes.old().getSum()) + " in old versions)");
     }
   }
 }

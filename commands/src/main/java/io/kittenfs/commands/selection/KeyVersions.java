@@ -66,7 +66,7 @@ public record KeyVersions(RemoteKeys keys) {
     return entries(pages(firstCallOf(key)));
   }
 
-  static Call firstCallOf(String key) {
+  public static Call firstCallOf(String key) {
     return Call.of("GET", KvProtocol.VERSIONS_ROUTE)
         .with("key", key)
         .with("limit", RemoteKeys.PAGE_SIZE);
