@@ -90,7 +90,7 @@ final class UserChanges {
         if (namesBuckets) {
           throw usageError("An admin has all buckets. Give --rights admin alone.");
         }
-        return new UserChange(null, null, groups, null, true, null);
+        return new UserChange(null, null, null, groups, null, true, null);
       }
       if (!namesBuckets && (flags.areGiven() || groups.isEmpty())) {
         throw usageError(
@@ -101,7 +101,7 @@ final class UserChanges {
         grants.add(flags.grantForAllBuckets(this));
       }
       flags.warnOfMissingBuckets(this, keys);
-      return new UserChange(grants, null, groups, null, null, null);
+      return new UserChange(grants, null, null, groups, null, null, null);
     }
   }
 
@@ -145,7 +145,7 @@ final class UserChanges {
         throw usageError(
             "Say what to take, such as --bucket family, --all-buckets or --group staff.");
       }
-      return new UserChange(null, prefixes, null, groups, admin ? Boolean.FALSE : null, null);
+      return new UserChange(null, prefixes, null, null, groups, admin ? Boolean.FALSE : null, null);
     }
   }
 
@@ -160,7 +160,7 @@ final class UserChanges {
 
     @Override
     UserChange change(RemoteKeys keys) {
-      return new UserChange(null, null, null, null, null, true);
+      return new UserChange(null, null, null, null, null, null, true);
     }
   }
 
@@ -174,7 +174,7 @@ final class UserChanges {
 
     @Override
     UserChange change(RemoteKeys keys) {
-      return new UserChange(null, null, null, null, null, false);
+      return new UserChange(null, null, null, null, null, null, false);
     }
   }
 }

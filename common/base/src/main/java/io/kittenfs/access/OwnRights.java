@@ -45,9 +45,12 @@ public record OwnRights(boolean admin, List<PrefixAndVerbs> grants) {
   public OwnRights with(PrefixAndVerbs grant) {
     return new OwnRights(
         admin,
-        Stream.concat(
-                grants.stream().filter(it -> !it.prefix().equals(grant.prefix())), Stream.of(grant))
-            .toList());
+        Stream.concat(withoutGrantFor(grant.prefix()).grants.stream(), Stream.of(grant)).toList());
+  }
+
+  /** Removes the grants for exactly this prefix. */
+  public OwnRights withoutGrantFor(String prefix) {
+    return new OwnRights(admin, grants.stream().filter(it -> !it.prefix().equals(prefix)).toList());
   }
 
   /**
@@ -62,7 +65,7 @@ public record OwnRights(boolean admin, List<PrefixAndVerbs> grants) {
           && !given.actions().containsAll(above.actions())) {
         throw KittenException.invalid(
             ("Fewer rights in %s would have no effect, because the rights for %s also apply there."
-                    + " Give rights for each folder instead, or use a policy with a Deny. Nothing was changed.")
+                    + " Take those, and give rights for each folder instead, or use a policy with a Deny. Nothing was changed.")
                 .formatted(
                     given.prefix(), above.prefix().isEmpty() ? "all buckets" : above.prefix()));
       }

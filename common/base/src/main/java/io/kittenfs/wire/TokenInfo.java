@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kittenfs.access.Account;
+import io.kittenfs.access.Credential;
 import io.kittenfs.access.OwnRights;
 import io.kittenfs.api.Token;
 import java.util.List;
@@ -11,11 +12,13 @@ import java.util.List;
 /**
  * A token as {@code /tokens} shows it.
  *
+ * @param kind a token, a user or a person; null in the answer of an earlier release
  * @param account null, and not written, for a token with only rights and prefixes
  * @param may all that the token may do, in phrases such as "read photos/"
  */
 public record TokenInfo(
     @JsonUnwrapped Token token,
+    Credential.Kind kind,
     @JsonInclude(JsonInclude.Include.NON_NULL) Account account,
     OwnRights ownRights,
     List<String> may) {

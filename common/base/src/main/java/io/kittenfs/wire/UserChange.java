@@ -12,6 +12,7 @@ import java.util.Objects;
  * @param give grants, each of which replaces the user's grant for the same prefix
  * @param take prefixes in which the user loses all rights; the empty one is the grant for all
  *     buckets
+ * @param remove prefixes whose grant is removed, whatever other grants allow there
  * @param join the names of groups, as in {@code leave}
  * @param admin null for no change, as for {@code disabled}
  */
@@ -19,6 +20,7 @@ import java.util.Objects;
 public record UserChange(
     List<Grant.PrefixAndVerbs> give,
     List<String> take,
+    List<String> remove,
     List<String> join,
     List<String> leave,
     Boolean admin,
@@ -27,13 +29,14 @@ public record UserChange(
   public UserChange {
     give = give == null ? List.of() : List.copyOf(give);
     take = take == null ? List.of() : List.copyOf(take);
+    remove = remove == null ? List.of() : List.copyOf(remove);
     join = join == null ? List.of() : List.copyOf(join);
     leave = leave == null ? List.of() : List.copyOf(leave);
   }
 
   /** Whether it changes the user's own rights. */
   public boolean changesOwnRights() {
-    return !give.isEmpty() || !take.isEmpty() || admin != null;
+    return !give.isEmpty() || !take.isEmpty() || !remove.isEmpty() || admin != null;
   }
 
   /** Whether it changes the user's groups. */

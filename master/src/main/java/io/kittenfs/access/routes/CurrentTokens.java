@@ -103,6 +103,7 @@ final class CurrentTokens {
             secretText == null ? null : credential.secretKey(),
             configurations,
             lastUseOf(credential)),
+        credential.kind(),
         credential.account(),
         OwnRights.of(credential),
         RightsText.of(credential, resolver, rules()));

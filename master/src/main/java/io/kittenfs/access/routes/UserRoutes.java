@@ -45,9 +45,9 @@ record UserRoutes(
   private static final int MAX_RIGHTS_BYTES = 16 << 10;
 
   private static final Set<String> FIELDS =
-      Set.of("give", "take", "join", "leave", "admin", "disabled");
+      Set.of("give", "take", "remove", "join", "leave", "admin", "disabled");
   private static final String REQUEST_HELP =
-      "Send a JSON object with some of give, take, join, leave, admin and disabled, such as"
+      "Send a JSON object with some of give, take, remove, join, leave, admin and disabled, such as"
           + " {\"give\": [{\"prefix\": \"photos/\", \"actions\": [\"list\", \"get\"]}], \"take\": [\"inbox/\"], \"join\": [\"staff\"]}.";
 
   void addTo(Routes routes) {
@@ -127,6 +127,12 @@ record UserRoutes(
       if (before.without(prefix).equals(before)) {
         throw conflict(user.name() + " does not have " + nameOf(prefix) + ".");
       }
+    }
+    for (String prefix : change.remove()) {
+      if (before.withoutGrantFor(prefix).equals(before)) {
+        throw conflict(user.name() + " has no grant for " + nameOf(prefix) + ".");
+      }
+      rights = rights.withoutGrantFor(prefix);
     }
     for (Grant.PrefixAndVerbs grant : change.give()) {
       rights = rights.with(grant);
