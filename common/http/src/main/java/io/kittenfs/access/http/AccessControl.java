@@ -560,7 +560,7 @@ public final class AccessControl {
       }
       throw e;
     }
-    signer.token().ifPresent(token -> noteUse(exchange, token));
+    signer.token().ifPresent(token -> noteSender(exchange, token));
     refusePastBucket(key);
     KeyActions actions = KeyActions.of(exchange, access, key);
     if (signer.token().filter(it -> it.is(Credential.Kind.LINK)).isPresent()
@@ -572,6 +572,8 @@ public final class AccessControl {
     require(signer, actions, key);
     SignedRequests.requireAsSigned(exchange);
     CrossOrigin.allowEmbedding(exchange);
+    // The list of links shows this as the day on which one was last opened.
+    signer.token().ifPresent(this::reportUse);
     return signer;
   }
 
@@ -649,11 +651,19 @@ public final class AccessControl {
    * revoke.
    */
   public void noteUse(Exchange exchange, Credential token) {
+    noteSender(exchange, token);
+    reportUse(token);
+  }
+
+  private void noteSender(Exchange exchange, Credential token) {
     exchange.notes().sentBy(new RequestNotes.Sender(token.id(), token.name()));
     if (!token.is(Credential.Kind.ROOT)
         && (token.session() == null || token.session().kind() != Session.Kind.SECRET)) {
       requireCurrentView();
     }
+  }
+
+  private void reportUse(Credential token) {
     if (token.session() == null || token.session().kind() == Session.Kind.TOKEN) {
       tokenUseListener.accept(token);
     }

@@ -142,7 +142,10 @@ final class Callers {
         return Caller.of(requireUnexpired(exchange, token.get()));
       }
     }
-    throw unknownTokenError();
+    throw passwords(credentials.get(0)).stream().anyMatch(it -> it.startsWith(Sessions.PREFIX))
+        ? unauthenticated(
+            "This login has ended: it was logged out, the password was changed, or its user or token was disabled or deleted.")
+        : unknownTokenError();
   }
 
   /** The user, if the text after the first colon is the password whose hash is stored. */
@@ -185,9 +188,11 @@ final class Callers {
     if (token.expiresAt() != null && token.isExpired(clock.instant())) {
       exchange.notes().noteAccessKey(token.accessKey());
       throw unauthenticated(
-          "This token expired at "
-              + token.expiresAt()
-              + ". An admin can make another with `kittenfs token create`.");
+          token.session() != null
+              ? "This login expired at " + token.expiresAt() + ". Log in again."
+              : "This token expired at "
+                  + token.expiresAt()
+                  + ". An admin can make another with `kittenfs token create`.");
     }
     return token;
   }
