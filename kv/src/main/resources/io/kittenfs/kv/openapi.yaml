@@ -791,6 +791,7 @@ paths:
                     text: {type: string}
                     remedy: {type: string}
                     planned: {type: boolean, description: work that an operator has started}
+                    secondary: {type: boolean, description: it follows from another problem in the list}
         default: {$ref: "#/components/responses/Problem"}
   /events:
     get:
@@ -963,6 +964,7 @@ paths:
               properties:
                 give: {type: array, description: each replaces the grant for the same prefix, items: {type: object, properties: {prefix: {type: string}, actions: {type: array, items: {enum: [list, get, put, delete]}}}}}
                 take: {type: array, description: "prefixes; the empty one is the grant for all buckets", items: {type: string}}
+                remove: {type: array, description: "prefixes whose grant is removed, whatever other grants allow there", items: {type: string}}
                 join: {type: array, description: groups, items: {type: string}}
                 leave: {type: array, description: groups, items: {type: string}}
                 admin: {type: boolean}
@@ -1422,6 +1424,7 @@ components:
         disk_free: {type: [integer, "null"]}
         disk_total: {type: [integer, "null"]}
         directory: {type: [string, "null"], description: its data directory}
+        removal: {type: object, description: "only for a single worker: the next step (drain, remove or discard), its obstacle, and what would be lost"}
         verified_at: {type: [string, "null"], format: date-time, description: when it last finished the check of all its data}
         space: {$ref: "#/components/schemas/Space"}
     Space:
@@ -1506,6 +1509,7 @@ components:
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
         last_used_on: {type: string, format: date, description: "in UTC; missing if no use is known"}
+        kind: {enum: [token, user, person]}
         account: {type: object, description: "its grants, policies, parent and flags; rights and prefixes then only sum these up"}
         own_rights: {type: object, description: "what was given to it directly, as admin and grants"}
         may: {type: array, description: "all that it may do, in phrases such as read photos/", items: {type: string}}

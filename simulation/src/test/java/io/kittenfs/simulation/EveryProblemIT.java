@@ -119,9 +119,19 @@ class EveryProblemIT {
     JsonNode problem = reader.inConsole(type).orElseThrow();
     assertThat(reader.metric().get(type.wireName())).isPositive();
     SimulatedCommands.Ended status = reader.status(type.isWarning() ? "--details" : "--check");
+    JsonNode cause =
+        problem.path("secondary").asBoolean()
+            ? reader
+                .get("/problems")
+                .json()
+                .valueStream()
+                .filter(it -> !it.has("secondary"))
+                .findFirst()
+                .orElseThrow()
+            : problem;
     assertThat(withoutNumbers(status.output() + status.messages()))
         .contains(
-            withoutNumbers(problem.path("text").asText() + " " + problem.path("remedy").asText()));
+            withoutNumbers(cause.path("text").asText() + " " + cause.path("remedy").asText()));
     if (type.isWarning()) {
       reader.test().await("a passing check", () -> reader.status("--check").exitCode() == 0);
     } else {

@@ -2,9 +2,13 @@ package io.kittenfs.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.wire.cluster.DiskFault;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -77,6 +81,45 @@ class RemediesIT {
           follow(test, "disk-nearly-full");
           awaitNoProblem(test);
           test.assertStoredOn(1);
+        });
+  }
+
+  /** The console follows the steps that the master names. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aMissingDiskIsOneProblemAndCanBeRemoved(int copies) throws IOException {
+    Scenario.play(
+        directory,
+        copies,
+        3,
+        test -> {
+          test.fill("first");
+          test.kill(1);
+          test.cluster()
+              .reportFurtherDisk(new DiskFault(1, "/mnt/two", DiskFault.Cause.MISSING, "", true));
+          test.awaitDown(1);
+          test.pause(Duration.ofSeconds(20));
+          assertThat(test.problems()).hasSize(3);
+          assertThat(
+                  test.ask("GET", "/problems")
+                      .json()
+                      .valueStream()
+                      .filter(it -> !it.has("secondary")))
+              .map(it -> it.path("type").asText())
+              .containsExactly("disk-missing");
+
+          Supplier<JsonNode> removal = () -> test.ask("GET", "/workers/1").json().path("removal");
+          if (copies == 3) {
+            assertThat(removal.get().path("obstacle").asText()).endsWith("Add another disk first.");
+            test.addWorker();
+            test.await("no obstacle", () -> !removal.get().has("obstacle"));
+            assertThat(removal.get().path("next").asText()).isEqualTo("drain");
+            test.order("POST", "/workers/1/drain");
+          }
+          test.await("the last step", () -> removal.get().path("next").asText().equals("discard"));
+          assertThat(removal.get().at("/lost/slots").asInt() > 0).isEqualTo(copies == 1);
+          test.order("DELETE", "/workers/1?discard=true");
+          awaitNoProblem(test);
         });
   }
 

@@ -131,7 +131,11 @@ public final class ClusterCommands {
         throw new CommandFailure("Nothing was changed.");
       }
       work.remove(index, discardsData);
-      messages().println("Disk " + index + " is removed.");
+      messages()
+          .println(
+              "Disk "
+                  + index
+                  + " is removed. Take its directory out of the command that starts the server, or an empty directory there joins as a new disk.");
       return ExitCode.OK;
     }
   }

@@ -92,12 +92,25 @@ public final class Status extends ClientCommand {
     if (isJson) {
       out().println(WireJson.text(now));
     } else {
-      problems.forEach(this::printProblem);
+      printProblems(problems);
     }
     if (!isReady(now)) {
       return CommandFailure.UNAVAILABLE;
     }
     return problems.isEmpty() ? ExitCode.OK : CommandFailure.FAILED;
+  }
+
+  /** Prints each cause with its remedy. Of its consequences, only those for objects matter. */
+  private void printProblems(List<ClusterProblem> problems) {
+    for (ClusterProblem problem : problems) {
+      if (!problem.secondary()) {
+        printProblem(problem);
+      } else if (problem.type().equals(ProblemType.NOT_READY.wireName())) {
+        out().println(problem.text());
+      } else if (problem.type().equals(ProblemType.COPIES_MISSING.wireName())) {
+        out().println("Some objects lack a copy.");
+      }
+    }
   }
 
   private void printProblem(ClusterProblem problem) {
@@ -155,7 +168,7 @@ public final class Status extends ClientCommand {
       out().println("All objects can be read and written.");
     }
     printCopies(report);
-    report.problems().forEach(this::printProblem);
+    printProblems(report.problems());
     report.warnings().forEach(this::printProblem);
     out().println();
     if (hasDetails) {

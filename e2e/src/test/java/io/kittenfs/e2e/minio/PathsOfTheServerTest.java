@@ -73,6 +73,7 @@ class PathsOfTheServerTest {
                 "disk-full",
                 "The disk (path hidden) (number 1) has no space left. See (path hidden).",
                 "Send POST /rebalance to http://a/, or run `ls (path hidden)`.",
+                false,
                 false));
   }
 }

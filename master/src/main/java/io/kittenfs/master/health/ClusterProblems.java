@@ -40,6 +40,15 @@ public final class ClusterProblems {
 
   private static final String MASTER_DISK_REMEDY =
       "Solve the problem of the disk with the catalog first.";
+  private static final String SOLVE_DISKS_REMEDY = "Solve the problems of the disks first.";
+  private static final String START_DISKS_REMEDY = "Start the servers of the disks that are down.";
+  private static final String RESTART_DISKS_REMEDY = "Restart the servers whose disks failed.";
+  private static final String MAKE_ROOM_REMEDY = "Make room on the disks that are full.";
+
+  /** The remedies for unreachable objects that only refer to the problem of a disk. */
+  private static final ImmutableSet<String> REMEDIES_OF_OTHER_PROBLEMS =
+      ImmutableSet.of(
+          SOLVE_DISKS_REMEDY, START_DISKS_REMEDY, RESTART_DISKS_REMEDY, MAKE_ROOM_REMEDY);
 
   /** The types of problems that a master learns of only from the heartbeats of a worker. */
   private static final ImmutableSet<ProblemType> TYPES_KNOWN_FROM_HEARTBEATS =
@@ -141,6 +150,10 @@ public final class ClusterProblems {
     found.add(new FoundProblem(type, subject(worker), text, remedy));
   }
 
+  private void addSecondary(ProblemType type, String subject, String text, String remedy) {
+    found.add(new FoundProblem(type, subject, text, remedy).withSecondary(true));
+  }
+
   /**
    * Adds a problem that a worker's disk may have caused, and names the worker's directory in the
    * text.
@@ -155,19 +168,24 @@ public final class ClusterProblems {
 
   private void addNotReadyProblem(String why) {
     if (workersMayOnlySeemDown) {
-      add(
+      addSecondary(
           ProblemType.NOT_READY,
+          FoundProblem.NO_SUBJECT,
           "The server cannot tell whether all objects can be reached.",
           MASTER_DISK_REMEDY);
     } else {
-      add(ProblemType.NOT_READY, why, remedyForNotReady());
+      String remedy = remedyForNotReady();
+      found.add(
+          new FoundProblem(ProblemType.NOT_READY, FoundProblem.NO_SUBJECT, why, remedy)
+              .withSecondary(REMEDIES_OF_OTHER_PROBLEMS.contains(remedy)));
     }
   }
 
   private void addMissingCopies(String text) {
     if (workersMayOnlySeemDown) {
-      add(
+      addSecondary(
           ProblemType.COPIES_MISSING,
+          FoundProblem.NO_SUBJECT,
           "The server cannot tell whether all copies are there.",
           MASTER_DISK_REMEDY);
       return;
@@ -189,6 +207,7 @@ public final class ClusterProblems {
                 ? "A lost disk is replaced after the time in --replace-after, or at once if you drain it."
                 : "`kittenfs status --watch` shows the progress.",
             isPlanned,
+            isAnyDown,
             Optional.empty()));
   }
 
@@ -198,7 +217,7 @@ public final class ClusterProblems {
     }
     if (!faults.isEmpty()
         || facts.members().keySet().stream().anyMatch(worker -> facts.lostSlotCount(worker) > 0)) {
-      return "Solve the problems of the disks first.";
+      return SOLVE_DISKS_REMEDY;
     }
     if (facts.members().values().stream().anyMatch(this::runsWithoutReporting)) {
       return "Disks run, and may serve these objects, but do not report to this server. "
@@ -216,7 +235,7 @@ public final class ClusterProblems {
           + recoveryAdvice(broken);
     }
     if (facts.members().values().stream().anyMatch(ClusterProblems::isDown)) {
-      return "Start the servers of the disks that are down.";
+      return START_DISKS_REMEDY;
     }
     Optional<String> urlWithoutVote =
         facts.members().values().stream()
@@ -236,10 +255,10 @@ public final class ClusterProblems {
             .flatMap(worker -> Optional.ofNullable(worker.disk()).stream())
             .toList();
     if (disks.stream().anyMatch(DiskReport::failed)) {
-      return "Restart the servers whose disks failed.";
+      return RESTART_DISKS_REMEDY;
     }
     return disks.stream().anyMatch(DiskReport::full)
-        ? "Make room on the disks that are full."
+        ? MAKE_ROOM_REMEDY
         : "Wait a few seconds, while a disk restarts or another one takes over. If it"
             + " lasts, solve the other problems first.";
   }
@@ -303,9 +322,9 @@ public final class ClusterProblems {
     if (faults.hasFaultFor(index) && known.state() != MemberState.UP) {
       if (isDown(known)) {
         DiskFault fault = faults.faultOf(index).orElseThrow();
-        add(
-            index,
+        addSecondary(
             ProblemType.WORKER_DOWN,
+            subject(index),
             (fault.cause() == DiskFault.Cause.REPLACED
                     ? "Disk %d is down, because a new disk has replaced it at %s."
                     : "Disk %d is down, because %s cannot be used.")
@@ -324,9 +343,9 @@ public final class ClusterProblems {
                   .formatted(index)
               : "It gets the copies only after their disk sets have a majority again, or were recovered.");
     } else if (workersMayOnlySeemDown && isDown(known)) {
-      add(
-          index,
+      addSecondary(
           ProblemType.WORKER_DOWN,
+          subject(index),
           "Disk %d at %s is down, or the server cannot save what it reports."
               .formatted(index, worker.url()),
           MASTER_DISK_REMEDY);

@@ -9,6 +9,7 @@ import io.kittenfs.model.cluster.SlotRange;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.model.history.Housekeeping;
 import io.kittenfs.model.history.SkippedTime;
+import io.kittenfs.wire.cluster.DiskFault;
 import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.GroupReport;
 import io.kittenfs.wire.cluster.MoveProgress;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -76,9 +78,7 @@ public record ClusterFacts(
   /** The status, for users, of every worker that is not removed, by rising index. */
   public List<WorkerStatus> statuses() {
     Map<Integer, Integer> slots = slotCountsByLeader();
-    return members.values().stream()
-        .map(worker -> worker.status(slots.getOrDefault(worker.index(), 0), clocks))
-        .toList();
+    return members.values().stream().map(worker -> statusOf(worker, slots)).toList();
   }
 
   /**
@@ -88,11 +88,27 @@ public record ClusterFacts(
    */
   public WorkerStatus status(int index) {
     return member(index)
-        .map(worker -> worker.status(slotCountsByLeader().getOrDefault(index, 0), clocks))
+        .map(worker -> statusOf(worker, slotCountsByLeader()))
         .orElseThrow(() ->
             new KittenException(
                 ErrorCode.NOT_FOUND,
                 "No disk has the number " + index + ". `kittenfs cluster ls` lists all."));
+  }
+
+  /** A worker that cannot start reports no directory, but the other disks of its server do. */
+  private WorkerStatus statusOf(MemberFacts worker, Map<Integer, Integer> slotCounts) {
+    WorkerStatus status = worker.status(slotCounts.getOrDefault(worker.index(), 0), clocks);
+    return status.directory() != null
+        ? status
+        : status.withDirectory(
+            members.values().stream()
+                .map(MemberFacts::disk)
+                .filter(Objects::nonNull)
+                .flatMap(disk -> disk.faults().stream())
+                .filter(fault -> Objects.equals(fault.worker(), worker.index()))
+                .map(DiskFault::directory)
+                .findFirst()
+                .orElse(null));
   }
 
   /** How many slots each worker answers for, by its index. Workers without slots are left out. */

@@ -2,6 +2,8 @@ package io.kittenfs.master.routes;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.cluster.local.LocalWorkers;
@@ -16,8 +18,10 @@ import io.kittenfs.http.Query;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.kv.request.NamedIds;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.membership.ClusterFacts;
 import io.kittenfs.master.node.Heartbeats;
 import io.kittenfs.master.node.MasterNode;
+import io.kittenfs.master.rebalance.RemovalStep;
 import io.kittenfs.master.registry.RegistrationRefusedException;
 import io.kittenfs.model.cluster.NodeUrl;
 import io.kittenfs.transport.NodeClient;
@@ -89,10 +93,20 @@ public final class WorkerListRoutes {
               int index = NamedIds.workerInPath(exchange);
               node.answer(
                   exchange,
-                  store -> visibleTo(exchange, routes.control(), store.facts().status(index)));
+                  store -> {
+                    ClusterFacts facts = store.facts();
+                    return new OneWorker(
+                        visibleTo(exchange, routes.control(), facts.status(index)),
+                        routes.control().isAdmin(exchange) ? RemovalStep.of(facts, index) : null);
+                  });
             })
         .get("/workers/{index}/stats", this::stats);
   }
+
+  /** The answer about one worker. Only admins learn how to remove it. */
+  record OneWorker(
+      @JsonUnwrapped WorkerStatus status,
+      @JsonInclude(JsonInclude.Include.NON_NULL) RemovalStep removal) {}
 
   private static WorkerStatus visibleTo(
       Exchange exchange, AccessControl control, WorkerStatus worker) {

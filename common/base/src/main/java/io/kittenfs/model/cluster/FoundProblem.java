@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param text what is wrong
  * @param remedy what to do, with commands in backticks
  * @param planned whether it is work that an operator has started
+ * @param secondary whether another problem is its cause, and has the remedy
  * @param prefix of the keys that its readers must be allowed to read; empty if all may see it
  */
 @RecordBuilder
@@ -21,6 +22,7 @@ public record FoundProblem(
     String text,
     String remedy,
     boolean planned,
+    boolean secondary,
     Optional<String> prefix)
     implements FoundProblemBuilder.With {
   /**
@@ -31,7 +33,7 @@ public record FoundProblem(
 
   /** A problem that is not planned, and that all readers may see. */
   public FoundProblem(ProblemType type, String subject, String text, String remedy) {
-    this(type, subject, text, remedy, false, Optional.empty());
+    this(type, subject, text, remedy, false, false, Optional.empty());
   }
 
   /** A copy of this problem that is visible only to the readers of this bucket. */
@@ -46,6 +48,6 @@ public record FoundProblem(
 
   /** This problem as the routes return it. */
   public ClusterProblem toApi() {
-    return new ClusterProblem(type.wireName(), text, remedy, planned);
+    return new ClusterProblem(type.wireName(), text, remedy, planned, secondary);
   }
 }
