@@ -108,7 +108,7 @@ class FirstDayIT {
     look("bucket", "dialog");
     page.press("Create");
     page.awaitText("In backups/, delete old versions after 14 days");
-    assertThat(page.texts("td.name")).containsExactly("annaversions", "backupslocked");
+    assertThat(page.texts("td.name")).containsExactly("annaversions", "backupslock");
     look("buckets", "table");
   }
 
@@ -130,6 +130,7 @@ class FirstDayIT {
     page.awaitText("Changed the rules");
     change("Lifecycle rules");
     page.fill("In the folder", "tmp");
+    page.find("dialog[open] option[value^=Noncurrent]").click();
     page.fill("When older than", "7");
     look("lifecycle", "dialog");
     page.press("Add rule");

@@ -124,7 +124,7 @@ class SameAsCommandsIT {
     EXPIRE("details.expire PATCH"),
     FREE_SPACE("versions.freeSpace DELETE DELETE, full.fullBucket"),
     KEEP_VERSIONS("bucket.changeVersions, directory.setBucket PUT"),
-    LOCK("versions.lockExisting POST"),
+    LOCK("versions.lockExisting POST, bucket.lockCoverage POST, bucket.showBucket"),
     ADD_RULE("rules.edit DELETE PUT, rules.editLifecycle"),
     QUOTA("bucket.changeQuota"),
     PUBLISH("buckets.row, buckets.visibility DELETE PUT"),

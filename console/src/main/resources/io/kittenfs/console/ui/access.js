@@ -11,7 +11,7 @@ import { addUser } from './new-user.js';
 import { userPage } from './user.js';
 
 /** @param {Token} token */
-const isUser = (token) => isSignedOnUser(token) || Boolean(token.access_key && !token.account?.parent);
+const isUser = (token) => token.kind === 'user' || isSignedOnUser(token);
 
 /** @type {(user: Token, all: Token[]) => string | undefined} the last day on which the user, or one of their keys, was used */
 const lastUseOf = (user, all) =>
@@ -63,7 +63,7 @@ export async function access(visit) {
       page,
       heading(
         'Access',
-        button('Add a user', () => addUser(all, caller, draw)),
+        button('Add a user', () => addUser(caller, draw)),
         button([icon('plus'), 'New token'], () => createToken(all, caller, draw), { className: 'primary' }),
       ),
       h('h2', {}, 'Users'),

@@ -34,7 +34,9 @@ export const explain = (status, { detail, reason }, isAboutObjects) => {
   if (reason === 'quota-exceeded')
     return 'The quota of the bucket has no room for it. Free space under Deleted, or ask for a larger quota.';
   if (isAboutObjects && (status in ABOUT_OBJECTS || status >= 500 || status === 421)) return ABOUT_OBJECTS[status];
-  return detail && (withoutCommands(detail) || (status < 500 ? 'The store has refused this.' : undefined));
+  // The user has typed that parameter into a field.
+  const text = detail?.replace(/^The (parameter )?\?[a-z_]+=/, 'The value');
+  return text && (withoutCommands(text) || (status < 500 ? 'The store has refused this.' : undefined));
 };
 
 /** @typedef {{text: string, page?: [label: string, name: string], isComplete?: boolean}} Remedy complete if the store's own adds nothing */
@@ -47,7 +49,7 @@ const [BUCKETS, DISKS] = [
 
 /** @type {Remedy} */
 const GIVE_UP = {
-  text: 'To give up a disk, drain and remove it. With one copy, a lost disk can only be removed, with its objects.',
+  text: 'To give up a disk, press Remove beside it. With three copies, three other disks must be up.',
   page: DISKS,
 };
 

@@ -81,6 +81,7 @@ interface DueTotals {
   bytes: number;
   versions: number;
   version_bytes: number;
+  keys?: string[];
 }
 interface EventRule {
   arn: string;
@@ -108,6 +109,7 @@ interface Actions {
   actions: string[];
 }
 interface Token {
+  kind: 'token' | 'user' | 'person';
   id: string;
   access_key?: string;
   name: string;
@@ -123,7 +125,7 @@ interface Token {
     policies?: string[];
     groups?: string[];
     flags?: string[];
-    notes?: Record<string, string>;
+
     grants?: Grant[];
   };
 }
@@ -153,6 +155,7 @@ interface Problem {
   text: string;
   remedy: string;
   planned?: boolean;
+  secondary?: boolean;
 }
 interface ClusterStatus {
   replicas: number | null;
@@ -184,11 +187,12 @@ interface WorkerStatus {
   disk_total: number | null;
   space: Space | null;
   since: string;
+  removal?: Removal;
 }
-interface Group {
-  kind: string;
-  slots: number;
-  members: { worker: number }[];
+interface Removal {
+  next?: 'drain' | 'remove' | 'discard';
+  obstacle?: string;
+  lost?: { slots: number; keys: number | null; bytes: number | null };
 }
 interface Rebalance {
   state: string;
@@ -243,6 +247,10 @@ interface Quota {
   bytes?: number;
   objects?: number;
 }
+interface QuotaUse {
+  percent: number;
+  level: 'ok' | 'nearly_full' | 'full';
+}
 interface CorsRule {
   origins: string[];
   methods: string[];
@@ -255,7 +263,7 @@ interface BucketUsage {
   bytes: number;
   held_bytes: number;
   upload_bytes: number;
-  overhead_bytes?: number;
+
   versions: number;
   version_bytes: number;
 }
@@ -273,6 +281,8 @@ interface Bucket {
   name: string;
   created_at?: string;
   usage?: BucketUsage;
+  present_objects?: number;
+  quota_use?: { bytes?: QuotaUse; objects?: QuotaUse };
   counting: boolean;
   settings?: BucketSettings;
 }

@@ -1,22 +1,23 @@
 // The dialogs that create a bucket, and show, change or delete one.
 
-import { ask } from './api.js';
-import { h } from './dom.js';
+import { ask, url } from './api.js';
+import { h, show } from './dom.js';
 import { button, confirm, dialog, field, notice, showFailure } from './controls.js';
-import { counted, number, size, time, visible } from './format.js';
+import { counted, number, reason, size, time, visible } from './format.js';
 import { may, mayDestroy } from './login.js';
 import { createBucket, deleteBucket, findBucket, setBucket } from './directory.js';
 import { BUCKET_NAME } from './folder.js';
 import { changed } from './live.js';
-import { quotaFields, quotaOf } from './quota.js';
+import { objectsOf, quotaFields, quotaOf } from './quota.js';
 import { askIfDue, describeEvents, describeLifecycle, editEvents, editLifecycle } from './rules.js';
 import { askIfEndangered, freeSpace, lockExisting, mayFreeSpace, versionFields } from './versions.js';
 
 /**
  * Also draws the page after a failure, which may have changed something.
- * @type {(request: Promise<unknown>, success: string) => Promise<void>}
+ * @type {<T>(request: Promise<T>, success: (result: T) => string) => Promise<void>}
  */
-const change = (request, success) => request.then(() => notice(success)).finally(() => void changed().catch(() => {}));
+const change = (request, success) =>
+  request.then((result) => notice(success(result))).finally(() => void changed().catch(() => {}));
 
 /** @param {Caller} caller */
 export function newBucket(caller) {
@@ -31,13 +32,14 @@ export function newBucket(caller) {
     action: async () =>
       change(
         createBucket(name.value, { ...(await limits()), ...(await versions()) }),
-        `Created the bucket ${name.value}.`,
+        () => `Created the bucket ${name.value}.`,
       ),
   });
 }
 
 /** @param {Bucket} bucket */
-export function changeQuota({ name, settings, usage }) {
+export function changeQuota(bucket) {
+  const { name, settings, usage } = bucket;
   const [fields, read] = quotaFields(settings?.quota);
   confirm({
     title: `Quota of ${name}`,
@@ -46,22 +48,22 @@ export function changeQuota({ name, settings, usage }) {
       h(
         'p.quiet',
         {},
-        usage && `The bucket holds ${size(usage.bytes)} in ${counted(usage.objects, 'object')}. `,
+        usage && `The bucket holds ${size(usage.bytes)} in ${objectsOf(bucket)}. `,
         'A quota applies at once, and deletes nothing.',
       ),
     ],
     label: 'Save',
     action: async () => {
       const limits = await read();
-      const isFull =
-        usage &&
-        (Number(limits.quota_bytes) <= usage.bytes || Number(limits.quota_objects) <= usage.objects + usage.versions);
-      return (
-        Object.values(limits).some(Boolean) &&
-        change(
-          setBucket(name, 'quota', limits),
-          `Changed the quota of ${name}.${isFull ? ` The bucket is full now, with ${size(usage.bytes)} in ${counted(usage.objects, 'object')}, and refuses uploads until space is freed.` : ''}`,
-        )
+      if (!Object.values(limits).some(Boolean)) return;
+      await change(
+        setBucket(name, 'quota', limits).then(async () => {
+          const now = await findBucket(name).catch(() => undefined);
+          return now?.usage && Object.values(now.quota_use ?? {}).some(({ level }) => level === 'full')
+            ? ` The bucket is full now, with ${size(now.usage.bytes)} in ${objectsOf(now)}, and refuses uploads until space is freed.`
+            : '';
+        }),
+        (remark) => `Changed the quota of ${name}.${remark}`,
       );
     },
   });
@@ -78,7 +80,7 @@ function changeVersions({ name, settings = {} }) {
       const wanted = await read();
       const save = async () => {
         if (Object.values(wanted).some(Boolean))
-          await change(setBucket(name, 'versions', wanted), `Changed the versions of ${name}.`);
+          await change(setBucket(name, 'versions', wanted), () => `Changed the versions of ${name}.`);
         const days = wanted.lock_days ?? settings.object_lock?.days ?? settings.object_lock?.years;
         if (Number(days) && locksExisting()) await lockExisting(name);
       };
@@ -115,7 +117,7 @@ const askToDelete = ({ name }, rights) =>
     content: `All its settings and shared links are removed, which cannot be undone. ${rights}`,
     label: 'Delete',
     isDangerous: true,
-    action: () => change(deleteBucket(name), `Deleted the bucket ${name}.`),
+    action: () => change(deleteBucket(name), () => `Deleted the bucket ${name}.`),
   });
 
 /** @type {(caller: Caller, bucket: Bucket) => boolean} whoever may destroy files may also remove these */
@@ -160,6 +162,45 @@ const lines = (texts) =>
       )
     : 'None';
 
+/** Counting more objects than this takes long enough to wait for a click. */
+const COUNTED_UNASKED = 20_000;
+
+/**
+ * A lock applies to new objects. This says how many of the others lack it, and offers to lock them.
+ * @type {(bucket: Bucket, close: () => void) => HTMLElement}
+ */
+const lockCoverage = ({ name, usage }, close) => {
+  const place = h('div.row');
+  /** @param {string} objects */
+  const lockThem = (objects) => {
+    close();
+    confirm({
+      title: `Lock ${objects} in ${name}`,
+      content: 'They get the lock of the bucket, which cannot be undone.',
+      word: 'lock',
+      label: 'Lock',
+      isDangerous: true,
+      action: () => lockExisting(name),
+    });
+  };
+  const count = async () => {
+    const { keys, locked } = await ask('POST', url('/kv:protect', { prefix: `${name}/`, dry_run: true }));
+    const objects = counted(keys, 'object');
+    show(
+      place,
+      keys
+        ? [h('span.warn', {}, `Not locked: ${objects}.`), button('Lock them', () => lockThem(objects))]
+        : locked
+          ? `An admin can bypass the lock of ${counted(locked, 'object')}.`
+          : 'All present objects are locked.',
+    );
+  };
+  if (usage && usage.objects <= COUNTED_UNASKED)
+    count().catch((failure) => show(place, `It is unknown whether all objects have it. ${reason(failure)}`));
+  else show(place, button('Count the objects without it', count));
+  return place;
+};
+
 /** @type {(caller: Caller, name: string) => Promise<void>} */
 export const showBucket = async (caller, name) => {
   const bucket = await findBucket(name);
@@ -185,6 +226,7 @@ export const showBucket = async (caller, name) => {
       box.close();
       return action(bucket);
     });
+  /** @type {HTMLDialogElement} */
   const box = dialog(
     name,
     h(
@@ -192,13 +234,16 @@ export const showBucket = async (caller, name) => {
       {},
       Object.entries({
         ...(bucket.created_at && { Created: time(bucket.created_at) }),
-        Objects: usage ? number(usage.objects) : 'counting',
+        Objects: usage ? (usage.versions ? objectsOf(bucket) : number(usage.objects)) : 'counting',
         Size: usage ? describeSize(usage) : 'counting',
         Quota: quotaOf(bucket),
         Versions: versioning === 'enabled' ? 'Kept' : versioning ? 'No new ones are kept' : 'Not kept',
         ...(lock && {
           Lock: lock.mode
-            ? `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after an object is ${lock.renews ? 'deleted or replaced' : 'stored'}`
+            ? [
+                `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after a new object is ${lock.renews ? 'deleted or replaced' : 'stored'}`,
+                may(caller, 'admin') && lockCoverage(bucket, () => box.close()),
+              ]
             : 'For objects that ask for one',
         }),
         Public: lines(

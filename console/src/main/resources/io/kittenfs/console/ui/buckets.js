@@ -1,6 +1,6 @@
 // The buckets page: what each bucket holds, what S3 programs need, what is public, and what expires.
 
-import { every, h, show } from './dom.js';
+import { every, h, isInUse, show } from './dom.js';
 import { badge, button, card, confirm, copyable, empty, field, heading, select, table } from './controls.js';
 import { number, size, visible } from './format.js';
 import { icon } from './icons.js';
@@ -10,8 +10,9 @@ import { linkTo } from './address.js';
 import { may } from './login.js';
 import { newBucket, showBucket } from './bucket.js';
 import { listBuckets } from './directory.js';
+import { refresh } from './health.js';
 import { drawOnChange } from './live.js';
-import { quotaOf } from './quota.js';
+import { objectsOf, quotaOf } from './quota.js';
 import { describeLifecycle } from './rules.js';
 
 /** @type {(prefixes: string[], key: string) => boolean} */
@@ -105,10 +106,10 @@ const row = (caller, bucket, changed) => {
       icon('folder'),
       h('span', {}, name),
       settings?.object_lock?.mode
-        ? badge('good', 'locked')
+        ? badge('neutral', 'lock')
         : settings?.versioning === 'enabled' && badge('neutral', 'versions'),
     ),
-    usage ? number(usage.objects) : unknown,
+    usage ? h('span', { title: objectsOf(bucket) }, number(bucket.present_objects ?? 0)) : unknown,
     usage ? size(usage.bytes) : unknown,
     quotaOf(bucket) ?? '–',
     settings &&
@@ -180,6 +181,5 @@ export async function buckets({ page, caller, left }) {
   }
   drawOnChange(left, draw);
   await draw();
-  // The frame shows it if the node does not answer.
-  every(5, left, async () => isCounting && draw().catch(() => {}));
+  every(5, left, async () => isCounting && !isInUse() && refresh(left, draw));
 }

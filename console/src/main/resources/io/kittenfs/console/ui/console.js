@@ -1,16 +1,16 @@
 // Shows the frame, and the page that the URL's fragment names.
 
-import { h, byId, show, every } from './dom.js';
+import { h, byId, show, every, update } from './dom.js';
 import { badge, button, empty, heading, iconButton } from './controls.js';
-import { message, reason } from './format.js';
+import { message, reason, visible } from './format.js';
 import { icon } from './icons.js';
 import { ask, hasStatus } from './api.js';
 import { ROOT, session } from './root.js';
-import { isSignedOn, login, logOut, may } from './login.js';
-import { verdict } from './health.js';
-import { address } from './address.js';
+import { isSignedOn, login, logOut, may, prefixesWithin } from './login.js';
+import { shortly, verdict } from './health.js';
+import { address, linkTo } from './address.js';
 import { files, deletedFiles } from './files.js';
-import { dropBox } from './send.js';
+import { dropBox, uploadOnly } from './send.js';
 import { past } from './past.js';
 import { buckets } from './buckets.js';
 import { overview } from './overview.js';
@@ -42,14 +42,26 @@ const noBuckets = async ({ page }) =>
     empty('folder', 'You may not list any bucket', h('p', {}, 'Ask an admin of this store to give you one.')),
   );
 
+/** @type {(draw: (visit: Visit) => Promise<void>) => typeof draw} a folder that the user may not list is not empty */
+const ifListable = (draw) => async (visit) => {
+  const { page, caller, path } = visit;
+  if (prefixesWithin(caller, path).length) return draw(visit);
+  if (draw === files && may(caller, 'put', path)) return location.replace(linkTo(path, 'send'));
+  return show(
+    page,
+    heading(visible(path) || 'Objects'),
+    empty('key', 'You may not see what is here', h('p', {}, 'Ask an admin of this store for access.')),
+  );
+};
+
 /** @type {{name: string, label?: string, icon: import('./icons.js').Icon, isFor: (caller: Caller) => boolean, draw: (visit: Visit) => Promise<void>}[]} */
 const PAGES = [
-  { name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('list'), draw: files },
+  { name: 'keys', label: 'Objects', icon: 'folder', isFor: holders('list'), draw: ifListable(files) },
   {
     name: 'send',
     label: 'Send files',
     icon: 'upload',
-    isFor: (caller) => !may(caller, 'list') && may(caller, 'put'),
+    isFor: (caller) => uploadOnly(caller).length > 0,
     draw: dropBox,
   },
   {
@@ -59,8 +71,14 @@ const PAGES = [
     isFor: (caller) => !may(caller, 'list') && !may(caller, 'put'),
     draw: noBuckets,
   },
-  { name: 'past', icon: 'folder', isFor: holders('read'), draw: past },
-  { name: 'deleted', label: 'Deleted', icon: 'trash', isFor: holders('s3:ListBucketVersions'), draw: deletedFiles },
+  { name: 'past', icon: 'folder', isFor: holders('read'), draw: ifListable(past) },
+  {
+    name: 'deleted',
+    label: 'Deleted',
+    icon: 'trash',
+    isFor: holders('s3:ListBucketVersions'),
+    draw: ifListable(deletedFiles),
+  },
   {
     name: 'links',
     label: 'Links',
@@ -90,11 +108,11 @@ let leaving = new AbortController();
 let shown = '';
 
 async function checkHealth() {
-  const { tone, label } = await ask('GET', '/').then(
+  const { tone, label } = await ask('GET', '/', undefined, { signal: shortly() }).then(
     (status) => verdict(status.problems),
     () => ({ tone: 'bad', label: 'No answer' }),
   );
-  show(health, h('a', { href: '#/overview' }, badge(`${tone}.dot`, label)));
+  update(health, h('a', { href: '#/overview' }, badge(`${tone}.dot`, label)));
 }
 
 /** @type {(caller: Caller, current: string) => void} */
@@ -157,10 +175,7 @@ async function open() {
     if (left.aborted) return;
     const wanted = pagesOf(caller).find((each) => each.name === name) ?? pagesOf(caller)[0];
     drawFrame(caller, wanted.name);
-    if (seesHealth(caller)) {
-      checkHealth();
-      every(5, left, checkHealth);
-    }
+    if (seesHealth(caller)) checkHealth();
     await wanted.draw({ page, caller, path: decodeURIComponent(path), left });
   } catch (failure) {
     if (hasStatus(failure, 401)) return;
@@ -175,7 +190,6 @@ async function open() {
 addEventListener('unauthenticated', () => {
   if (main.querySelector('.login')) return;
   leaving.abort();
-  session.clear();
   document.querySelectorAll('dialog').forEach((box) => box.close());
   show(byId('frame'));
   show(main, login(open));
@@ -196,4 +210,6 @@ addEventListener('keydown', (event) => {
 new ResizeObserver(([{ target }]) =>
   document.documentElement.style.setProperty('--tray', `${target.clientHeight}px`),
 ).observe(byId('tray'));
+// The frame outlasts a page that fails to open.
+every(5, new AbortController().signal, async () => health.isConnected && checkHealth());
 open();

@@ -1,7 +1,7 @@
 // The dialog of one file.
 
 import { h, show } from './dom.js';
-import { button, confirm, dialog, showFailure } from './controls.js';
+import { button, confirm, dialog, notice, showFailure } from './controls.js';
 import { counted, reason, size, time, visible } from './format.js';
 import { icon } from './icons.js';
 import { send, valueOf } from './api.js';
@@ -13,22 +13,46 @@ import { changed } from './live.js';
 import { download } from './links.js';
 import { share } from './shares.js';
 import { noPreview, preview } from './preview.js';
-import { properties } from './properties.js';
+import { describeExpiry, properties } from './properties.js';
 import { mayMove, mayReadHistory, mayRewrite } from './rights.js';
 import { remove } from './deletion.js';
 import { askWhereTo, rename } from './destination.js';
 import { typed } from './typed.js';
 
-/** @param {Value} value */
-function expire(value) {
-  const ttl = typed('duration', 'Delete it after', 'Such as 12h, 7d or never.', { value: '7d', required: true });
-  confirm({
-    title: 'Expiry',
-    content: [ttl.field, h('p.quiet', {}, 'Unless its bucket keeps versions, that is for good.')],
-    label: 'Save',
-    action: async () => send('PATCH', valueOf(value.key, { ttl: (await ttl.read()) || 0 })).then(changed),
-  });
+/** @param {number} minutes as the field takes them, to the hour if they are many */
+function timeLeft(minutes) {
+  if (minutes < 120) return `${Math.max(1, Math.round(minutes))}min`;
+  const hours = Math.round(minutes / 60);
+  return `${Math.floor(hours / 24)}d${hours % 24}h`.replace(/^0d|(?<=d)0h$/, '');
 }
+
+/** @type {(value: Value, caller: Caller) => Promise<void>} */
+const expire = async ({ key, etag, expires_at: listed }, caller) => {
+  const unchanged = { headers: { 'If-Match': etag } };
+  const headers = may(caller, 'get', key) ? (await send('HEAD', valueOf(key), unchanged)).headers : undefined;
+  const end = headers ? headers.get('Expires') : listed;
+  const ttl = typed('duration', 'Delete it after', 'From now, such as 12h, 7d or never.', {
+    defaultValue: end ? timeLeft((Date.parse(end) - Date.now()) / 60_000) : 'never',
+    required: true,
+  });
+  const name = visible(nameOf(key));
+  confirm({
+    title: `Expiry of ${name}`,
+    content: [
+      headers && h('p', {}, 'Expires: ', describeExpiry(headers)),
+      ttl.field,
+      h('p.quiet', {}, 'Unless its bucket keeps versions, that is for good. It does not put off a lifecycle rule.'),
+    ],
+    label: 'Save',
+    action: async () => {
+      const wanted = await ttl.change('0');
+      if (wanted === undefined) return;
+      await send('PATCH', valueOf(key, { ttl: wanted }), unchanged);
+      notice(`Changed the expiry of ${name}.`);
+      await changed();
+    },
+  });
+};
 
 /** @type {(value: Value, caller: Caller, isPublic: boolean, steps: HTMLElement | false) => HTMLDialogElement} */
 const details = (value, caller, isPublic, steps) => {
@@ -56,7 +80,7 @@ const details = (value, caller, isPublic, steps) => {
       change(mayMove(caller, key), 'Rename', () => rename(caller, item)),
       change(mayGet && may(caller, 'put'), 'Copy', () => askWhereTo(caller, 'Copy', [item])),
       change(mayMove(caller, key), 'Move', () => askWhereTo(caller, 'Move', [item])),
-      change(mayRewrite(caller, key), 'Expiry', () => expire(value)),
+      change(mayRewrite(caller, key), 'Expiry', () => expire(value, caller)),
       change(may(caller, 'delete', key), 'Delete', () => remove(caller, [item])),
     ),
     h(
@@ -66,7 +90,7 @@ const details = (value, caller, isPublic, steps) => {
         Size: `${size(value.size)} (${counted(value.size, 'byte')})`,
         Type: value.content_type,
         Modified: time(value.modified_at),
-        Expires: time(value.expires_at) ?? 'Never',
+        ...(!mayGet && value.expires_at && { Expires: time(value.expires_at) }),
         [value.digest.split(':')[0].toUpperCase()]: h('code', {}, value.digest.split(':')[1]),
       }).map(([fact, text]) => [h('dt', {}, fact), h('dd', {}, text)]),
       mayGet && properties(value, caller),

@@ -60,8 +60,24 @@ export function show(element, ...children) {
   (same instanceof HTMLElement ? same : byId('page')).focus({ preventScroll: true });
 }
 
-/** Whether new content would take a dialog's opener or a selection of text from the user. */
-export const isInUse = () => Boolean(document.querySelector('dialog, [aria-busy=true]') || String(getSelection()));
+/**
+ * Shows new content, but keeps the elements that are the same, and with them a selection of text or a dialog's opener.
+ * @param {Element} element
+ * @param {Children} children
+ */
+export function update(element, ...children) {
+  const next = nodes(children).map((node) => (typeof node === 'string' ? new Text(node) : node));
+  const present = [...element.childNodes];
+  /** @type {(old: Node, index: number) => boolean} a button with another label has another action */
+  const fits = (old, index) =>
+    old.isEqualNode(next[index]) ||
+    (old instanceof Element && !old.matches('button') && old.cloneNode().isEqualNode(next[index].cloneNode()));
+  if (present.length !== next.length || !present.every(fits)) return show(element, next);
+  present.forEach((old, index) => old instanceof Element && update(old, [...next[index].childNodes]));
+}
+
+/** Whether new content would take a dialog's opener or a running action from the user. */
+export const isInUse = () => Boolean(document.querySelector('dialog, [aria-busy=true]'));
 
 /** @param {number} milliseconds */
 export const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
@@ -83,7 +99,7 @@ export function every(seconds, left, task) {
   setTimeout(async () => {
     if (left.aborted) return;
     try {
-      if (!document.hidden && !isInUse()) await task();
+      if (!document.hidden) await task();
     } finally {
       every(seconds, left, task);
     }

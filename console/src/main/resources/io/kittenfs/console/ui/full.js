@@ -6,6 +6,7 @@ import { counted, size } from './format.js';
 import { changeQuota } from './bucket.js';
 import { findBucket } from './directory.js';
 import { may } from './login.js';
+import { objectsOf } from './quota.js';
 import { freeSpace, mayFreeSpace } from './versions.js';
 
 /** @type {(caller: Caller, name: string) => HTMLElement} stays empty for a user who has only a part of the bucket */
@@ -18,7 +19,7 @@ export const fullBucket = (caller, name) => {
       const [former, canFree] = [usage.version_bytes + usage.held_bytes, mayFreeSpace(caller, bucket)];
       const used = [
         quota.bytes !== undefined && `${size(usage.bytes)} of its ${size(quota.bytes)}`,
-        quota.objects !== undefined && `${counted(usage.objects + usage.versions, 'object')} of its ${quota.objects}`,
+        quota.objects !== undefined && `${counted(usage.objects, 'object')} of its ${quota.objects}`,
       ]
         .filter(Boolean)
         .join(' and ');
@@ -28,6 +29,7 @@ export const fullBucket = (caller, name) => {
           'p',
           {},
           `The bucket ${name} has used ${used}. `,
+          quota.objects !== undefined && usage.versions > 0 && `It holds ${objectsOf(bucket)}. `,
           former > 0 && `Deleted objects and old versions take ${size(former)}. `,
           !canFree &&
             !may(caller, 'admin') &&

@@ -1,6 +1,6 @@
 // Says how the cluster is, on the pages that watch it.
 
-import { h, every, show } from './dom.js';
+import { h, byId, every } from './dom.js';
 import { badge, bar, card } from './controls.js';
 import { duration, message, reason, size } from './format.js';
 import { icon } from './icons.js';
@@ -40,9 +40,14 @@ function withRemedy(problem) {
   );
 }
 
-/** @param {ClusterStatus} status */
+/**
+ * Each cause has one message. Its consequences show in the title.
+ * @param {ClusterStatus} status
+ */
 export function health({ problems, replicas }) {
   const { tone, title } = verdict(problems);
+  const causes = problems.filter((problem) => !problem.secondary);
+  const lacksCopies = problems.some((problem) => problem.secondary && problem.type === 'copies-missing');
   return banner(
     tone,
     title,
@@ -55,10 +60,10 @@ export function health({ problems, replicas }) {
           ? message('Each has one copy, so a lost disk loses objects: keep a backup with `kittenfs backup`.')
           : 'Each has three copies, so any one disk may fail.',
       ),
-    tone === 'warn' && h('p', {}, 'All objects can still be read.'),
+    tone === 'warn' && h('p', {}, `All objects can still be read${lacksCopies ? ', but some lack a copy' : ''}.`),
     tone === 'info'
       ? h('p', {}, 'All objects can be read and written meanwhile. Until that is done, some have one copy.')
-      : problems.map(withRemedy),
+      : (causes.length ? causes : problems).map(withRemedy),
   );
 }
 
@@ -92,6 +97,9 @@ export function progress(rebalance) {
 /** @param {WorkerStatus[]} workers */
 export const countMachines = (workers) => new Set(workers.map((worker) => new URL(worker.url).hostname)).size;
 
+/** @param {WorkerStatus} worker */
+export const directoryOf = (worker) => worker.directory?.replace(/(?<=[^:])[/\\]worker$/, '');
+
 /** @type {(worker: WorkerStatus, all: WorkerStatus[]) => Children} its name, its directory, and its machine if there are several */
 export const label = (worker, all) => [
   h('strong', {}, `Disk ${worker.index}`),
@@ -99,7 +107,7 @@ export const label = (worker, all) => [
     'small',
     {},
     countMachines(all) > 1 && `${new URL(worker.url).hostname}: `,
-    worker.directory?.replace(/(?<=[^:])[/\\]worker$/, '') ?? 'directory unknown',
+    directoryOf(worker) ?? 'directory unknown',
   ),
 ];
 
@@ -121,15 +129,35 @@ export const disk = ({ disk_free: free, disk_total: total }) =>
         h('small', {}, `${size(free)} free of ${size(total)}`),
       );
 
+/** Limits the wait for facts that the store has at hand. */
+export const shortly = () => AbortSignal.timeout(8000);
+
 /**
- * Draws now, and again every three seconds. A failure takes the place of the verdict, which would be stale.
- * @type {(verdictPlace: Element, left: AbortSignal, draw: () => Promise<void>) => Promise<void>}
+ * Draws a page again. While that fails or is overdue, the page says so, loses its verdict, and turns grey.
+ * @type {(left: AbortSignal, draw: () => Promise<unknown>, patience?: number) => Promise<void>} in milliseconds
  */
-export const keepDrawing = async (verdictPlace, left, draw) => {
-  await draw();
-  every(3, left, () =>
-    draw().catch((failure) =>
-      show(verdictPlace, banner('bad', 'These figures are out of date', h('p', {}, message(reason(failure))))),
-    ),
+export const refresh = async (left, draw, patience = 10_000) => {
+  /** @param {string} [why] */
+  const mark = (why) => {
+    if (left.aborted) return;
+    const page = byId('page');
+    page.querySelector('.outdated')?.remove();
+    page.firstElementChild?.classList.toggle('stale', Boolean(why));
+    if (!why) return;
+    const warning = banner('bad', 'This page is out of date', h('p', {}, message(why)));
+    warning.classList.add('outdated');
+    page.querySelector('.heading')?.after(warning);
+  };
+  const overdue = setTimeout(() => mark('The store has not answered yet.'), patience);
+  await draw().then(
+    () => mark(),
+    (failure) => mark(reason(failure)),
   );
+  clearTimeout(overdue);
+};
+
+/** @type {(left: AbortSignal, draw: () => Promise<void>) => Promise<void>} now, and again every three seconds */
+export const keepDrawing = async (left, draw) => {
+  await draw();
+  every(3, left, () => refresh(left, draw));
 };

@@ -2,6 +2,7 @@
 
 import { isInUse, pause } from './dom.js';
 import { ask, url } from './api.js';
+import { refresh, shortly } from './health.js';
 
 /** @type {() => Promise<void>} */
 let redraw = async () => {};
@@ -35,15 +36,20 @@ export const follow = async (prefix, left, draw) => {
     await draw();
     return { cursor: page?.cursor, rest: Math.max(page ? 1000 : 10_000, 10 * (performance.now() - began)) };
   };
+  /** @type {{cursor?: string, rest: number}} */
   let last = await timedDraw();
+  const check = async () => {
+    const page = last.cursor ? await next(last.cursor, AbortSignal.any([left, shortly()])) : null;
+    if (page?.changes.length === 0) last = { cursor: page.cursor, rest: 1000 };
+    else if (!left.aborted && !isInUse()) {
+      last = { cursor: undefined, rest: Math.max(5000, last.rest) };
+      last = await timedDraw();
+    }
+  };
   (async () => {
     while (!left.aborted) {
       await pause(last.rest);
-      if (left.aborted || document.hidden || isInUse()) continue;
-      const page = last.cursor ? await next(last.cursor, left) : null;
-      if (page?.changes.length === 0) last = { cursor: page.cursor, rest: 1000 };
-      // The frame shows it if the node does not answer.
-      else if (!left.aborted && !isInUse()) last = await timedDraw().catch(() => ({ cursor: undefined, rest: 10_000 }));
+      if (!left.aborted && !document.hidden && !isInUse()) await refresh(left, check, 10_000 + last.rest);
     }
   })();
 };

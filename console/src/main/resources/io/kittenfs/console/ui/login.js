@@ -3,7 +3,7 @@
 import { h, show } from './dom.js';
 import { button, field, form } from './controls.js';
 import { ask, credentials, hasStatus } from './api.js';
-import { reason } from './format.js';
+import { message, reason } from './format.js';
 import { finishLogin, isOffered, leaveForProvider } from './provider.js';
 import { ROOT, session } from './root.js';
 
@@ -35,17 +35,18 @@ export const mayDownload = (caller, key) =>
 /** @param {Caller} caller */
 export const mayDestroy = (caller) => !caller.rights.includes('safe_write');
 
-/** @type {(caller: Caller, prefix: string) => boolean} */
-export const covers = (caller, prefix) =>
-  !caller.prefixes.length || caller.prefixes.some((own) => prefix.startsWith(own));
+/** @type {(caller: Caller, prefix: string) => boolean} whether the caller may list all of a prefix */
+export const covers = (caller, prefix) => may(caller, 'list', prefix);
+
+/** @type {(caller: Caller, verb: string) => string[]} the prefixes that have a verb, except those inside others */
+export const prefixesFor = (caller, verb) =>
+  [...new Set(caller.allowed.map(({ prefix }) => prefix))]
+    .filter((prefix) => may(caller, verb, prefix))
+    .filter((own, _, all) => !all.some((other) => other !== own && own.startsWith(other)));
 
 /** @type {(caller: Caller, prefix: string) => string[]} what the caller may list of a prefix, each key once */
 export const prefixesWithin = (caller, prefix) =>
-  covers(caller, prefix)
-    ? [prefix]
-    : caller.prefixes.filter(
-        (own) => own.startsWith(prefix) && !caller.prefixes.some((other) => other !== own && own.startsWith(other)),
-      );
+  covers(caller, prefix) ? [prefix] : prefixesFor(caller, 'list').filter((own) => own.startsWith(prefix));
 
 /** Open tabs pass their login to a new one, so that nothing is kept once all are closed. Stored pages run no script that could listen. */
 const tabs = new BroadcastChannel(`${ROOT}login`);
@@ -60,7 +61,7 @@ function forget(warning) {
 tabs.addEventListener('message', ({ data }) => {
   const authorization = session.get('authorization');
   if (authorization && data === 'wanted') tabs.postMessage({ authorization });
-  if (authorization && data === 'ended') forget();
+  if (authorization && data === 'ended') forget('You have logged out in another tab.');
 });
 
 /** Ends the login at the store. The tabs forget it also if that fails, because the user may be leaving a shared computer. */
@@ -83,25 +84,25 @@ export async function logOut() {
 const basic = (user, password) =>
   `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`${user.trim()}:${password}`)))}`;
 
-/** @type {(authorization: string) => typeof ask} */
-const askWith = (authorization) => (method, path, document) =>
+const WRONG_TOKEN = 'That is not valid here. It may be mistyped, expired or deleted.';
+
+/** @type {(authorization: string, refusal?: string) => typeof ask} */
+const askWith = (authorization, refusal) => (method, path, document) =>
   ask(method, path, document, { headers: { Authorization: authorization } }).catch((failure) => {
-    throw hasStatus(failure, 401)
-      ? new Error('That is not valid here. It may be mistyped, expired or deleted.')
-      : failure;
+    throw refusal && hasStatus(failure, 401) ? new Error(refusal) : failure;
   });
 
 /**
  * Spaces around a password are usually pasted by mistake, but they may be part of it.
- * @type {(name: string, password: string) => Promise<typeof ask>}
+ * @type {(name: string, password: string, refusal: string) => Promise<typeof ask>}
  */
-const askAs = async (name, password) => {
-  const exactly = askWith(basic(name, password));
+const askAs = async (name, password, refusal) => {
+  const exactly = askWith(basic(name, password), refusal);
   return password === password.trim()
     ? exactly
     : exactly('GET', '/whoami').then(
         () => exactly,
-        () => askWith(basic(name, password.trim())),
+        () => askWith(basic(name, password.trim()), refusal),
       );
 };
 
@@ -124,15 +125,24 @@ export const ownPassword = (caller) => {
       'The console does not keep it.',
     ),
     ask: async (method, path, document) =>
-      (await askAs(caller.session?.access_key ?? '', input.value))(method, path, document),
+      (await askAs(caller.session?.access_key ?? '', input.value, 'Your password or token is wrong.'))(
+        method,
+        path,
+        document,
+      ),
   };
 };
 
 /** @type {(caller: Caller) => {field?: HTMLElement, ask: typeof ask}} for a user's own keys and links. A user who has signed on has no password here */
 export const asOwner = (caller) => (isSignedOn(caller) ? { ask } : ownPassword(caller));
 
-/** @param {() => unknown} then runs after the login */
+/**
+ * Forgets the login of this tab, if it has one, and asks the store why that has ended.
+ * @param {() => unknown} then runs after the new login
+ */
 export function login(then) {
+  const ended = session.get('authorization');
+  session.clear();
   const password = h('input', { type: 'password', autocomplete: 'current-password', required: true });
   const user = h('input', { autocomplete: 'username', autocapitalize: 'none', required: true });
   /** @param {string} authorization */
@@ -144,8 +154,12 @@ export function login(then) {
     session.set('authorization', authorization);
     await then();
   };
-  const submit = async () =>
-    enter(`Bearer ${(await (await askAs(user.value, password.value))('POST', '/ui/login/session')).token}`);
+  const submit = async () => {
+    const wrong = user.value ? 'The name or the password is wrong, or the user is disabled.' : WRONG_TOKEN;
+    return enter(
+      `Bearer ${(await (await askAs(user.value, password.value, wrong))('POST', '/ui/login/session')).token}`,
+    );
+  };
   const provider = h('div.stack');
   const refusal = h('p.bad', { role: 'alert' });
   /** @param {unknown} failure */
@@ -192,14 +206,15 @@ export function login(then) {
     ways.querySelector('input')?.focus();
   };
   offer(false);
-  const warning = session.get('warning');
+  const warning = h('p.bad', { role: 'alert' }, session.get('warning'));
   session.clear('warning');
+  if (ended) askWith(ended)('GET', '/whoami').catch((failure) => show(warning, message(reason(failure))));
   return h(
     'div.login.stack',
     {},
     h('img', { src: `${ROOT}/ui/kitten.svg`, alt: '', width: 56, height: 56 }),
     h('h1', {}, 'Log in to KittenFS'),
-    warning && h('p.bad', { role: 'alert' }, warning),
+    warning,
     provider,
     ways,
   );

@@ -1,12 +1,12 @@
 // The overview: whether the data is safe, how much room is left, what takes it, and which disks there are.
 
-import { h, show } from './dom.js';
+import { h, show, update } from './dom.js';
 import { attempt, bar, button, card, heading, legend } from './controls.js';
 import { counted, duration, message, number, size, time, visible } from './format.js';
 import { withoutCommands } from './advice.js';
 import { ask, inParallel, pages } from './api.js';
 import { MILLISECONDS, PER_SECOND, chart } from './charts.js';
-import { countMachines, disk, health, isUp, keepDrawing, label, progress, risks, state } from './health.js';
+import { countMachines, disk, health, isUp, keepDrawing, label, progress, risks, shortly, state } from './health.js';
 import { linkTo } from './address.js';
 import { listBuckets } from './directory.js';
 import { isBucket, isInternal, usage, usageOf } from './folder.js';
@@ -131,9 +131,9 @@ const showLargest = async (place, left, keys, limit) => {
   if (buckets.some((bucket) => bucket.counting))
     return show(place, h('p.quiet', {}, 'The store is still counting what its buckets hold.'));
   /** @type {[string, Usage][]} */
-  const inside = buckets.map(({ name, usage: used }) => [
+  const inside = buckets.map(({ name, usage: used, present_objects: objects = 0 }) => [
     `${name}/`,
-    { keys: used?.objects ?? 0, bytes: used?.bytes ?? 0 },
+    { keys: objects, bytes: used?.bytes ?? 0 },
   ]);
   const isComplete = inside.reduce((rest, [, each]) => rest - each.keys, keys) <= limit;
   const all = [...inside, ...(isComplete ? await outsideBuckets(left) : [])].filter(
@@ -229,21 +229,23 @@ export async function overview({ page, caller, left }) {
   ]);
   const countObjects = objectCounter(left);
   let keys = 0;
-  await keepDrawing(verdict, left, async () => {
+  await keepDrawing(left, async () => {
     const [status, workers, rebalance, happened, history] = await Promise.all(
-      ['/', '/workers', '/rebalance', '/events', '/history'].map((route) => ask('GET', route)),
+      ['/', '/workers', '/rebalance', '/events', '/history'].map((route) =>
+        ask('GET', route, undefined, { signal: shortly() }),
+      ),
     );
     keys = sum(workers, (worker) => worker.cluster_keys);
-    show(verdict, health(status));
-    show(
+    update(verdict, health(status));
+    update(
       top,
       progress(rebalance),
       figures(status, workers, await countObjects(workers), caller.version),
       risks(status),
     );
-    show(space, spaceOnDisks(workers));
-    show(hosts, machines(workers));
-    show(latest, events(countMachines(workers) > 1 ? happened : happened.filter(mattersOnOneMachine)));
+    update(space, spaceOnDisks(workers));
+    update(hosts, machines(workers));
+    update(latest, events(countMachines(workers) > 1 ? happened : happened.filter(mattersOnOneMachine)));
     // The latest step is not over yet.
     charts.forEach((each) => each.update(history.slice(0, -1)));
   });

@@ -1,4 +1,4 @@
-// Shows and changes the tags, the retention and the legal hold of an object.
+// Shows when an object expires, and shows and changes its tags, its retention and its legal hold.
 
 import { h, show } from './dom.js';
 import { button, confirm, field, iconButton, select } from './controls.js';
@@ -9,6 +9,7 @@ import { isBucket } from './folder.js';
 import { may } from './login.js';
 import { mayRewrite } from './rights.js';
 import { exchange, xmlOf } from './documents.js';
+import { describeLifecycle } from './rules.js';
 import { typed } from './typed.js';
 
 /** @import {Child} from './dom.js' */
@@ -167,6 +168,21 @@ const describeRetention = ({ mode, until, days_after: days }) => {
 };
 
 /**
+ * When an object goes and why, from the answer to its HEAD.
+ * @type {(headers: Headers, rules?: LifecycleRule[]) => Child}
+ */
+export const describeExpiry = (headers, rules = []) => {
+  const [own, byRule] = [headers.get('Expires'), new URLSearchParams(headers.get('Kitten-Rule-Expiry') ?? '')];
+  const [at, rule] = [byRule.get('at'), rules.find(({ id }) => id === byRule.get('rule'))];
+  if (!at) return own ? time(new Date(own).toISOString()) : 'Never';
+  return [
+    Date.parse(at) > Date.now() ? time(at) : 'By midnight (UTC)',
+    ', by a lifecycle rule',
+    rule && `: ${visible(describeLifecycle(rule))}`,
+  ];
+};
+
+/**
  * Rows for the facts of an object, which fill themselves.
  * @type {(value: Value, caller: Caller) => HTMLElement}
  */
@@ -204,6 +220,7 @@ export const properties = ({ key, etag, version }, caller) => {
         const canLock = Boolean(found?.settings?.object_lock) || headers.has('Kitten-Object-Lock');
         show(
           place,
+          row('Expires', describeExpiry(headers, found?.settings?.lifecycle_rules), false),
           headers.has('Kitten-Tags-Withheld')
             ? row('Tags', 'You may not see them', false)
             : row(
@@ -232,7 +249,7 @@ export const properties = ({ key, etag, version }, caller) => {
           ],
         );
       },
-      (failure) => show(place, row('Tags and lock', `Unknown. ${reason(failure)}`, false)),
+      (failure) => show(place, row('Expiry, tags and lock', `Unknown. ${reason(failure)}`, false)),
     );
   void draw();
   return place;

@@ -2,7 +2,7 @@
 
 import { h } from './dom.js';
 import { badge, field } from './controls.js';
-import { counted, size } from './format.js';
+import { counted, number, size } from './format.js';
 import { icon } from './icons.js';
 import { typed } from './typed.js';
 
@@ -18,10 +18,6 @@ const UNITS = [
   ['kB', 1e3],
   ['B', 1],
 ];
-
-// As in the server's Quota.
-const MIN_OVERHEAD = 1_000_000;
-const OVERHEAD_OF_OBJECT = 8_000;
 
 /** @param {string} text */
 function readCount(text) {
@@ -54,41 +50,31 @@ export const quotaFields = (quota = {}) => {
   ];
 };
 
-/** @type {(limit: number | undefined, used: number | undefined, write: (limit: number) => string) => HTMLElement | false} */
-const oneLimit = (limit, used, write) => {
-  if (limit === undefined) return false;
-  if (used === undefined) return h('div', {}, write(limit));
-  const share = `${limit ? Math.floor((100 * used) / limit) : 100} % used`;
-  // As the cluster's status counts nine tenths.
-  const isNearly = used >= limit - Math.floor(limit / 10);
-  return h(
+/** @type {(limit: string, use?: QuotaUse) => HTMLElement} */
+const oneLimit = (limit, use) =>
+  h(
     'div.row',
     {},
-    `${write(limit)} `,
-    isNearly
-      ? badge('warn', icon('warn'), used >= limit ? 'Full' : 'Nearly full', `, ${share}`)
-      : h('span.quiet', {}, `(${share})`),
-  );
-};
-
-/**
- * The bytes that count as used. Names and headers have a second allowance, so the fuller one counts.
- * @type {(quota: Quota, usage: BucketUsage) => number}
- */
-const usedBytes = ({ bytes = 0, objects = 0 }, usage) =>
-  Math.max(
-    usage.bytes,
-    ((usage.overhead_bytes ?? 0) * bytes) / Math.max(MIN_OVERHEAD, bytes, objects * OVERHEAD_OF_OBJECT),
+    use ? `${limit} ` : limit,
+    use &&
+      (use.level === 'ok'
+        ? h('span.quiet', {}, `(${use.percent} % used)`)
+        : badge('warn', icon('warn'), use.level === 'full' ? 'Full' : 'Nearly full', `, ${use.percent} % used`)),
   );
 
 /** @type {(bucket: Bucket) => import('./dom.js').Child} */
-export const quotaOf = ({ settings, usage }) =>
+export const quotaOf = ({ settings, quota_use: use }) =>
   settings &&
   (settings.quota
     ? h(
         'div',
         {},
-        oneLimit(settings.quota.bytes, usage && usedBytes(settings.quota, usage), size),
-        oneLimit(settings.quota.objects, usage?.objects, (count) => counted(count, 'object')),
+        settings.quota.bytes !== undefined && oneLimit(size(settings.quota.bytes), use?.bytes),
+        settings.quota.objects !== undefined && oneLimit(counted(settings.quota.objects, 'object'), use?.objects),
       )
     : 'None');
+
+/** @param {Bucket} bucket a quota counts both kinds */
+export const objectsOf = ({ present_objects: present = 0, usage }) =>
+  counted(present, 'object') +
+  (usage?.versions ? `, plus ${number(usage.versions)} in old versions and deletions` : '');

@@ -1,11 +1,12 @@
 // The lifecycle rules and the events of a bucket. A change edits the document of S3, so what the console cannot set stays as it is.
 
 import { h } from './dom.js';
-import { button, confirm, dialog, field, notice, select } from './controls.js';
+import { button, confirm, dialog, field, nameList, notice, select } from './controls.js';
 import { counted, number, size, visible } from './format.js';
 import { ask, url } from './api.js';
 import { changed } from './live.js';
 import { append, exchange, xmlOf } from './documents.js';
+import { readPrefix } from './prefix.js';
 import { typed } from './typed.js';
 
 /** @typedef {'lifecycle' | 'events'} Kind */
@@ -91,14 +92,23 @@ const edit = async (title, bucket, kind, rules, fields, submit) => {
  */
 export const askIfDue = async (name, rule, action) => {
   /** @type {DueTotals} */
-  const { objects, bytes, versions, version_bytes: oldBytes } = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
+  const due = await ask('GET', url(`/kv:buckets/${name}/due`, rule));
+  const { objects, bytes, versions, version_bytes: oldBytes, keys = [] } = due;
+  const folder = `${name}/${rule.folder ?? ''}`;
   return objects + versions === 0
     ? action()
     : confirm({
-        title: 'This removes data at once',
-        content: objects
-          ? `It deletes ${counted(objects, 'object')} with ${size(bytes)} from ${name}.`
-          : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)} in ${name}. That cannot be undone.`,
+        title: `This removes data from ${visible(folder)} at once`,
+        content: [
+          h(
+            'p',
+            {},
+            objects
+              ? `It deletes ${counted(objects, 'object')} with ${size(bytes)}.`
+              : `It destroys ${counted(versions, 'old version')} with ${size(oldBytes)}. That cannot be undone.`,
+          ),
+          nameList(objects ? 'Objects' : 'Old versions', keys, folder, objects || versions),
+        ],
         label: 'Remove them',
         isDangerous: true,
         action,
@@ -108,10 +118,12 @@ export const askIfDue = async (name, rule, action) => {
 /** @param {Bucket} bucket */
 export function editLifecycle({ name, settings }) {
   const what = select({
-    ...(settings?.versioning && { 'NoncurrentVersionExpiration NoncurrentDays': 'Old versions, for good' }),
+    '': 'Choose one',
     'Expiration Days': 'Objects',
+    ...(settings?.versioning && { 'NoncurrentVersionExpiration NoncurrentDays': 'Old versions, for good' }),
     'AbortIncompleteMultipartUpload DaysAfterInitiation': 'Unfinished uploads',
   });
+  what.required = true;
   const folder = h('input', { autocapitalize: 'none' });
   const age = typed('days', 'When older than', 'Such as 30d or 1y.', { required: true });
   return edit(
@@ -127,7 +139,8 @@ export function editLifecycle({ name, settings }) {
     ],
     async (add) => {
       const [action, element] = what.value.split(' ');
-      const [prefix, days] = [folder.value.trim().replace(/[^/]$/, '$&/'), await age.read()];
+      const [prefix, days] = [await readPrefix(folder, `${name}/`), await age.read()];
+      if (!days) throw new Error('When older than: Write at least one day, such as 30d.');
       const save = () =>
         add([
           [
@@ -161,8 +174,8 @@ export const editEvents = ({ webhooks }, { name, settings }) => {
   const target = select(Object.fromEntries(webhooks.map((each) => [each, each])));
   const what = select({ 'Created Removed': 'Uploads and deletions', Created: 'Uploads', Removed: 'Deletions' });
   const [prefix, suffix] = ['inbox/', '.jpg'].map((placeholder) => h('input', { placeholder, autocapitalize: 'none' }));
-  /** @type {(kind: string, input: HTMLInputElement) => Tree} */
-  const filter = (kind, { value }) =>
+  /** @type {(kind: string, value: string) => Tree} */
+  const filter = (kind, value) =>
     value
       ? [
           [
@@ -185,13 +198,24 @@ export const editEvents = ({ webhooks }, { name, settings }) => {
       field('Send', what),
       field('To the webhook', target),
     ],
-    (add) =>
+    async (add) =>
       add([
         [
           'QueueConfiguration',
           [
             ['Queue', `arn:minio:sqs::${target.value}:webhook`],
-            ['Filter', [['S3Key', [...filter('prefix', prefix), ...filter('suffix', suffix)]]]],
+            [
+              'Filter',
+              [
+                [
+                  'S3Key',
+                  [
+                    ...filter('prefix', await readPrefix(prefix, `${name}/`, false)),
+                    ...filter('suffix', suffix.value.replace(/^\*/, '')),
+                  ],
+                ],
+              ],
+            ],
             ...what.value.split(' ').map((kind) => /** @type {Tree[0]} */ (['Event', `s3:Object${kind}:*`])),
           ],
         ],

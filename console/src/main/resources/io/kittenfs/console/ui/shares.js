@@ -103,6 +103,11 @@ export const share = async (caller, { key, value }, isPublic) => {
  * @type {(link: SharedLink, caller: Caller) => Promise<unknown>}
  */
 const showAgain = async (link, caller) => {
+  if (link.suspended)
+    return dialog(
+      titleOf(link.key),
+      h('p', {}, 'This link is suspended. It works again once the user who shared it is enabled and may read this.'),
+    );
   if (link.url) return dialog(titleOf(link.key), await presentListed(link));
   const own = ownPassword(caller);
   const place = h('div.stack');

@@ -6,6 +6,7 @@ import { day, time, visible } from './format.js';
 import { icon } from './icons.js';
 import { ask, url } from './api.js';
 import { asOwner, ownPassword } from './login.js';
+import { readPrefix } from './prefix.js';
 import { ROOT } from './root.js';
 
 const CA_FILE = '~/Downloads/ca.pem';
@@ -99,7 +100,7 @@ export const createToken = (tokens, caller, draw) => {
     action: async () => {
       if (tokens.some((token) => token.name === name.value))
         throw new Error('A token has this name already. Choose another one.');
-      const prefix = folder.value.trim();
+      const prefix = await readPrefix(folder);
       const bucket = prefix.split('/')[0];
       if (bucket !== warned && !(await exists(bucket))) {
         warned = bucket;
@@ -110,7 +111,7 @@ export const createToken = (tokens, caller, draw) => {
       const made = await own.ask('POST', withConfigurations('/tokens', caller), {
         name: name.value,
         rights: rights.value.split(','),
-        prefixes: prefix ? [prefix.endsWith('/') ? prefix : `${prefix}/`] : undefined,
+        prefixes: prefix ? [prefix] : undefined,
         ttl: ttl.value || undefined,
       });
       present(made, caller);
@@ -120,7 +121,7 @@ export const createToken = (tokens, caller, draw) => {
 };
 
 /** @param {Token} token */
-export const isSignedOnUser = (token) => Boolean(token.account?.notes?.subject);
+export const isSignedOnUser = (token) => token.kind === 'person';
 
 /** @param {Token} token */
 export const isDisabled = (token) => Boolean(token.account?.flags?.includes('disabled'));

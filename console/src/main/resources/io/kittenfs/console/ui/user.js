@@ -6,6 +6,7 @@ import { day, visible } from './format.js';
 import { ask } from './api.js';
 import { listBuckets } from './directory.js';
 import { logOut, newPassword, ownPassword } from './login.js';
+import { readPrefix } from './prefix.js';
 import { linkTable, listLinks } from './shares.js';
 import { badges, deleteButton, isDisabled, isSignedOnUser, rightsOf, tokenTable } from './tokens.js';
 
@@ -52,7 +53,7 @@ export const changePassword = (id, caller, draw) => {
  * Asks, and changes the user. A change that may add rights needs the admin's password.
  * @param {Managed} managed
  * @param {{title: string, content: import('./dom.js').Child, label: string, addsRights?: boolean}} question
- * @param {() => object} change
+ * @param {() => object | Promise<object>} change
  */
 function askToChange({ user, caller, draw }, { title, content, label, addsRights }, change) {
   const own = addsRights ? ownPassword(caller) : { ask, field: null };
@@ -61,7 +62,7 @@ function askToChange({ user, caller, draw }, { title, content, label, addsRights
     content: [typeof content === 'string' ? h('p', {}, content) : content, own.field],
     label,
     action: async () => {
-      const changed = await own.ask('POST', `/tokens/${user.id}/change`, change());
+      const changed = await own.ask('POST', `/tokens/${user.id}/change`, await change());
       notice(isDisabled(changed) ? `${user.name} is disabled.` : `${user.name} may now ${rightsOf(changed)}.`);
       await draw();
     },
@@ -81,21 +82,24 @@ async function giveBucket(managed) {
   const folder = h('input', { autocapitalize: 'none' });
   const rights = select(RIGHTS);
   bucket.addEventListener('change', () => folder.toggleAttribute('disabled', bucket.value === '*'));
-  const prefix = () =>
-    bucket.value === '*' ? '' : bucket.value + folder.value.trim().replace(/^\/+/, '').replace(/[^/]$/, '$&/');
+  const prefix = async () => (bucket.value === '*' ? '' : bucket.value + (await readPrefix(folder, bucket.value)));
   askToChange(
     managed,
     {
       title: `Give ${managed.user.name} a bucket`,
       content: [
-        field('Bucket', bucket, 'If the user has it already, this replaces the rights.'),
-        field('Rights', rights),
+        field('Bucket', bucket),
+        field(
+          'Rights',
+          rights,
+          'They replace those for exactly this bucket or folder. All other rights stay, and add to them.',
+        ),
         field('Only this folder', folder, 'Leave it empty for the whole bucket.'),
       ],
       label: 'Give',
       addsRights: true,
     },
-    () => ({ give: [{ prefix: prefix(), actions: rights.value.split(',') }] }),
+    async () => ({ give: [{ prefix: await prefix(), actions: rights.value.split(',') }] }),
   );
   bucket.focus();
 }
@@ -118,8 +122,8 @@ const joinGroup = (managed, names) => {
 /** @type {(managed: Managed, groups: Record<string, {policies: string[]}>) => HTMLElement | false} */
 const rightsTable = (managed, groups) => {
   const { user } = managed;
-  /** @type {(name: string, rights: string, change: object, addsRights?: boolean) => import('./dom.js').Child[]} */
-  const row = (name, rights, change, addsRights) => [
+  /** @type {(name: string, rights: string, change: object, remark?: string, addsRights?: boolean) => import('./dom.js').Child[]} */
+  const row = (name, rights, change, remark = '', addsRights) => [
     h('strong', {}, name),
     rights,
     button(
@@ -129,7 +133,7 @@ const rightsTable = (managed, groups) => {
           managed,
           {
             title: `Take ${name} from ${user.name}`,
-            content: `This also holds for the user’s keys and shared links. No object is deleted.${ofAdmins(user)}`,
+            content: `${remark}This also holds for the user’s keys and shared links. No object is deleted.${ofAdmins(user)}`,
             label: 'Take',
             addsRights,
           },
@@ -138,14 +142,25 @@ const rightsTable = (managed, groups) => {
       { 'aria-label': `Take ${name}` },
     ),
   ];
+  const { grants } = user.own_rights;
   const rows = [
     ...(user.own_rights.admin ? [row('Admin right', 'Everything', { admin: false })] : []),
-    ...user.own_rights.grants.map(({ prefix, actions }) =>
-      row(visible(prefix) || 'All buckets', RIGHTS[actions.join()] ?? actions.join(', '), { take: [prefix] }),
-    ),
+    ...grants.map(({ prefix, actions }) => {
+      const others = grants.map((other) => other.prefix).filter((other) => other !== prefix);
+      const [name, rights] = [visible(prefix) || 'All buckets', RIGHTS[actions.join()] ?? actions.join(', ')];
+      const inside = others.filter((other) => prefix && other.startsWith(prefix));
+      return others.some((other) => prefix.startsWith(other))
+        ? row(name, rights, { remove: [prefix] }, 'The user’s other rights still apply there. ')
+        : row(
+            name,
+            rights,
+            { take: [prefix] },
+            inside.length ? `The rights for ${visible(inside.join(', '))} end, too. ` : '',
+          );
+    }),
     // Leaving a group can lift a Deny.
     ...(user.account?.groups ?? []).map((name) =>
-      row(`Group ${name}`, `Policies: ${groups[name]?.policies.join(', ') || 'none'}`, { leave: [name] }, true),
+      row(`Group ${name}`, `Policies: ${groups[name]?.policies.join(', ') || 'none'}`, { leave: [name] }, '', true),
     ),
     ...(user.account?.policies ?? []).map((name) => [
       h('strong', {}, `Policy ${name}`),

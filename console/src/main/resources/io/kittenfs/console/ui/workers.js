@@ -1,12 +1,13 @@
 // The page of disks: their state, the number of copies, and the share of each.
 
-import { h, released, show } from './dom.js';
+import { h, released, show, update } from './dom.js';
 import { button, card, confirm, copyable, dialog, heading, legend, notice, table } from './controls.js';
-import { counted, size, time } from './format.js';
+import { counted, size, time, visible } from './format.js';
 import { icon } from './icons.js';
+import { withoutCommands } from './advice.js';
 import { ask } from './api.js';
 import { ROOT } from './root.js';
-import { disk, health, isUp, keepDrawing, label, progress, state } from './health.js';
+import { directoryOf, disk, health, isUp, keepDrawing, label, progress, shortly, state } from './health.js';
 
 /** @typedef {(method: string, path: string) => Promise<void>} Change sends a request, and draws the page again */
 
@@ -18,31 +19,38 @@ const percent = (slots) => `${Math.max(1, Math.round((100 * slots) / SLOTS))} %`
 /** @param {number} worker neighbours differ, whatever the number of workers */
 const colour = (worker) => `hsl(${(worker * 137.5 + 25) % 360} 60% 58%)`;
 
-/** @type {(worker: WorkerStatus, change: Change) => Promise<void>} */
-const remove = async (worker, change) => {
-  /** @type {Group[]} */
-  const groups = await ask('GET', '/groups');
-  if (
-    groups.some(
-      (group) =>
-        group.kind === 'replicated' &&
-        group.slots > 0 &&
-        group.members.some((member) => member.worker === worker.index),
-    )
-  ) {
-    throw new Error(`Disk ${worker.index} has copies of objects. Drain it first, so that other disks get them.`);
+/** @type {(index: number, change: Change) => Promise<unknown>} */
+const remove = async (index, change) => {
+  const path = `/workers/${index}`;
+  /** @type {WorkerStatus} */
+  const worker = await ask('GET', path);
+  const { next, obstacle, lost } = worker.removal ?? { obstacle: 'Upgrade all machines first.' };
+  if (obstacle) throw new Error(withoutCommands(obstacle) || obstacle);
+  if (next === 'drain') {
+    if (worker.draining) throw new Error(`The data of disk ${index} is still moving. Remove the disk after that.`);
+    return confirm({
+      title: `Drain disk ${index} first`,
+      content: 'The other disks take over its data. When that has finished, press Remove again.',
+      label: 'Drain',
+      action: () => change('POST', `${path}/drain`),
+    });
   }
-  const holds = worker.slots > 0 || worker.keys > 0 || worker.cluster_keys > 0;
-  const discards = holds || !isUp(worker);
-  confirm({
-    title: `Remove disk ${worker.index}`,
-    content: holds
-      ? `It has ${counted(worker.cluster_keys + worker.keys, 'object')} with ${size(worker.cluster_bytes + worker.bytes)}, which will be lost. To keep them, drain it first.`
-      : `It ${discards ? 'is down, and is not known to hold any' : 'holds no'} data. It cannot come back.`,
-    word: discards && String(worker.index),
-    label: holds ? 'Remove it and lose its data' : 'Remove',
+  const loses = lost && (lost.slots > 0 || lost.keys !== 0);
+  const amount = lost?.keys ? `about ${counted(lost.keys, 'object')} with ${size(lost.bytes ?? 0)}` : 'its objects';
+  const afterwards = `Take ${visible(directoryOf(worker) ?? 'its directory')} out of the command that starts KittenFS, or an empty directory there joins as a new disk.`;
+  return confirm({
+    title: `Remove disk ${index}`,
+    content: [
+      h('p', {}, loses ? `The store loses ${amount}.` : 'Nothing is lost.', ' The disk cannot come back.'),
+      h('p', {}, afterwards),
+    ],
+    word: loses && String(index),
+    label: loses ? 'Remove it and lose its data' : 'Remove',
     isDangerous: true,
-    action: () => change('DELETE', `/workers/${worker.index}?discard=${discards}`),
+    action: async () => {
+      await change('DELETE', `${path}?discard=${next === 'discard'}`);
+      notice(`Removed disk ${index}.`, undefined, afterwards);
+    },
   });
 };
 
@@ -61,11 +69,11 @@ const actions = (worker, isAlone, change) => {
           `Adopted ${counted(adopted, 'object')}. ${conflicts} stayed, because the store has other objects of their names.`,
         );
       }),
-    (!isAlone || worker.draining) &&
+    ((!isAlone && isUp(worker)) || worker.draining) &&
       control(worker.draining ? 'Cancel draining' : 'Drain', () =>
         change(worker.draining ? 'DELETE' : 'POST', `${path}/drain`),
       ),
-    !isAlone && control('Remove', () => remove(worker, change)),
+    !isAlone && control('Remove', () => remove(worker.index, change)),
   );
 };
 
@@ -183,17 +191,19 @@ export async function workers({ page, caller, left }) {
   const [verdict, body] = [h('div.stack'), h('div.stack')];
   /** @type {Change} */
   const change = (method, path) => ask(method, path).then(draw);
+  /** @param {string} route */
+  const read = (route) => ask('GET', route, undefined, { signal: shortly() });
   async function draw() {
     /** @type {[WorkerStatus[], Rebalance, ClusterStatus, {slots: (number | null)[]}]} */
     const [all, rebalance, status, map] = await Promise.all([
-      ask('GET', '/workers'),
-      ask('GET', '/rebalance'),
-      ask('GET', '/'),
-      ask('GET', '/map'),
+      read('/workers'),
+      read('/rebalance'),
+      read('/'),
+      read('/map'),
     ]);
     await released();
-    show(verdict, status.problems.length > 0 && health(status));
-    show(
+    update(verdict, status.problems.length > 0 && health(status));
+    update(
       body,
       progress(rebalance),
       table(
@@ -210,7 +220,7 @@ export async function workers({ page, caller, left }) {
       h('div.columns', {}, copies(status, all, change), all.length > 1 && slots(map.slots, rebalance, change)),
     );
   }
-  await keepDrawing(verdict, left, draw);
+  await keepDrawing(left, draw);
   show(
     page,
     heading(
