@@ -1,6 +1,7 @@
 package io.kittenfs.commands;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
@@ -21,6 +22,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.ToIntFunction;
 
 /**
  * Sorts any number of records in constant memory. A limited number are kept in memory. Beyond that,
@@ -30,10 +32,13 @@ import java.util.Queue;
 public final class SortedSpool<T extends Record> implements Sequence<T>, Closeable {
 
   private static final ObjectMapper JSON = ApiJson.builder().build();
+  private static final int DEFAULT_MAX_IN_MEMORY = 5_000;
 
   private final Class<T> type;
   private final Comparator<T> order;
   private final int maxInMemory;
+  private final ToIntFunction<T> weight;
+  private final TempFiles tempFiles;
   private final List<T> inMemory = new ArrayList<>();
 
   /** Where each run begins in the file. */
@@ -44,12 +49,35 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
 
   private T lastWritten;
 
+  private long weightInMemory;
+
   /** Keeps up to five thousand in memory, which take 20 MB if all have the longest keys. */
   public SortedSpool(Class<T> type, Comparator<T> order) {
-    this(type, order, 5_000);
+    this(type, order, DEFAULT_MAX_IN_MEMORY);
+  }
+
+  /**
+   * A spool for records that differ much in size.
+   *
+   * @param weight the memory that a record takes, in units of 4 kB, and at least 1
+   */
+  public SortedSpool(
+      Class<T> type, Comparator<T> order, ToIntFunction<T> weight, TempFiles tempFiles) {
+    this(type, order, DEFAULT_MAX_IN_MEMORY, weight, tempFiles);
   }
 
   SortedSpool(Class<T> type, Comparator<T> order, int maxInMemory) {
+    this(type, order, maxInMemory, _ -> 1, Spool::create);
+  }
+
+  private SortedSpool(
+      Class<T> type,
+      Comparator<T> order,
+      int maxInMemory,
+      ToIntFunction<T> weight,
+      TempFiles tempFiles) {
+    this.weight = weight;
+    this.tempFiles = tempFiles;
     this.type = type;
     this.order = order;
     this.maxInMemory = maxInMemory;
@@ -60,17 +88,18 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
    * for the failure of one file that it copies.
    */
   public void add(T element) {
-    if (inMemory.size() == maxInMemory) {
+    if (weightInMemory >= maxInMemory) {
       spill();
     }
     inMemory.add(element);
+    weightInMemory += weight.applyAsInt(element);
   }
 
   private void spill() {
     inMemory.sort(order);
     try {
       if (file == null) {
-        file = Spool.create();
+        file = tempFiles.create();
       }
       // Start a new run only if these records sort before the last one written, so that sorted
       // input stays a single run.
@@ -91,31 +120,47 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
     }
     lastWritten = Iterables.getLast(inMemory);
     inMemory.clear();
+    weightInMemory = 0;
   }
 
   @Override
   public void forEach(Visitor<? super T> visitor) throws IOException {
-    inMemory.sort(order);
     try (Closer closer = Closer.create()) {
-      Queue<SortedRun<T>> runs =
-          new PriorityQueue<>(
-              Comparator.comparing((SortedRun<T> run) -> run.rest().peek(), order)
-                  .thenComparingInt(SortedRun::number));
-      for (int number = 0; number <= runOffsets.size(); number++) {
-        Iterator<T> elements =
-            number < runOffsets.size() ? openSortedRun(number, closer) : inMemory.iterator();
-        if (elements.hasNext()) {
-          runs.add(new SortedRun<>(number, Iterators.peekingIterator(elements)));
-        }
-      }
-      while (!runs.isEmpty()) {
-        SortedRun<T> first = runs.remove();
-        visitor.visit(first.rest().next());
-        if (first.rest().hasNext()) {
-          runs.add(first);
-        }
+      for (Iterator<T> elements = iterator(closer); elements.hasNext(); ) {
+        visitor.visit(elements.next());
       }
     }
+  }
+
+  /** The elements in order. Add none until the closer is closed. */
+  public PeekingIterator<T> iterator(Closer closer) throws IOException {
+    inMemory.sort(order);
+    Queue<SortedRun<T>> runs =
+        new PriorityQueue<>(
+            Comparator.comparing((SortedRun<T> run) -> run.rest().peek(), order)
+                .thenComparingInt(SortedRun::number));
+    for (int number = 0; number <= runOffsets.size(); number++) {
+      Iterator<T> elements =
+          number < runOffsets.size() ? openSortedRun(number, closer) : inMemory.iterator();
+      if (elements.hasNext()) {
+        runs.add(new SortedRun<>(number, Iterators.peekingIterator(elements)));
+      }
+    }
+    return Iterators.peekingIterator(
+        new AbstractIterator<T>() {
+          @Override
+          protected T computeNext() {
+            SortedRun<T> first = runs.poll();
+            if (first == null) {
+              return endOfData();
+            }
+            T element = first.rest().next();
+            if (first.rest().hasNext()) {
+              runs.add(first);
+            }
+            return element;
+          }
+        });
   }
 
   private record SortedRun<T>(int number, PeekingIterator<T> rest) {}

@@ -110,10 +110,10 @@ class BackupOnABadDayTest {
     Path outer = directory.resolve("outer.tar");
     try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(outer))) {
       TarArchiveEntry value = new TarArchiveEntry(key);
-      value.addPaxHeader(Archive.KEY_HEADER, key);
-      value.addPaxHeader(Archive.ETAG_HEADER, "1");
+      value.addPaxHeader(TarArchive.KEY_HEADER, key);
+      value.addPaxHeader(TarArchive.ETAG_HEADER, "1");
       value.addPaxHeader(
-          Archive.DIGEST_HEADER, Metadata.reprDigestOf(Hashing.sha256().hashBytes(inner)));
+          TarArchive.DIGEST_HEADER, Metadata.reprDigestOf(Hashing.sha256().hashBytes(inner)));
       add(tar, value, inner);
       add(
           tar,

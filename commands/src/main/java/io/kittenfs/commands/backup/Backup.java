@@ -8,6 +8,7 @@ import io.kittenfs.commands.NodeDirectories;
 import io.kittenfs.commands.PartFile;
 import io.kittenfs.commands.Progress;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Spool;
 import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.Selection;
@@ -64,11 +65,12 @@ public final class Backup extends ClientCommand {
     Optional<Path> file = file();
     FailureLog failures = new FailureLog(messages());
     try (Archive before =
-        earlierBackup == null ? null : Archive.read(earlierBackup, context().in())) {
+        earlierBackup == null ? null : TarArchive.read(earlierBackup, context().in())) {
       BackupSource source = BackupSource.open(wholeStore, folder, failures);
       source.requireObjects(Optional.ofNullable(before));
       requireUsefulPatterns(source.keys(), folder);
-      BackupRun run = new BackupRun(source, selection, Optional.ofNullable(before), failures);
+      BackupRun run =
+          new BackupRun(source, selection, Optional.ofNullable(before), failures, Spool::create);
       if (selection.isDryRun()) {
         run.preview(key -> Selection.printDryRunLine(this, "save", "kv:" + key));
         printSummary(run);
@@ -158,7 +160,7 @@ public final class Backup extends ClientCommand {
       OutputStream buffered =
           new BufferedOutputStream(new ProgressBarWrappedOutputStream(out, progress), 64 << 10);
       Manifest manifest =
-          run.write(new ArchiveWriter(buffered, context().clock()), context().clock().instant());
+          run.write(new TarWriter(buffered, context().clock()), context().clock().instant());
       buffered.flush();
       return manifest;
     }

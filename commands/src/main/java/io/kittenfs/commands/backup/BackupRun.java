@@ -7,6 +7,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.TempFiles;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.error.ErrorCode;
@@ -43,6 +44,7 @@ final class BackupRun {
   private final Selection selection;
   private final Optional<Archive> earlierBackup;
   private final FailureLog failures;
+  private final TempFiles tempFiles;
   private final SavedHistory history;
   private final Exclusions exclusions;
   private final List<String> omissions = new ArrayList<>();
@@ -61,7 +63,9 @@ final class BackupRun {
       BackupSource source,
       Selection selection,
       Optional<Archive> earlierBackup,
-      FailureLog failures) {
+      FailureLog failures,
+      TempFiles tempFiles) {
+    this.tempFiles = tempFiles;
     this.keys = source.keys();
     this.folder = source.folder();
     this.lacksDisks = source.isPartial();
@@ -101,22 +105,22 @@ final class BackupRun {
   /** Writes the whole backup. */
   Manifest write(ArchiveWriter archive, Instant startedAt) throws IOException {
     try (Closer lists = Closer.create()) {
-      KeyList present = lists.register(new KeyList(NAME_IN_MESSAGES));
-      savePass(archive, 1, lists.register(new KeyList(NAME_IN_MESSAGES)), present);
+      KeyList present = newList(lists);
+      savePass(archive, 1, newList(lists), present);
       // Save the history before the next pass over the keys. If undo brings a held value back
       // meanwhile, the history lacks it, but that pass finds it as a present value.
-      KeyList former = lists.register(new KeyList(NAME_IN_MESSAGES));
-      history.savePass(archive, 1, new KeyList(NAME_IN_MESSAGES), former);
+      KeyList former = newList(lists);
+      history.savePass(archive, 1, newList(lists), former);
       boolean hasNews = true;
       for (int number = 2; hasNews && number <= MAX_RUNS; number++) {
         long before = requestedValueCount;
-        KeyList next = lists.register(new KeyList(NAME_IN_MESSAGES));
+        KeyList next = newList(lists);
         savePass(archive, number, present, next);
         present = next;
         hasNews = requestedValueCount > before;
         if (hasNews) {
           // The values that the changed keys had before are old versions now.
-          KeyList all = lists.register(new KeyList(NAME_IN_MESSAGES));
+          KeyList all = newList(lists);
           history.savePass(archive, number, former, all);
           former = all;
         }
@@ -125,7 +129,7 @@ final class BackupRun {
         omissions.add("the last changes of objects that kept changing");
       }
       Optional<SettingsDocument> settings = settings();
-      KeyList named = lists.register(new KeyList(NAME_IN_MESSAGES));
+      KeyList named = newList(lists);
       if (!history.copyWithAuthorsAndTags(present, named)) {
         omissions.add("who stored some objects (the store is damaged)");
         if (unchangedObjectCount > 0) {
@@ -133,13 +137,17 @@ final class BackupRun {
               "Changed tags", "they cannot be listed in a damaged store. Make a full backup.");
         }
       }
-      KeyList described = lists.register(new KeyList(NAME_IN_MESSAGES));
+      KeyList described = newList(lists);
       history.copyWithVersionDetails(
           named, settings.map(it -> it.versionedBuckets().keySet()).orElse(Set.of()), described);
       Manifest manifest = manifest(settings, startedAt);
       archive.finish(manifest, former, described);
       return manifest;
     }
+  }
+
+  private KeyList newList(Closer lists) {
+    return lists.register(new KeyList(NAME_IN_MESSAGES, tempFiles));
   }
 
   private interface LineReader {
@@ -165,7 +173,7 @@ final class BackupRun {
   private KeyList.Reader openEarlierList() throws IOException {
     return earlierBackup.isPresent()
         ? earlierBackup.get().openKeyList(Section.PRESENT)
-        : new KeyList(NAME_IN_MESSAGES).open();
+        : KeyList.Reader.ofNothing();
   }
 
   private static boolean isInEarlierBackup(KeyList.Reader earlierList, KeyLine wanted)

@@ -100,7 +100,7 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
                   + " of its own.")
               .formatted(later, earlier));
     }
-    if (later.isOlderThan(earlier)) {
+    if (later.writtenAt().isBefore(earlier.writtenAt())) {
       throw new CommandFailure(
           ("%s is older than %s. Nothing was restored. Name the backups from the oldest to the"
                   + " newest.")

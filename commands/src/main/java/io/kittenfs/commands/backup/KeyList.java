@@ -7,7 +7,7 @@ import com.google.common.io.MoreFiles;
 import io.kittenfs.api.internal.ApiJson;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Sequence;
-import io.kittenfs.commands.Spool;
+import io.kittenfs.commands.TempFiles;
 import io.kittenfs.commands.legacy.OldBackups;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
@@ -31,6 +31,7 @@ final class KeyList implements Closeable {
   private static final int MAX_LINE_BYTES = 256 << 10;
 
   private final String backupName;
+  private final TempFiles tempFiles;
 
   /** The file and its stream are null while the list is empty. */
   private Path file;
@@ -40,13 +41,14 @@ final class KeyList implements Closeable {
   /**
    * @param backupName what messages call the backup
    */
-  KeyList(String backupName) {
+  KeyList(String backupName, TempFiles tempFiles) {
     this.backupName = backupName;
+    this.tempFiles = tempFiles;
   }
 
   private OutputStream out() throws IOException {
     if (out == null) {
-      file = Spool.create();
+      file = tempFiles.create();
       out = new BufferedOutputStream(Files.newOutputStream(file));
     }
     return out;
@@ -84,7 +86,21 @@ final class KeyList implements Closeable {
   }
 
   Reader open() throws IOException {
-    return new Reader();
+    BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(bytes().openStream(), StandardCharsets.UTF_8.newDecoder()));
+    return new Reader(() -> parse(lines), lines);
+  }
+
+  private Optional<KeyLine> parse(BufferedReader lines) throws IOException {
+    try {
+      String line = lines.readLine();
+      return line == null
+          ? Optional.empty()
+          : Optional.of(KeyLine.of(JSON.readValue(OldBackups.keyLine(line), KeyLine.Json.class)));
+    } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
+      throw new CommandFailure("The list of objects in " + backupName + " is damaged.");
+    }
   }
 
   @Override
@@ -98,35 +114,35 @@ final class KeyList implements Closeable {
     }
   }
 
-  /** Reads the list once. Not thread-safe. */
-  final class Reader implements Closeable {
-    private final BufferedReader lines;
+  /** Gives the lines of a list in turn; nothing after the last. */
+  interface Lines {
+    Optional<KeyLine> next() throws IOException;
+  }
+
+  /** Reads a list once. Not thread-safe. */
+  static final class Reader implements Closeable {
+    private final Lines lines;
+    private final Closeable source;
     private Optional<KeyLine> next;
 
-    private Reader() throws IOException {
-      lines =
-          new BufferedReader(
-              new InputStreamReader(bytes().openStream(), StandardCharsets.UTF_8.newDecoder()));
-      next = parse();
+    /**
+     * @param source is closed together with this reader
+     */
+    Reader(Lines lines, Closeable source) throws IOException {
+      this.lines = lines;
+      this.source = source;
+      next = lines.next();
     }
 
-    private Optional<KeyLine> parse() throws IOException {
-      try {
-        String line = lines.readLine();
-        return line == null
-            ? Optional.empty()
-            : Optional.of(KeyLine.of(JSON.readValue(OldBackups.keyLine(line), KeyLine.Json.class)));
-      } catch (CharacterCodingException | JsonProcessingException | KittenException e) {
-
-        throw new CommandFailure("The list of objects in " + backupName + " is damaged.");
-      }
+    static Reader ofNothing() throws IOException {
+      return new Reader(Optional::empty, () -> {});
     }
 
     /** The next key; empty after the last one. */
     Optional<KeyLine> read() throws IOException {
       Optional<KeyLine> line = next;
       if (line.isPresent()) {
-        next = parse();
+        next = lines.next();
       }
       return line;
     }
@@ -155,7 +171,7 @@ final class KeyList implements Closeable {
     /** Reads up to a key, and returns its line if the list has it. */
     Optional<KeyLine> find(Key key) throws IOException {
       while (isBefore(key)) {
-        next = parse();
+        next = lines.next();
       }
       return next.filter(line -> line.key().equals(key)).isPresent() ? read() : Optional.empty();
     }
@@ -166,7 +182,7 @@ final class KeyList implements Closeable {
           || next.filter(
                   line -> line.key().equals(wanted.key()) && line.id().compareTo(wanted.id()) > 0)
               .isPresent()) {
-        next = parse();
+        next = lines.next();
       }
       return next.filter(
               line -> line.key().equals(wanted.key()) && line.etag().equals(wanted.etag()))
@@ -175,7 +191,7 @@ final class KeyList implements Closeable {
 
     @Override
     public void close() throws IOException {
-      lines.close();
+      source.close();
     }
   }
 }

@@ -147,7 +147,7 @@ public final class Restore extends ClientCommand {
 
   private Archive read(Path file) throws IOException {
     try {
-      return Archive.read(file, context().in());
+      return TarArchive.read(file, context().in());
     } catch (NoSuchFileException e) {
       throw new CommandFailure(CommandFailure.of(e).getMessage(), CommandFailure.NOT_FOUND);
     }

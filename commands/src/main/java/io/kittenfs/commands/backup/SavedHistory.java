@@ -38,7 +38,6 @@ import java.util.stream.Stream;
 
 /** Saves the old versions, the delete markers and the held values of a backup. Not thread-safe. */
 final class SavedHistory {
-  private static final String NAME_IN_MESSAGES = "this backup";
 
   private final RemoteKeys keys;
   private final String folder;
@@ -92,7 +91,7 @@ final class SavedHistory {
         KeyList.Reader before =
             earlierBackup.isPresent()
                 ? earlierBackup.get().openKeyList(Section.HISTORY)
-                : new KeyList(NAME_IN_MESSAGES).open();
+                : KeyList.Reader.ofNothing();
         ReadAhead steps = new ReadAhead(keys)) {
       list(folder, true, _ -> {})
           .filter(it -> isSavedAsHistory(it.entry()))

@@ -12,7 +12,6 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Spool;
 import io.kittenfs.commands.StoredFields;
-import io.kittenfs.commands.legacy.OldBackups;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
@@ -26,9 +25,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 
 /**
  * A value that was read from a backup.
@@ -55,36 +54,42 @@ record SavedValue(
   private static final String DIGEST = "Repr-Digest";
 
   /**
-   * Reads the content of an entry.
+   * A value as a backup has it.
+   *
+   * @param fields its stored fields
+   * @param digest its {@code Repr-Digest}
+   */
+  record Content(Map<String, String> fields, String digest, long size, InputStream bytes) {}
+
+  /**
+   * Reads a value.
    *
    * @throws CommandFailure when it is damaged
    */
-  static SavedValue read(KeyLine line, TarArchiveEntry entry, InputStream content)
-      throws IOException {
-    Map<String, String> fields =
-        StoredFields.read(name -> entry.getExtraPaxHeader(Archive.HEADER_PREFIX + name));
+  static SavedValue read(KeyLine line, Content content) throws IOException {
+    Map<String, String> fields = new HashMap<>(content.fields());
     line.fields()
         .ifPresent(latest -> {
           fields.keySet().removeAll(VersionDetails.MUTABLE_FIELDS);
           fields.putAll(latest);
         });
-    GivenTimes times = OldBackups.times(line.times(), entry);
-    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
+    GivenTimes times = line.times();
+    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content.bytes());
     Optional<Path> spool =
-        entry.getSize() > SMALL_BYTES ? Optional.of(Spool.of(bytes)) : Optional.empty();
+        content.size() > SMALL_BYTES ? Optional.of(Spool.of(bytes)) : Optional.empty();
     Body body = spool.isPresent() ? Body.of(spool.get()) : Body.of(bytes.readAllBytes());
     fields.put(DIGEST, Metadata.reprDigestOf(bytes.hash()));
     String storedBy =
         times.version().map(place -> place.origin().storedBy()).orElse(line.storedBy());
     SavedValue value = new SavedValue(line.key().text(), fields, times, storedBy, body, spool);
-    if (!fields.get(DIGEST).equals(entry.getExtraPaxHeader(Archive.DIGEST_HEADER))) {
+    if (!fields.get(DIGEST).equals(content.digest())) {
       value.close();
       throw damaged();
     }
     return value;
   }
 
-  /** A delete marker, which has a line in the list but no tar entry. */
+  /** A delete marker, which has a line in the list but no value. */
   static SavedValue deleteMarker(KeyLine line) {
     return new SavedValue(
         line.key().text(), Map.of(), line.times(), "", Body.of(new byte[0]), Optional.empty());
@@ -127,14 +132,13 @@ record SavedValue(
   }
 
   /**
-   * Verifies the digest of a tar entry, without keeping its bytes. Fails if the entry is damaged,
-   * as {@link #read} does.
+   * Verifies the digest of a value, without keeping its bytes. Fails if the value is damaged, as
+   * {@link #read} does.
    */
-  static void check(TarArchiveEntry entry, InputStream content) throws IOException {
-    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content);
+  static void check(Content content) throws IOException {
+    HashingInputStream bytes = new HashingInputStream(Hashing.sha256(), content.bytes());
     ByteStreams.exhaust(bytes);
-    if (!Metadata.reprDigestOf(bytes.hash())
-        .equals(entry.getExtraPaxHeader(Archive.DIGEST_HEADER))) {
+    if (!Metadata.reprDigestOf(bytes.hash()).equals(content.digest())) {
       throw damaged();
     }
   }

@@ -101,7 +101,7 @@ final class TarReader implements Closeable {
     if (headerChars > MAX_HEADER_BYTES || entry.isSparse()) {
       throw damaged();
     }
-    String key = entry.getExtraPaxHeader(Archive.KEY_HEADER);
+    String key = entry.getExtraPaxHeader(TarArchive.KEY_HEADER);
     if (key != null) {
       var _ = Key.of(key);
       var _ = OldBackups.expiry(entry);

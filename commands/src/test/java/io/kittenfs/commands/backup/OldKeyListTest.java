@@ -3,6 +3,7 @@ package io.kittenfs.commands.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kittenfs.commands.Spool;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ class OldKeyListTest {
         {"key":"new","etag":"","later":{"key":"new","etag":"4"}}
         """;
     List<KeyLine> lines = new ArrayList<>();
-    try (KeyList list = new KeyList("old.tar")) {
+    try (KeyList list = new KeyList("old.tar", Spool::create)) {
       list.addAll(new ByteArrayInputStream(stored.getBytes(StandardCharsets.UTF_8)));
       try (KeyList.Reader reader = list.open()) {
         reader.forEach(lines::add);
