@@ -68,10 +68,10 @@ class LayersTest {
                 master.node access.routes master.notify.source master.legacy master.notify
                 master.routes master
               commands.legacy commands commands.cluster commands.selection commands.objects
-                commands.changes commands.buckets commands.accounts commands.cp commands.backup
-                commands.mirror
+                commands.changes commands.buckets commands.accounts commands.cp commands.restic
+                commands.targets commands.snapshots commands.backup commands.mirror
               app.home app.background app.disks app.minio.drives app.minio app.legacy
-                app.serve app
+                app.backups app.serve app
               junit
               """);
 
