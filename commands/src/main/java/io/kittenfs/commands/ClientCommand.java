@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +74,9 @@ public abstract class ClientCommand implements Callable<Integer> {
 
   @Spec private CommandSpec command;
 
+  /** The connections to the store of {@code KITTEN_URL} with other tokens. */
+  private final List<RemoteKeys> furtherConnections = new ArrayList<>();
+
   private final Supplier<PrintWriter> out =
       Suppliers.memoize(() -> new PrintWriter(new SafeText(command.commandLine().getOut()), true));
   private final Supplier<PrintWriter> messages =
@@ -106,7 +110,9 @@ public abstract class ClientCommand implements Callable<Integer> {
     if (exitCode == CommandFailure.NOT_FOUND && hasStarInArgument()) {
       messages().println(NO_WILDCARD);
     }
-    return keys.hasWritten() ? CommandFailure.exitCodeAfterChanges(exitCode) : exitCode;
+    return keys.hasWritten() || furtherConnections.stream().anyMatch(RemoteKeys::hasWritten)
+        ? CommandFailure.exitCodeAfterChanges(exitCode)
+        : exitCode;
   }
 
   /**
@@ -315,12 +321,27 @@ public abstract class ClientCommand implements Callable<Integer> {
     return answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
   }
 
+  /** The variables of the environment and of the user's file. */
+  public final Map<String, String> variables() throws IOException {
+    return UserConfig.mergeWith(context.environment(), warning -> {});
+  }
+
+  /** The store of {@code KITTEN_URL}, with this token instead of the user's. */
+  public final RemoteKeys connectWithToken(String token) throws IOException {
+    Map<String, String> own = new HashMap<>(variables());
+    own.computeIfPresent("KITTEN_URL", (_, urls) -> urls.replaceAll("[^,/]*@", ""));
+    own.put("KITTEN_TOKEN", token);
+    furtherConnections.add(
+        new RemoteKeys(context.withEnvironment(own), isPatient(), messages()::println));
+    return furtherConnections.getLast();
+  }
+
   /**
    * The second cluster, which the variables {@code KITTEN_TO_…} name. It never gets the token of
    * the first.
    */
   protected final RemoteKeys targetCluster() throws IOException {
-    Map<String, String> all = UserConfig.mergeWith(context.environment(), warning -> {});
+    Map<String, String> all = variables();
     Map<String, String> own = new HashMap<>();
     for (String name : List.of("URL", "TOKEN", "TLS_CA")) {
       EnvironmentDefaults.read(all, "KITTEN_TO_" + name)

@@ -1,6 +1,7 @@
 package io.kittenfs.commands;
 
 import java.io.PrintWriter;
+import java.util.function.Consumer;
 import picocli.CommandLine.ExitCode;
 
 /**
@@ -8,7 +9,7 @@ import picocli.CommandLine.ExitCode;
  * Thread-safe.
  */
 public final class FailureLog {
-  private final PrintWriter messages;
+  private final Consumer<String> messages;
   private long count;
   private int exitCode = ExitCode.OK;
 
@@ -16,6 +17,11 @@ public final class FailureLog {
   private volatile String reasonToStop;
 
   public FailureLog(PrintWriter messages) {
+    this((Consumer<String>) messages::println);
+  }
+
+  /** A log that passes each line on. */
+  public FailureLog(Consumer<String> messages) {
     this.messages = messages;
   }
 
@@ -34,7 +40,7 @@ public final class FailureLog {
         refusal.getMessage().startsWith(subject + ": ")
             ? refusal.getMessage()
             : subject + ": " + refusal.getMessage();
-    messages.println(ClientCommand.printable(line));
+    messages.accept(ClientCommand.printable(line));
   }
 
   /**

@@ -55,6 +55,11 @@ public final class RemoteKeys {
     this(CommandContext.ofProcess(environment), false, message -> {}, NodeCheck.NONE);
   }
 
+  /** As {@link #RemoteKeys(Map)}, for long work that outlasts overload and elections. */
+  public static RemoteKeys patient(CommandContext context) throws IOException {
+    return new RemoteKeys(context, true, _ -> {}, NodeCheck.NONE);
+  }
+
   /**
    * Connects to the cluster that the variables of a command's context name, and refuses a server
    * that is too old.

@@ -50,6 +50,7 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
   private T lastWritten;
 
   private long weightInMemory;
+  private boolean isSorted = true;
 
   /** Keeps up to five thousand in memory, which take 20 MB if all have the longest keys. */
   public SortedSpool(Class<T> type, Comparator<T> order) {
@@ -92,6 +93,7 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
       spill();
     }
     inMemory.add(element);
+    isSorted = false;
     weightInMemory += weight.applyAsInt(element);
   }
 
@@ -134,7 +136,11 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
 
   /** The elements in order. Add none until the closer is closed. */
   public PeekingIterator<T> iterator(Closer closer) throws IOException {
-    inMemory.sort(order);
+    // Sorting again would end the other iterators.
+    if (!isSorted) {
+      inMemory.sort(order);
+      isSorted = true;
+    }
     Queue<SortedRun<T>> runs =
         new PriorityQueue<>(
             Comparator.comparing((SortedRun<T> run) -> run.rest().peek(), order)

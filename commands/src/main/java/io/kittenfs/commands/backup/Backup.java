@@ -12,6 +12,7 @@ import io.kittenfs.commands.Spool;
 import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.commands.targets.S3Address;
 import io.kittenfs.files.Directories;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import me.tongfei.progressbar.ProgressBar;
@@ -33,18 +35,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes all objects of the store or of a folder to a tar file, while clients read and write.",
+      "Saves the store as a snapshot in an encrypted restic repository, with --to. Otherwise it writes all objects of the store or of a folder to a tar file.",
       "An admin's backup includes held objects. An admin's backup of the whole store also includes tokens and bucket settings.",
       "It fails if there is nothing to save. If a part of the store cannot be read, it saves the rest and fails.",
       "An object that changes during the backup is saved as it was either before or after the change. See also kittenfs restore."
     })
 public final class Backup extends ClientCommand {
   @Parameters(
-      arity = "1..2",
+      arity = "0..2",
       paramLabel = "[kv:FOLDER] FILE",
       hideParamSyntax = true,
       description = "File to create; a dash for standard output.")
-  private List<String> folderAndFileArguments;
+  private List<String> folderAndFileArguments = new ArrayList<>();
+
+  @Option(
+      names = "--to",
+      paramLabel = "TARGET",
+      description =
+          "Add a snapshot to the repository in this directory, or at s3:https://HOST/BUCKET/FOLDER, and make the repository if needed. Needs an admin's token and KITTEN_BACKUP_PASSWORD; for S3 also AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+  private String target;
 
   @Option(
       names = "--since",
@@ -61,13 +70,25 @@ public final class Backup extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys wholeStore) throws IOException {
+    if (target != null) {
+      if (!folderAndFileArguments.isEmpty()
+          || earlierBackup != null
+          || selection.needsKeyListing()) {
+        throw usageError("--to saves the whole store, and takes no other argument or flag.");
+      }
+      return new SnapshotBackup(this, wholeStore, target).run();
+    }
+    if (folderAndFileArguments.isEmpty()) {
+      throw usageError("Name a file to create, or a repository with --to.");
+    }
     String folder = folder();
     Optional<Path> file = file();
     FailureLog failures = new FailureLog(messages());
     try (Archive before =
         earlierBackup == null ? null : TarArchive.read(earlierBackup, context().in())) {
       BackupSource source = BackupSource.open(wholeStore, folder, failures);
-      source.requireObjects(Optional.ofNullable(before));
+      source.requireObjects(
+          id -> before != null && before.manifest().filter(it -> it.isOfStore(id)).isPresent());
       requireUsefulPatterns(source.keys(), folder);
       BackupRun run =
           new BackupRun(source, selection, Optional.ofNullable(before), failures, Spool::create);
@@ -83,7 +104,7 @@ public final class Backup extends ClientCommand {
               .println(
                   "Keep a copy of the store's secret: only it opens the saved tokens. It is the file cluster-secret in the server's data directory, unless a variable or flag gives the server its secret.");
         }
-        messages().println(printable(manifest.omissionsMessage(List.of())));
+        messages().println(printable(manifest.omissionsMessage(List.of(), false)));
       }
     }
     return failures.exitCode();
@@ -128,6 +149,9 @@ public final class Backup extends ClientCommand {
     String name = folderAndFileArguments.get(folderAndFileArguments.size() - 1);
     if (name.equals(StandardOutput.NAME)) {
       return Optional.empty();
+    }
+    if (S3Address.isMeant(name)) {
+      throw usageError("To save the store on an S3 server, write --to before its address.");
     }
     Path file = localPath(name);
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -4,6 +4,7 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.model.PartKey;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,7 +32,9 @@ final class Exclusions {
   }
 
   private Stream<Matches> matching(String key) {
-    return matches.stream().filter(it -> it.pattern.matches(key.substring(folder.length())));
+    return matches.stream()
+        .filter(_ -> !key.startsWith(PartKey.PREFIX))
+        .filter(it -> it.pattern.matches(key.substring(folder.length())));
   }
 
   /** One line for each pattern. */

@@ -125,11 +125,11 @@ record Manifest(
   /**
    * The last line that a command prints: what the backup omits, and what the command has omitted.
    */
-  String omissionsMessage(List<String> extraOmissions) {
+  String omissionsMessage(List<String> extraOmissions, boolean hasSecret) {
     return "Not included: "
         + String.join("; ", Stream.concat(omissions.stream(), extraOmissions.stream()).toList())
         + (omissions.isEmpty() && extraOmissions.isEmpty() ? "" : "; ")
-        + "the store's secret and certificates; "
+        + (hasSecret ? "the store's certificates; " : "the store's secret and certificates; ")
         + (noNodeLocalKeys
             ? ""
             : "any data that a program has written to a single disk with the route /put; ")

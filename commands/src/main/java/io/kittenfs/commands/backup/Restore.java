@@ -1,5 +1,7 @@
 package io.kittenfs.commands.backup;
 
+import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.io.Closer;
@@ -13,6 +15,7 @@ import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.backup.RestoreTarget.Outcome;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.commands.targets.S3Address;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.wire.backup.SavedSettings;
 import java.io.IOException;
@@ -38,11 +41,13 @@ import picocli.CommandLine.Parameters;
     })
 public final class Restore extends ClientCommand {
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "FILE",
       description =
-          "The backup; a dash for standard input. If it was made with --since, name the earlier backups first, in order. To import from a stopped MinIO, name all its drives.")
-  private List<Path> files;
+          "The backup; a dash for standard input. If it was made with --since, name the earlier backups first, in order. To import from a stopped MinIO, name all its drives. With --from, name kv:KEY instead, or nothing for all objects.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Mixin private SnapshotFlags snapshots;
 
   @Option(names = "--missing", description = "Restore only the objects that the store lacks.")
   private boolean isOnlyMissing;
@@ -108,41 +113,135 @@ public final class Restore extends ClientCommand {
 
   @Override
   protected int run(RemoteKeys keys) throws IOException {
-    if (importer.run(this, keys, files)) {
-      return 0;
-    }
-    String named = onlyKeyOrFolder == null ? "" : keyOrFolder(onlyKeyOrFolder);
     FailureLog failures = new FailureLog(messages());
+    Optional<String> target = snapshots.target(this);
     try (Closer closer = Closer.create()) {
       closer.register(this::endProgress);
-      List<Archive> archives = new ArrayList<>();
-      for (Path file : files) {
-        archives.add(closer.register(read(file)));
-      }
-      Chain chain = new Chain(archives, key -> isWanted(key, named));
-      requireExcludedPathsMatch(chain.last(), named);
-      Chain.Contents contents = examine(chain, failures);
-      if (onlyVerifiesDigests) {
-        check(chain, contents, failures);
+      if (target.isPresent()) {
+        takeKeyFromArguments();
+        restoreSnapshot(
+            keys, closer.register(new SnapshotSource(this, snapshots, target.get())), failures);
       } else {
-        Settings settings = new Settings(keys, failures, omissions);
-        requireStoreAcceptsVersions(keys, chain, named, settings);
-        Optional<SavedSettings> rest = restoreSettings(keys, settings, chain.last());
-        boolean isWhole = restore(keys, chain, contents, failures);
-        if (rest.isPresent()) {
-          settings.restoreQuotasAndEventRules(rest.get(), selection.isDryRun(), messages());
-        }
-        if (isWhole && !selection.isDryRun() && !selection.excludesAny()) {
-          settings.restoreGaps(
-              Maps.filterKeys(
-                  chain.last().manifest().orElse(Manifest.DAMAGED).gaps(),
-                  bucket -> isWanted(bucket + "/", named)));
-        }
+        restoreFiles(keys, closer, failures);
       }
-      Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
-      messages().println(printable(manifest.omissionsMessage(omissions)));
     }
     return failures.exitCode();
+  }
+
+  private void restoreFiles(RemoteKeys keys, Closer closer, FailureLog failures)
+      throws IOException {
+    if (arguments.isEmpty() || S3Address.isMeant(arguments.getFirst())) {
+      throw usageError("Name the file of a backup, or a repository with --from.");
+    }
+    List<Path> files = arguments.stream().map(this::localPath).toList();
+    if (importer.run(this, keys, files)) {
+      return;
+    }
+    String named = named();
+    List<Archive> archives = new ArrayList<>();
+    for (Path file : files) {
+      archives.add(closer.register(read(file)));
+    }
+    restoreChain(keys, new Chain(archives, key -> isWanted(key, named)), false, failures);
+  }
+
+  private void takeKeyFromArguments() {
+    if (arguments.size() + (onlyKeyOrFolder == null ? 0 : 1) > 1
+        || !arguments.stream().allMatch(ClientCommand::isRemote)) {
+      throw usageError("With --from, name one object or folder as kv:KEY, or nothing for all.");
+    }
+    onlyKeyOrFolder = Iterables.getOnlyElement(arguments, onlyKeyOrFolder);
+  }
+
+  /** The key or folder that is wanted; empty text for all. */
+  private String named() {
+    return onlyKeyOrFolder == null ? "" : keyOrFolder(onlyKeyOrFolder);
+  }
+
+  private void restoreSnapshot(RemoteKeys keys, SnapshotSource source, FailureLog failures)
+      throws IOException {
+    String named = named();
+    if (snapshots.isList()) {
+      source.printList(failures);
+      return;
+    }
+    boolean needsStore = !onlyVerifiesDigests && !snapshots.printsSecret();
+    source.choose(
+        needsStore ? keys.storeId() : "", named.isEmpty() || named.endsWith("/"), failures);
+    Optional<String> secret = includesSettings() ? source.secret() : Optional.empty();
+    if (snapshots.printsSecret()) {
+      out()
+          .println(
+              secret.orElseThrow(() ->
+                  new CommandFailure(
+                      "No snapshot of that store has a secret.", CommandFailure.NOT_FOUND)));
+      return;
+    }
+    Archive archive = source.read(named, failures);
+    RemoteKeys store = needsStore && secret.isPresent() ? logIn(keys, secret.get(), archive) : keys;
+    restoreChain(
+        store,
+        new Chain(List.of(archive), key -> isWanted(key, named)),
+        secret.isPresent(),
+        failures);
+    boolean isWhole = named.isEmpty() && !selection.excludesAny() && !isWithoutVersions;
+    if (isWhole && !isReadOnly() && failures.count() == 0) {
+      String id = Strings.nullToEmpty(store.nodeInfo().cluster());
+      if (!source.isOf(id)) {
+        source.passOn(id);
+      }
+    }
+  }
+
+  /**
+   * The store with the saved secret as its token, since a new store knows no other that the user
+   * has. Refuses a store in which the saved users could not work.
+   */
+  private RemoteKeys logIn(RemoteKeys keys, String secret, Archive backup) throws IOException {
+    RemoteKeys withSecret = connectWithToken(secret);
+    if (StoreSecret.isTokenOf(withSecret)) {
+      return withSecret;
+    }
+    Manifest manifest = backup.manifest().orElse(Manifest.DAMAGED);
+    if (wantsSettings == null
+        && manifest.settings().filter(SettingsDocument::hasTokens).isPresent()
+        && !manifest.isOfStore(keys.storeId())) {
+      throw new CommandFailure(
+          "The saved users, keys and links need the old store's secret, which this store lacks."
+              + " Nothing was restored. Start the server on empty disks, with KITTEN_BACKUP_TO and"
+              + " KITTEN_BACKUP_PASSWORD and without a secret: it then takes the old one."
+              + " --print-secret shows it, and --settings goes on without it.");
+    }
+    return keys;
+  }
+
+  /**
+   * Checks or restores a chain.
+   *
+   * @param hasSecret whether it has the secret of its store
+   */
+  private void restoreChain(RemoteKeys keys, Chain chain, boolean hasSecret, FailureLog failures)
+      throws IOException {
+    String named = named();
+    requireExcludedPathsMatch(chain.last(), named);
+    Chain.Contents contents = examine(chain, failures);
+    Manifest manifest = chain.last().manifest().orElse(Manifest.DAMAGED);
+    if (onlyVerifiesDigests) {
+      check(chain, contents, failures);
+    } else {
+      Settings settings = new Settings(keys, failures, omissions);
+      requireStoreAcceptsVersions(keys, chain, named, settings);
+      Optional<SavedSettings> rest = restoreSettings(keys, settings, chain.last());
+      boolean isWhole = restore(keys, chain, contents, failures);
+      if (rest.isPresent()) {
+        settings.restoreQuotasAndEventRules(rest.get(), selection.isDryRun(), messages());
+      }
+      if (isWhole && !selection.isDryRun() && !selection.excludesAny()) {
+        settings.restoreGaps(
+            Maps.filterKeys(manifest.gaps(), bucket -> isWanted(bucket + "/", named)));
+      }
+    }
+    messages().println(printable(manifest.omissionsMessage(omissions, hasSecret)));
   }
 
   private Archive read(Path file) throws IOException {
@@ -243,7 +342,7 @@ public final class Restore extends ClientCommand {
   private Chain.Contents examine(Chain chain, FailureLog failures) throws IOException {
     Chain.Contents contents = chain.requireComplete();
     if (onlyKeyOrFolder != null) {
-      if (contents.keys() + contents.held() + contents.versions() == 0) {
+      if (contents.keys() + contents.held() + contents.versions() + failures.count() == 0) {
         throw new CommandFailure(
             chain.last() + " has nothing under kv:" + printable(key(onlyKeyOrFolder)) + ".",
             CommandFailure.NOT_FOUND);

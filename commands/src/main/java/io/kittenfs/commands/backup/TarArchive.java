@@ -90,7 +90,9 @@ final class TarArchive implements Archive {
     TarArchive archive = new TarArchive(isPiped ? "standard input" : path.toString());
     try {
       if (!isPiped && Files.isDirectory(path)) {
-        throw new CommandFailure(path + " is a folder, but a backup is a file.");
+        throw new CommandFailure(
+            path
+                + " is a folder, but a backup is a file. For a repository, write --from before it.");
       }
       Path file = isPiped ? Spool.of(standardInput) : Spool.rereadable(path);
       if (!file.equals(path)) {

@@ -1,6 +1,5 @@
 package io.kittenfs.commands.backup;
 
-import com.google.common.base.CharMatcher;
 import com.google.common.io.ByteSource;
 import com.google.common.io.CountingOutputStream;
 import io.kittenfs.client.Value;
@@ -11,14 +10,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.attribute.FileTime;
 import java.time.InstantSource;
-import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /** Writes a {@link TarArchive}. Not thread-safe. */
 final class TarWriter implements ArchiveWriter {
-  private static final CharMatcher UNSAFE = CharMatcher.javaIsoControl().or(CharMatcher.is('\\'));
-  private static final Pattern DOT_DOT_SEGMENT = Pattern.compile("(?<=^|/)\\.\\.(?=/|$)");
 
   private final TarArchiveOutputStream tar;
   private final InstantSource clock;
@@ -39,7 +35,8 @@ final class TarWriter implements ArchiveWriter {
     // Former values get other names, or tar would unpack them over the present value.
     boolean isFormer = Section.ofRun(runName) == Section.HISTORY;
     TarArchiveEntry entry =
-        entry(name(isFormer ? "kittenfs-history/" + line.id() + "/" + key : key), size);
+        entry(FileNames.pathOf(isFormer ? "kittenfs-history/" + line.id() + "/" + key : key), size);
+    line.times().modified().map(FileTime::from).ifPresent(entry::setLastModifiedTime);
     if (isFormer) {
       entry.addPaxHeader(TarArchive.VERSION_HEADER, line.id());
     }
@@ -63,15 +60,6 @@ final class TarWriter implements ArchiveWriter {
       throw e;
     }
     endEntry(0);
-  }
-
-  /**
-   * Converts a key to an entry name that tar extracts as a regular file inside its target
-   * directory.
-   */
-  private static String name(String key) {
-    String name = DOT_DOT_SEGMENT.matcher(UNSAFE.replaceFrom(key, '_')).replaceAll("__");
-    return name.endsWith("/") ? name + "value" : name;
   }
 
   /**
