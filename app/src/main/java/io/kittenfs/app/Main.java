@@ -3,6 +3,7 @@ package io.kittenfs.app;
 import io.kittenfs.app.background.Demo;
 import io.kittenfs.app.background.Down;
 import io.kittenfs.app.background.Up;
+import io.kittenfs.app.backups.ConfirmBackups;
 import io.kittenfs.app.disks.ConfirmTime;
 import io.kittenfs.app.disks.PurgeToken;
 import io.kittenfs.app.disks.ReplaceDisk;
@@ -164,6 +165,7 @@ public final class Main {
     all.put("cluster", () -> ClusterCommands.all(context));
     all.put("replace-disk", () -> new ReplaceDisk());
     all.put("confirm-time", () -> new ConfirmTime(context.clock()));
+    all.put("confirm-backups", ConfirmBackups::new);
     all.put("purge-token", () -> new PurgeToken(context));
     all.put("repair-import", () -> new RepairImport(context));
     all.put("up", () -> nodeCommandLine(new Up(environment), environment));

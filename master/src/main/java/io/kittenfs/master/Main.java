@@ -7,6 +7,7 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.cli.NodeProcess;
 import io.kittenfs.cli.NodeVersion;
 import io.kittenfs.cli.TimeSpan;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
@@ -165,7 +166,8 @@ public final class Main implements Callable<Integer> {
         keepDeleted,
         new JoinSettings(
             options.advertisedUrl(),
-            join.stream().map(url -> options.url("--join", url.strip())).toList()));
+            join.stream().map(url -> options.url("--join", url.strip())).toList()),
+        BackupReports.NONE);
   }
 
   private int checkedMaxGroups() {

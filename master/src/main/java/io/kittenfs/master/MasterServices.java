@@ -132,6 +132,7 @@ final class MasterServices {
             buckets,
             notifier::problems,
             settings.http().importing(),
+            settings.backups(),
             parts.history,
             parts.statsHistory,
             scheduler);
@@ -195,6 +196,7 @@ final class MasterServices {
             buckets,
             problems,
             settings.http().importing(),
+            settings.backups(),
             parts.clock,
             parts.engine.name(),
             WireName.of(settings.fsync()))

@@ -7,6 +7,7 @@ import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
@@ -45,7 +46,8 @@ class FullDiskTest {
             OptionalInt.empty(),
             SlotTable.SLOTS,
             MasterSettings.KEEP_DELETED,
-            JoinSettings.NONE),
+            JoinSettings.NONE,
+            BackupReports.NONE),
         InstantSource.system());
   }
 

@@ -15,6 +15,7 @@ import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.SystemMachine;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.health.ConnectionFaults;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
@@ -86,7 +87,8 @@ class HeartbeatsTest {
                     OptionalInt.empty(),
                     SlotTable.SLOTS,
                     MasterSettings.KEEP_DELETED,
-                    JoinSettings.NONE),
+                    JoinSettings.NONE,
+                    BackupReports.NONE),
                 Engine.choose(TestEngine.choice(), data.resolve("native")),
                 new SpaceGuard(() -> Long.MAX_VALUE, 0),
                 clock,

@@ -8,6 +8,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
@@ -141,7 +142,8 @@ final class MasterFixture implements AutoCloseable, BeforeEachCallback, AfterEac
               replicas,
               SlotTable.SLOTS,
               MasterSettings.KEEP_DELETED,
-              JoinSettings.NONE),
+              JoinSettings.NONE,
+              BackupReports.NONE),
           clock);
     } catch (IOException e) {
       throw new AssertionError("the master does not start", e);

@@ -7,6 +7,7 @@ import io.kittenfs.cli.NodeOptions;
 import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.rebalance.RebalanceRules;
@@ -49,7 +50,8 @@ class MasterOptionsTest {
                 OptionalInt.empty(),
                 RebalanceRules.DEFAULT_GROUPS,
                 MasterSettings.KEEP_DELETED,
-                JoinSettings.NONE));
+                JoinSettings.NONE,
+                BackupReports.NONE));
   }
 
   @Test
@@ -90,7 +92,8 @@ class MasterOptionsTest {
                 MasterSettings.KEEP_DELETED,
                 new JoinSettings(
                     Optional.of(new NodeUrl("master-1", 4000)),
-                    List.of(new NodeUrl("master-2", 4000)))));
+                    List.of(new NodeUrl("master-2", 4000))),
+                BackupReports.NONE));
   }
 
   @Test

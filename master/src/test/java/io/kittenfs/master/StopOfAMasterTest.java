@@ -7,6 +7,7 @@ import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
@@ -54,7 +55,8 @@ class StopOfAMasterTest {
             OptionalInt.empty(),
             SlotTable.SLOTS,
             MasterSettings.KEEP_DELETED,
-            JoinSettings.NONE),
+            JoinSettings.NONE,
+            BackupReports.NONE),
         InstantSource.system());
   }
 

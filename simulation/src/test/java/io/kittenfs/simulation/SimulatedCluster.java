@@ -12,6 +12,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.machine.Machine;
 import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.master.standby.JoinSettings;
@@ -176,7 +177,8 @@ public final class SimulatedCluster {
         OptionalInt.of(copies),
         maxGroups,
         MasterSettings.KEEP_DELETED,
-        new JoinSettings(Optional.of(host.url()), hasStandbys ? urlsOfMasters() : List.of()));
+        new JoinSettings(Optional.of(host.url()), hasStandbys ? urlsOfMasters() : List.of()),
+        BackupReports.NONE);
   }
 
   private WorkerSettings workerSettings(Host host, Map<String, String> variables) {

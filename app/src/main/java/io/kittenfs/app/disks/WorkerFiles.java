@@ -15,7 +15,7 @@ import picocli.CommandLine;
  * Passes orders to the workers of this machine as files in their data directories. Such orders need
  * access to the disk, so no HTTP request can give them.
  */
-final class WorkerFiles {
+public final class WorkerFiles {
   private WorkerFiles() {}
 
   /**
@@ -43,7 +43,7 @@ final class WorkerFiles {
   }
 
   /** Writes a file for a worker, in one step. */
-  static void write(Path file, String content) throws IOException {
+  public static void write(Path file, String content) throws IOException {
     // Commands for several disks of one server may run at once.
     Path next = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".next");
     SyncedFile.write(next, content);

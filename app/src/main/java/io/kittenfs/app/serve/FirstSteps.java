@@ -9,6 +9,7 @@ import io.kittenfs.files.TextFile;
 import io.kittenfs.wire.cluster.ClusterView;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -126,16 +127,26 @@ final class FirstSteps {
    * one was given, and otherwise the authority that has signed the generated one.
    */
   RemoteKeys adminClient(String url) throws IOException {
-    return new RemoteKeys(
-        Map.of(
-            "KITTEN_URL",
-            url,
-            "KITTEN_TOKEN",
-            TextFile.readValue(flags.home().secret()),
-            "KITTEN_TLS_CA",
-            EnvironmentDefaults.read(variables, NodeProtection.CERTIFICATE_VARIABLE)
-                .filter(any -> !flags.home().hasCertificate())
-                .or(this::caFile)
-                .orElse("")));
+    return new RemoteKeys(adminVariables(url));
+  }
+
+  /** The variables of {@link #adminClient}. */
+  Map<String, String> adminVariables(String url) throws IOException {
+    return Map.of(
+        "KITTEN_URL",
+        url,
+        "KITTEN_TOKEN",
+        secret().orElse(""),
+        "KITTEN_TLS_CA",
+        EnvironmentDefaults.read(variables, NodeProtection.CERTIFICATE_VARIABLE)
+            .filter(any -> !flags.home().hasCertificate())
+            .or(this::caFile)
+            .orElse(""));
+  }
+
+  /** Empty for a store that lets everybody in. */
+  Optional<String> secret() throws IOException {
+    Path file = flags.home().secret();
+    return Files.exists(file) ? Optional.of(TextFile.readValue(file)) : Optional.empty();
   }
 }

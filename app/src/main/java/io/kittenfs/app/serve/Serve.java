@@ -1,5 +1,8 @@
 package io.kittenfs.app.serve;
 
+import io.kittenfs.app.backups.BackupOptions;
+import io.kittenfs.app.backups.BackupSettings;
+import io.kittenfs.app.backups.ServerBackups;
 import io.kittenfs.app.disks.RememberedStore;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.CertificateRenewal;
@@ -20,6 +23,7 @@ import io.kittenfs.files.Mount;
 import io.kittenfs.http.server.AccessLogFile;
 import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.machine.SystemMachine;
+import io.kittenfs.master.standby.Role;
 import io.kittenfs.tasks.SystemScheduler;
 import io.kittenfs.worker.WorkerMachine;
 import io.kittenfs.worker.groups.storage.ClassArchiveWarmUp;
@@ -42,8 +46,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -60,7 +66,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Each flag has a variable, named in brackets; the flag wins. KITTEN_CLUSTER_SECRET,"
-          + " KITTEN_ROOT_USER and KITTEN_ROOT_PASSWORD have no flags, which other users could see."
+          + " KITTEN_ROOT_USER, KITTEN_ROOT_PASSWORD and KITTEN_BACKUP_PASSWORD have no flags, which other users could see."
     },
     mixinStandardHelpOptions = true,
     abbreviateSynopsis = true,
@@ -161,6 +167,8 @@ public final class Serve implements Callable<Integer> {
           "Note the store's id in this file, and refuse to start if no DIR has that store, as when a disk is not mounted. The service and the images set it. [KITTEN_REMEMBER_STORE]")
   private Path storeIdFile;
 
+  @Mixin private BackupOptions backupOptions;
+
   @Spec private CommandSpec command;
 
   private final Map<String, String> environment;
@@ -189,7 +197,8 @@ public final class Serve implements Callable<Integer> {
       NodeSettings nodes,
       StartReport.StateBeforeStart before,
       Optional<ImportAtStart> importing,
-      Optional<RememberedStore> remembered) {}
+      Optional<RememberedStore> remembered,
+      Optional<ServerBackups> backups) {}
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException {
@@ -245,6 +254,7 @@ public final class Serve implements Callable<Integer> {
       }
       remember(plan, server);
       report.printReady(server, placement, list, plan.before());
+      startBackups(plan, server);
       plan.importing().ifPresent(it -> it.warnOfProblemsAfterImport(this::warn));
     }
     return report.awaitEnd();
@@ -330,8 +340,50 @@ public final class Serve implements Callable<Integer> {
     if (server.awaitReady()) {
       remember(plan, server);
       report.printJoined(server, master);
+      startBackups(plan, server);
     }
     return report.awaitEnd();
+  }
+
+  private void startBackups(StartPlan plan, KittenServer readyServer) throws IOException {
+    if (plan.backups().isPresent()) {
+      FirstSteps steps = new FirstSteps(command.commandLine().getErr(), plan.nodes());
+      String url = plan.placement().localUrl(plan.nodes().flags(), readyServer.address().port());
+      plan.backups()
+          .get()
+          .start(
+              readyServer.view().cluster().toString(),
+              steps.adminVariables(url),
+              steps.secret(),
+              () -> readyServer.role().filter(it -> it.kind() == Role.Kind.ACTING).isPresent());
+    }
+  }
+
+  /** Gives a new store the secret in its backups, without which restored users could not work. */
+  private Optional<ServerBackups> planBackups(ServerDisks disks) throws IOException {
+    Optional<BackupSettings> settings =
+        backupOptions.settings(environment, disks.home().getFileSystem());
+    if (settings.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean lacksSecret =
+        disks.areNew()
+            && !Files.exists(new Home(disks.home()).secret())
+            && Stream.of(NodeProtection.SECRET_VARIABLE, NodeProtection.SECRET_FILE_VARIABLE)
+                .allMatch(name -> EnvironmentDefaults.read(environment, name).isEmpty());
+    try {
+      ServerBackups backups = new ServerBackups(settings.get(), disks.home());
+      Optional<String> saved = lacksSecret ? backups.savedSecret() : Optional.empty();
+      if (saved.isPresent()) {
+        environment.put(NodeProtection.SECRET_VARIABLE, saved.get());
+        warnings.add(
+            "This new store has taken the secret of the store in its backups. To bring that store back, run: kittenfs restore --from "
+                + settings.get().target());
+      }
+      return Optional.of(backups);
+    } catch (IOException e) {
+      throw KittenException.invalid("--backup-to: " + CommandFailure.of(e).getMessage());
+    }
   }
 
   private static void remember(StartPlan plan, KittenServer readyServer) {
@@ -361,8 +413,18 @@ public final class Serve implements Callable<Integer> {
     SystemMachine machine =
         new SystemMachine(plan.placement().ownNodeAddressMapper(settings.ports()));
     KittenServer server =
-        new KittenServer(settings, WorkerMachine.of(machine), InstantSource.system(), report);
-    NodeProcess.runUntilExit(server);
+        new KittenServer(
+            plan.backups().map(ServerBackups::reports).map(settings::with).orElse(settings),
+            WorkerMachine.of(machine),
+            InstantSource.system(),
+            report);
+    NodeProcess.runUntilExit(() -> {
+      try (server) {
+        if (plan.backups().isPresent()) {
+          plan.backups().get().close();
+        }
+      }
+    });
     server.startNodes();
 
     return server;
@@ -403,6 +465,7 @@ public final class Serve implements Callable<Integer> {
       replaceMinio(disks);
     }
     disks.restoreProtection();
+    Optional<ServerBackups> backups = planBackups(disks);
     var _ = S3Options.rootUserKeys(environment);
     warnOfWhatIsIgnored(disks);
     Placement placement =
@@ -442,7 +505,8 @@ public final class Serve implements Callable<Integer> {
         NodeSettings.of(flags, disks, limits, protection, placement, environment, command),
         before,
         importing,
-        remembered);
+        remembered,
+        backups);
   }
 
   /** Warns of flags, variables and data that this start does not use. */

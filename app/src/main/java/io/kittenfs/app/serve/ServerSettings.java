@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.disks.DiskSet;
 import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.http.settings.ImportState;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
 import io.kittenfs.worker.WorkerSettings;
@@ -58,6 +59,10 @@ public record ServerSettings(
         master.map(it -> it.withHttp(it.http().withImporting(state))),
         workers.stream().map(it -> it.withHttp(it.http().withImporting(state))).toList(),
         disks);
+  }
+
+  ServerSettings with(BackupReports backups) {
+    return new ServerSettings(order, master.map(it -> it.withBackups(backups)), workers, disks);
   }
 
   /**

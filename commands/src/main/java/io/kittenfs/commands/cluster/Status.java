@@ -17,6 +17,7 @@ import io.kittenfs.model.cluster.ProblemType;
 import io.kittenfs.model.cluster.SpaceUse;
 import io.kittenfs.text.DiskDirectory;
 import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.backup.BackupStatus;
 import io.kittenfs.wire.cluster.RebalanceStatus;
 import io.kittenfs.wire.cluster.WorkerStatus;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -129,7 +131,11 @@ public final class Status extends ClientCommand {
       Boolean takeover,
       Long usableBytes,
       Integer fillsFirst,
-      UUID cluster) {}
+      UUID cluster,
+      BackupStatus backups) {}
+
+  /** The part of {@code GET /} that the Java client leaves out. */
+  private record Backups(BackupStatus backups) {}
 
   private static Report read(RemoteKeys keys) throws IOException {
     ClusterStatus status = keys.withClient(KittenClient::status);
@@ -148,7 +154,8 @@ public final class Status extends ClientCommand {
         status.takeover(),
         status.usableBytes(),
         status.fillsFirst(),
-        status.cluster());
+        status.cluster(),
+        keys.ask("/", Backups.class).backups());
   }
 
   /** Whether all keys can be read and written. */
@@ -168,6 +175,7 @@ public final class Status extends ClientCommand {
       out().println("All objects can be read and written.");
     }
     printCopies(report);
+    Optional.ofNullable(report.backups()).map(Status::describe).ifPresent(out()::println);
     printProblems(report.problems());
     report.warnings().forEach(this::printProblem);
     out().println();
@@ -188,6 +196,21 @@ public final class Status extends ClientCommand {
       out().printf("%n%s%n", progress);
     }
     out().flush();
+  }
+
+  private static String describe(BackupStatus backups) {
+    if (backups.state() == BackupStatus.State.OFF) {
+      return "The store makes no backups by itself; KITTEN_BACKUP_TO turns them on.";
+    }
+    BackupStatus.Backup last = backups.last();
+    return (last == null
+            ? "No complete backup is known yet."
+            : "The last complete backup is of %s. It has %s, and added %s."
+                .formatted(
+                    Display.timeInSeconds(last.time()),
+                    Display.count(last.objects(), "object"),
+                    Display.size(last.addedBytes())))
+        + (backups.state() == BackupStatus.State.RUNNING ? " A backup is running." : "");
   }
 
   private void printDisks(List<WorkerStatus> workers) {

@@ -28,6 +28,7 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
   private static final Set<String> OTHER_VARIABLES =
       Set.of(
           "KITTEN_AUTO_REBALANCE",
+          "KITTEN_BACKUP_PASSWORD",
           "KITTEN_BASE_PORT",
           "KITTEN_BUILD_IMAGE",
           "KITTEN_CAPACITY",

@@ -13,6 +13,7 @@ import io.kittenfs.http.server.LoopbackSettings;
 import io.kittenfs.leveldb.TestEngine;
 import io.kittenfs.log.Fsync;
 import io.kittenfs.master.MasterServer;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.membership.Liveness;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.node.MasterSettings;
@@ -337,7 +338,8 @@ public final class DevCluster implements AutoCloseable {
         replicas == 1 ? OptionalInt.empty() : OptionalInt.of(replicas),
         SlotTable.SLOTS,
         keepDeleted,
-        JoinSettings.NONE);
+        JoinSettings.NONE,
+        BackupReports.NONE);
   }
 
   private Closeable startMaster(Consumer<String> mustStop) throws IOException {

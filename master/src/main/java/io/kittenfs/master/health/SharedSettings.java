@@ -3,6 +3,7 @@ package io.kittenfs.master.health;
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.ImmutableSortedMap;
 import io.kittenfs.access.ChosenKeys;
 import io.kittenfs.access.ClusterSecret;
 import io.kittenfs.access.http.OpenIdSettings;
@@ -66,6 +67,16 @@ public record SharedSettings(String flags, Map<String, String> others) {
         .ifPresent(
             key -> secrets.forEach((name, text) -> values.put(name, key.sign(name + "=" + text))));
     return new SharedSettings(flags, values);
+  }
+
+  /** These settings, and one more whose value no message shows. */
+  public SharedSettings with(String name, String value) {
+    return new SharedSettings(
+        flags,
+        ImmutableSortedMap.<String, String>naturalOrder()
+            .putAll(others)
+            .put(name, value)
+            .buildOrThrow());
   }
 
   private static String sorted(Collection<?> values) {

@@ -3,6 +3,7 @@ package io.kittenfs.master.node;
 import io.kittenfs.http.settings.HttpSettings;
 import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.log.Fsync;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.health.SharedSettings;
 import io.kittenfs.master.membership.MasterTimes;
 import io.kittenfs.master.rebalance.RebalanceRules;
@@ -29,6 +30,7 @@ import java.util.OptionalInt;
  * @param maxGroups the most replicated groups that the master creates
  * @param keepDeleted how long deleted and replaced values can be brought back
  * @param join how it finds the other masters
+ * @param backups tells of the backups that the master's server makes
  */
 @RecordBuilder
 public record MasterSettings(
@@ -44,7 +46,8 @@ public record MasterSettings(
     OptionalInt replicas,
     int maxGroups,
     Duration keepDeleted,
-    JoinSettings join)
+    JoinSettings join,
+    BackupReports backups)
     implements MasterSettingsBuilder.With {
   /** The default of {@code replaceAfter}: long enough for a machine to restart twice. */
   public static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
@@ -61,6 +64,7 @@ public record MasterSettings(
                 replaceAfter.toSeconds(),
                 maxGroups == RebalanceRules.DEFAULT_GROUPS ? "default" : maxGroups,
                 autoRebalance);
-    return SharedSettings.of(flags, http.s3(), http.secret());
+    return SharedSettings.of(flags, http.s3(), http.secret())
+        .with("the settings for backups", backups.settings());
   }
 }

@@ -4,6 +4,7 @@ import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.master.events.EventHistory;
 import io.kittenfs.master.events.ProblemEvents;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.health.ProblemList;
 import io.kittenfs.model.cluster.FoundProblem;
@@ -38,6 +39,7 @@ public final class ProblemWatch implements Closeable {
   private final BucketWatch buckets;
   private final Supplier<List<FoundProblem>> webhookProblems;
   private final ImportState importing;
+  private final BackupReports backups;
   private final TaskQueue queue;
 
   /**
@@ -58,6 +60,7 @@ public final class ProblemWatch implements Closeable {
       BucketWatch buckets,
       Supplier<List<FoundProblem>> webhookProblems,
       ImportState importing,
+      BackupReports backups,
       EventHistory history,
       StatsHistory traffic,
       Scheduler scheduler) {
@@ -66,6 +69,7 @@ public final class ProblemWatch implements Closeable {
     this.buckets = buckets;
     this.webhookProblems = webhookProblems;
     this.importing = importing;
+    this.backups = backups;
     this.events = new ProblemEvents(history, scheduler::nanoTime);
     this.assemblyLock = new Mutex(scheduler);
     this.queue = new TaskQueue(scheduler, "problems");
@@ -123,8 +127,10 @@ public final class ProblemWatch implements Closeable {
     buckets.addProblems(list);
     if (store.election().isActing()) {
       webhookProblems.get().forEach(list::add);
+      backups.problems().forEach(problem -> list.add(problem.forReadersOf("")));
       addOverload(list);
     } else {
+      BackupReports.PROBLEM_TYPES.forEach(list::markUnchecked);
       list.markUnchecked(ProblemType.OVERLOADED);
       list.markUnchecked(ProblemType.EVENTS_STUCK);
       list.markUnchecked(ProblemType.EVENTS_LOST);

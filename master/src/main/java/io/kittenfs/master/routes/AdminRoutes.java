@@ -15,6 +15,7 @@ import io.kittenfs.http.Json;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.master.events.StatsHistory;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.master.health.BucketWatch;
 import io.kittenfs.master.health.MasterStatus;
 import io.kittenfs.master.health.ProblemList;
@@ -29,6 +30,7 @@ import io.kittenfs.master.rebalance.MissingReplicas;
 import io.kittenfs.model.cluster.MemberState;
 import io.kittenfs.model.cluster.SpaceUse;
 import io.kittenfs.wire.UsageStats;
+import io.kittenfs.wire.backup.BackupStatus;
 import io.kittenfs.wire.cluster.CacheStats;
 import io.kittenfs.wire.cluster.DiskReport;
 import io.kittenfs.wire.cluster.RebalanceStatus;
@@ -57,6 +59,7 @@ public final class AdminRoutes {
   private final BucketWatch buckets;
   private final ProblemWatch problems;
   private final ImportState importState;
+  private final BackupReports backups;
   private final InstantSource clock;
   private final Instant startedAt;
   private final String levelDbEngine;
@@ -76,6 +79,7 @@ public final class AdminRoutes {
       BucketWatch buckets,
       ProblemWatch problems,
       ImportState importState,
+      BackupReports backups,
       InstantSource clock,
       String levelDbEngine,
       String fsyncMode) {
@@ -86,6 +90,7 @@ public final class AdminRoutes {
     this.buckets = buckets;
     this.problems = problems;
     this.importState = importState;
+    this.backups = backups;
     this.clock = clock;
     this.startedAt = clock.instant();
     this.levelDbEngine = levelDbEngine;
@@ -183,15 +188,16 @@ public final class AdminRoutes {
   /** The answer to {@code GET /}. */
   record Status(
       @JsonUnwrapped ClusterStatus status,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterProblem> warnings) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterProblem> warnings,
+      BackupStatus backups) {}
 
   private Status statusNow(Exchange exchange) {
     return node.withStoreIfOpen(
             store -> {
               ProblemList list = problemsVisibleTo(exchange);
-              return new Status(store.status(list), list.warnings());
+              return new Status(store.status(list), list.warnings(), backups.status());
             })
-        .orElse(new Status(MasterStatus.STATUS_OF_CLOSED_STORE, List.of()));
+        .orElse(new Status(MasterStatus.STATUS_OF_CLOSED_STORE, List.of(), backups.status()));
   }
 
   private ProblemList problemsVisibleTo(Exchange exchange) {
@@ -301,7 +307,19 @@ public final class AdminRoutes {
       List<WorkerMetrics> workers,
       List<GroupMetrics> groups,
       Map<String, List<List<String>>> problems,
+      BackupMetrics backups,
       @JsonUnwrapped BucketWatch.BucketMetrics buckets) {}
+
+  /** The figures of the backups. Those of the last complete one are null if none is known. */
+  record BackupMetrics(boolean enabled, Long lastTimestampSeconds, Long lastAddedBytes) {
+    static BackupMetrics of(BackupStatus status) {
+      BackupStatus.Backup last = status.last();
+      return new BackupMetrics(
+          status.state() != BackupStatus.State.OFF,
+          last == null ? null : last.time().getEpochSecond(),
+          last == null ? null : last.addedBytes());
+    }
+  }
 
   /**
    * The figures of one replicated group.
@@ -375,6 +393,7 @@ public final class AdminRoutes {
                 .map(group -> new GroupMetrics(group.id(), group.divergentSlots()))
                 .toList(),
         list.problemPrefixesByType(),
+        BackupMetrics.of(backups.status()),
         usage);
   }
 
