@@ -3,7 +3,7 @@
 
 RELEASES=$CACHE/releases
 KEYCLOAK=26.4.7
-export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin:$CACHE/minio-2023/bin:$CACHE/keycloak-$KEYCLOAK/bin"
+export PATH="$PATH:/usr/sbin:/sbin:$CACHE/programs/bin:$CACHE/minio-2023/bin:$CACHE/restic-new/bin:$CACHE/keycloak-$KEYCLOAK/bin"
 
 # Prints the home of a JDK, or nothing if this machine has none of that version.
 home_of_jdk() { # MAJOR_VERSION
@@ -44,14 +44,15 @@ packages_of() { # PROGRAM
     promtool) echo apt prometheus ;;
     wine) echo apt wine wine64 ;;
     duckdb) echo conda duckdb-cli duckdb-extension-httpfs ;;
-    docker-buildx | gh | gitea | litestream | s5cmd | terraform-provider-aws | traefik) echo conda "$1" ;;
+    docker-buildx | garage | gh | gitea | litestream | s5cmd | terraform-provider-aws | traefik) echo conda "$1" ;;
     helm) echo conda kubernetes-helm ;;
     mc) echo conda minio-client ;;
     minio) echo conda minio-server ;;
-    jdk-* | kc.sh | minio-2023) ;;
+    jdk-* | kc.sh | minio-2023 | restic-new) ;;
     npm) echo conda nodejs=26 ;;
     pwsh) echo conda powershell ;;
     tofu) echo conda opentofu ;;
+    weed) echo conda seaweedfs ;;
     *) echo apt "$1" ;;
   esac
 }
@@ -90,6 +91,11 @@ install_programs() { # PROGRAM...
   if [[ " $* " == *" minio-2023 "* ]] && ! is_installed minio-2023 && is_installed micromamba; then
     micromamba create -y -q -p "$CACHE/minio-2023" --override-channels -c conda-forge minio-server=2023.08.23.10.07.06 &&
       ln -sf minio "$CACHE/minio-2023/bin/minio-2023"
+  fi
+  if [[ " $* " == *" restic-new "* ]] && ! is_installed restic-new && is_installed micromamba; then
+    # Under another name, beside Debian's.
+    micromamba create -y -q -p "$CACHE/restic-new" --override-channels -c conda-forge restic &&
+      mv "$CACHE/restic-new/bin/restic" "$CACHE/restic-new/bin/restic-new"
   fi
   for program in "$@"; do
     if [[ $program = jdk-* ]] && ! is_installed "$program" && is_installed micromamba; then

@@ -174,6 +174,14 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
+  /** Starts an S3 server of another kind, and waits until it answers. */
+  static ServerProcess other(ProcessBuilder command, int port, Path data)
+      throws IOException, InterruptedException {
+    Programs.run(command.command().getFirst(), "");
+    return new ServerProcess(
+        command, port, data, it -> it.client().send("GET", "/").status() < 500);
+  }
+
   private boolean isHealthy() {
     return client().send("GET", "/minio/health/cluster").status() == 200;
   }
