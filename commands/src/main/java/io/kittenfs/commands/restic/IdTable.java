@@ -48,6 +48,7 @@ final class IdTable implements Closeable {
     this.rows = map((long) capacity * rowBytes);
   }
 
+  @SuppressWarnings("MustBeClosedChecker") // The mapping closes its arena.
   private Mapping map(long bytes) throws IOException {
     Path file = tempFiles.create();
     try (FileChannel channel =
