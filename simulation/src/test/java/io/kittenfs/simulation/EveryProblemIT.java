@@ -42,6 +42,11 @@ class EveryProblemIT {
           ProblemType.PUBLIC_UPLOADS,
           ProblemType.NO_READ_EVENTS,
           ProblemType.IMPORT_UNPROVED,
+          ProblemType.BACKUP_FAILED,
+          ProblemType.BACKUP_LATE,
+          ProblemType.BACKUP_INCOMPLETE,
+          ProblemType.BACKUP_DAMAGED,
+          ProblemType.BACKUP_REMOVAL_STOPPED,
           ProblemType.MINIO_FILES);
 
   @TempDir private Path directory;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.app.backups.TroubledBackups;
 import io.kittenfs.app.serve.EarlierImport;
 import io.kittenfs.cluster.RemoteRules;
 import io.kittenfs.fixture.BitRot;
@@ -13,6 +14,7 @@ import io.kittenfs.fixture.Samples;
 import io.kittenfs.fixture.TestAuthority;
 import io.kittenfs.http.settings.ImportState;
 import io.kittenfs.http.settings.S3Settings;
+import io.kittenfs.master.health.BackupReports;
 import io.kittenfs.model.bucket.PublicPrefixes;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.SettingsChange;
@@ -124,6 +126,13 @@ final class ProblemCases {
     add(ProblemType.CERTIFICATE_ENDS, ProblemCases::giveEndingCertificate);
     add(ProblemType.IMPORT_UNPROVED, test -> startAfterImport(test, 4));
     add(ProblemType.MINIO_FILES, test -> startAfterImport(test, 1));
+    for (ProblemType type : BackupReports.PROBLEM_TYPES) {
+      add(
+          type,
+          test ->
+              test.cluster()
+                  .reportBackups(new TroubledBackups(type, test.cluster().clock().instant())));
+    }
   }
 
   private void addWorkers() {

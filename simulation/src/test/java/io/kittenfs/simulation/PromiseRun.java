@@ -1,5 +1,7 @@
 package io.kittenfs.simulation;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.kittenfs.master.rebalance.RebalanceRules;
 import io.kittenfs.model.cluster.SlotTable;
 import java.io.IOException;
@@ -7,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -17,11 +20,29 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 record PromiseRun(long seed) {
 
+  /** The commands that make two backups, and the one that restores the later one. */
+  private record Backups(List<String> first, List<String> later, List<String> restore) {
+    static Backups inTarFiles(Path directory) {
+      String full = directory.resolve("full.tar").toString();
+      String later = directory.resolve("later.tar").toString();
+      return new Backups(
+          List.of("backup", full),
+          List.of("backup", "--since", full, later),
+          List.of("restore", full, later));
+    }
+
+    static Backups inRepository(Path directory) {
+      List<String> backup = List.of("backup", "--to", directory.toString());
+      return new Backups(backup, backup, List.of("restore", "--from", directory.toString()));
+    }
+  }
+
   /** As {@link Simulation#run}. */
   void run(Path parent) throws IOException {
     int copies = seed % 2 == 0 ? 3 : 1;
-    Path full = parent.resolve(seed + "-full.tar");
-    Path later = parent.resolve(seed + "-later.tar");
+    Path directory = Files.createDirectory(parent.resolve(seed + "-backups"));
+    Backups backups =
+        seed % 4 < 2 ? Backups.inTarFiles(directory) : Backups.inRepository(directory);
     AtomicReference<SavedAnswers> answers = new AtomicReference<>();
     new Simulation(seed, seed % 8 == 4 ? SlotTable.SLOTS : RebalanceRules.DEFAULT_GROUPS, false)
         .run(
@@ -32,8 +53,7 @@ record PromiseRun(long seed) {
                 answers.set(
                     live(
                         new Operator(cluster, seed % 4 == 1 ? 2 : copies, Duration.ZERO),
-                        full.toString(),
-                        later.toString())));
+                        backups)));
     new Simulation(seed)
         .run(
             parent,
@@ -41,21 +61,20 @@ record PromiseRun(long seed) {
             false,
             cluster -> {
               Operator empty = new Operator(cluster, 1, answers.get().ahead());
-              empty.commands().run("restore", full.toString(), later.toString());
+              empty.commands().run(backups.restore().toArray(String[]::new));
               answers.get().check(empty);
             });
-    Files.delete(full);
-    Files.delete(later);
+    MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
-  private static SavedAnswers live(Operator store, String full, String later) {
+  private static SavedAnswers live(Operator store, Backups backups) {
     StoreLife life = new StoreLife(store);
     try {
-      life.play(() -> store.commands().run("backup", full));
+      life.play(() -> store.commands().run(backups.first().toArray(String[]::new)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    store.commands().run("backup", "--since", full, later);
+    store.commands().run(backups.later().toArray(String[]::new));
     return SavedAnswers.of(store, life.snapshots());
   }
 }

@@ -72,6 +72,8 @@ public final class SimulatedCluster {
   /** The settings of the masters that do not have the usual ones. */
   private final Map<Host, HttpSettings> changedSettings = new HashMap<>();
 
+  private BackupReports backups = BackupReports.NONE;
+
   /** What each worker reports of further disks of its process. */
   private List<DiskFault> furtherFaults = List.of();
 
@@ -158,6 +160,13 @@ public final class SimulatedCluster {
     master.start();
   }
 
+  /** Restarts the first master as that of a server which makes backups. */
+  void reportBackups(BackupReports reports) {
+    stop(master());
+    backups = reports;
+    master().start();
+  }
+
   /** Lets the workers report a fault of a further disk, since a simulated process has only one. */
   void reportFurtherDisk(DiskFault fault) {
     furtherFaults = List.of(fault);
@@ -178,7 +187,7 @@ public final class SimulatedCluster {
         maxGroups,
         MasterSettings.KEEP_DELETED,
         new JoinSettings(Optional.of(host.url()), hasStandbys ? urlsOfMasters() : List.of()),
-        BackupReports.NONE);
+        backups);
   }
 
   private WorkerSettings workerSettings(Host host, Map<String, String> variables) {

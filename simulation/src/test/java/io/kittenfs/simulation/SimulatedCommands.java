@@ -68,7 +68,13 @@ record SimulatedCommands(SimulatedClient client, NodeUrl node, String token, Ins
     CommandLine line =
         Main.commandLine(
                 new CommandContext(
-                    Map.of("KITTEN_URL", node.toString(), "KITTEN_TOKEN", token),
+                    Map.of(
+                        "KITTEN_URL",
+                        node.toString(),
+                        "KITTEN_TOKEN",
+                        token,
+                        "KITTEN_BACKUP_PASSWORD",
+                        "simulated"),
                     FileSystems.getDefault(),
                     InputStream.nullInputStream(),
                     network,

@@ -63,6 +63,7 @@ class NoCommandsInMessagesIT {
                     "backup",
                     "restore",
                     "confirm-time",
+                    "confirm-backups",
                     "replace-disk",
                     "repair-import",
                     "purge-token",

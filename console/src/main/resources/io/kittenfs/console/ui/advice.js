@@ -5,7 +5,7 @@ const COMMAND = /\b(kittenfs|mc|aws|curl) [a-z-]|\b(GET|HEAD|PUT|POST|PATCH|DELE
 
 /** The jobs that the console cannot do. The flags of the server stay, too. */
 const NEEDS_TERMINAL =
-  /\bkittenfs (serve|backup|restore|confirm-time|replace-disk|repair-import|purge-token|bucket drop-events|cluster (recover|takeover))\b/;
+  /\bkittenfs (serve|backup|restore|confirm-(time|backups)|replace-disk|repair-import|purge-token|bucket drop-events|cluster (recover|takeover))\b/;
 
 /** @param {string} text */
 export const withoutCommands = (text) =>
