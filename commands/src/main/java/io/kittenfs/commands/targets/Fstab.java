@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The file systems that a machine is meant to mount. */
 record Fstab(Path file) {
@@ -34,8 +36,14 @@ record Fstab(Path file) {
         .filter(point -> point.startsWith("/"))
         .map(file.getFileSystem()::getPath)
         .filter(point -> point.getParent() != null && real.startsWith(point))
-        .filter(
-            point -> !Files.exists(point) || Mount.of(point).equals(Mount.of(point.getParent())))
+        .filter(point -> !Files.exists(point) || isOnDiskOfAncestor(point))
         .findFirst();
+  }
+
+  /** Not only the parent counts, since the sandbox of a service puts a tmpfs in its place. */
+  private static boolean isOnDiskOfAncestor(Path point) {
+    return Stream.iterate(point.getParent(), Objects::nonNull, Path::getParent)
+        .map(Mount::of)
+        .anyMatch(Mount.of(point)::equals);
   }
 }

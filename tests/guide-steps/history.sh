@@ -1,3 +1,0 @@
-# shellcheck shell=bash
-
-before_history() { serve_photos; }
