@@ -15,10 +15,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -124,7 +126,21 @@ public final class DirectoryStorage implements Storage {
         throw e;
       }
     }
+    giveToOwner(unfinished);
     Directories.moveInto(unfinished, file);
+  }
+
+  /** A command that runs with sudo must leave nothing that the server cannot use. */
+  private void giveToOwner(Path path) throws IOException {
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    try {
+      if (view != null && !view.getOwner().equals(Files.getOwner(root))) {
+        view.setOwner(Files.getOwner(root));
+      }
+    } catch (FileSystemException e) {
+      // Only root may give files away.
+    }
   }
 
   private void createFolder(Path folder) throws IOException {
@@ -134,6 +150,7 @@ public final class DirectoryStorage implements Storage {
       }
       Directories.requireExisting(root);
       Directories.create(folder);
+      giveToOwner(folder);
     }
   }
 
