@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * Variables that users keep in {@code ~/.config/kittenfs/config}, one per line, such as {@code
  * KITTEN_URL=https://storage-1:3000}. Environment variables take precedence. A token in the file
- * goes only to the addresses in the file.
+ * goes only to the addresses in the file. Variables of AWS open the target of backups.
  */
 public final class UserConfig {
   private static final Pattern HOME_PREFIX = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=[/\\\\])");
@@ -96,7 +96,7 @@ public final class UserConfig {
   private static Map<String, String> read(Path file) throws IOException {
     Map<String, String> variables = new HashMap<>();
     try {
-      SettingsFile.read(file, "KITTEN_[A-Z_]+", "KITTEN_URL=https://host:3000")
+      SettingsFile.read(file, "(?:KITTEN|AWS)_[A-Z_]+", "KITTEN_URL=https://host:3000")
           .forEach(variable -> variables.put(variable.name(), variable.value()));
     } catch (KittenException e) {
       throw new CommandFailure(e.getMessage(), CommandFailure.USAGE);
