@@ -1060,6 +1060,9 @@ paths:
     get:
       tags: [node]
       summary: Return which node this is; browsers are sent to the console
+      description: >-
+        A master adds the state of the store. Its member "backups" has the "state" of the automatic backups, which is
+        off, idle or running. "last" is the last complete one, with "time", "objects" and "added_bytes".
       responses:
         "302": {description: where the console is}
         "200": {$ref: "#/components/responses/Document"}

@@ -3,6 +3,9 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.wire.WireJson;
+import io.kittenfs.wire.backup.BackupStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,28 @@ class ProblemsOnTheOverviewIT extends WithAndWithoutSecret {
     change("PUT", "/kv:buckets/brimming/quota?quota_objects=none");
     change("PUT", "/kv:buckets/unlimited/quota?quota_bytes=1000000");
     page.awaitText("All is well");
+  }
+
+  @Test
+  void theLastBackupOrThatThereAreNone() {
+    page.open("overview");
+    page.awaitText("The store makes no backups by itself.");
+    assertThat(page.find(".backups a").getDomProperty("href"))
+        .endsWith("/ui/manual?page=backup.md");
+
+    BackupStatus.Backup last =
+        new BackupStatus.Backup(Instant.parse("2026-06-15T12:00:00Z"), 12, 5_000_000);
+    Object shown =
+        browser.executeAsyncScript(
+            """
+            const [json, done] = arguments;
+            import('/ui/health.js').then(({backupLine}) => done(backupLine(JSON.parse(json)).textContent));
+            """,
+            WireJson.text(new BackupStatus(BackupStatus.State.RUNNING, last)));
+    assertThat(shown)
+        .asString()
+        .containsSubsequence(
+            "last complete backup", "2026", "12 objects", "added 5", "MB", "is running");
   }
 
   @Test

@@ -164,6 +164,11 @@ interface ClusterStatus {
   usable_bytes?: number;
   fills_first?: number;
   keep_deleted_seconds?: number;
+  backups?: Backups;
+}
+interface Backups {
+  state: 'off' | 'idle' | 'running';
+  last?: { time: string; objects: number; added_bytes: number };
 }
 interface Space {
   values: number;

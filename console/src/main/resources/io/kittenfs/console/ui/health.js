@@ -2,9 +2,10 @@
 
 import { h, byId, every } from './dom.js';
 import { badge, bar, card } from './controls.js';
-import { duration, message, reason, size } from './format.js';
+import { counted, duration, message, reason, size, time } from './format.js';
 import { icon } from './icons.js';
 import { remedyOf, withoutCommands } from './advice.js';
+import { ROOT } from './root.js';
 
 /** @import {Children} from './dom.js' */
 /** @typedef {'good' | 'info' | 'warn' | 'bad'} Tone */
@@ -57,7 +58,7 @@ export function health({ problems, replicas }) {
         {},
         'All objects can be read and written. ',
         replicas === 1
-          ? message('Each has one copy, so a lost disk loses objects: keep a backup with `kittenfs backup`.')
+          ? 'Each has one copy, so a lost disk loses objects.'
           : 'Each has three copies, so any one disk may fail.',
       ),
     tone === 'warn' && h('p', {}, `All objects can still be read${lacksCopies ? ', but some lack a copy' : ''}.`),
@@ -69,6 +70,26 @@ export function health({ problems, replicas }) {
 
 /** @param {ClusterStatus} status */
 export const risks = ({ warnings = [] }) => warnings.length > 0 && card('Warnings', warnings.map(withRemedy));
+
+/** @param {Backups} backups */
+export const backupLine = ({ state, last }) =>
+  h(
+    'p.card.backups',
+    {},
+    state === 'off'
+      ? [
+          'The store makes no backups by itself. ',
+          h('a', { href: `${ROOT}/ui/manual?page=backup.md`, target: '_blank' }, 'Set them up'),
+        ]
+      : last
+        ? [
+            'The last complete backup is of ',
+            time(last.time),
+            `. It has ${counted(last.objects, 'object')}, and added ${size(last.added_bytes)}.`,
+          ]
+        : 'No complete backup is known yet.',
+    state === 'running' && ' A backup is running.',
+  );
 
 /** @param {Rebalance} rebalance */
 export function progress(rebalance) {

@@ -6,7 +6,19 @@ import { counted, duration, message, number, size, time, visible } from './forma
 import { withoutCommands } from './advice.js';
 import { ask, inParallel, pages } from './api.js';
 import { MILLISECONDS, PER_SECOND, chart } from './charts.js';
-import { countMachines, disk, health, isUp, keepDrawing, label, progress, risks, shortly, state } from './health.js';
+import {
+  backupLine,
+  countMachines,
+  disk,
+  health,
+  isUp,
+  keepDrawing,
+  label,
+  progress,
+  risks,
+  shortly,
+  state,
+} from './health.js';
 import { linkTo } from './address.js';
 import { listBuckets } from './directory.js';
 import { isBucket, isInternal, usage, usageOf } from './folder.js';
@@ -241,6 +253,7 @@ export async function overview({ page, caller, left }) {
       top,
       progress(rebalance),
       figures(status, workers, await countObjects(workers), caller.version),
+      status.backups && backupLine(status.backups),
       risks(status),
     );
     update(space, spaceOnDisks(workers));
