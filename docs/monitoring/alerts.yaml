@@ -2,7 +2,8 @@
 groups:
   - name: kittenfs
     rules:
-      # Fires for every type of problem but the warnings. The other alerts come sooner, or name a worker or a bucket.
+      # Fires for every type of problem but the warnings, also for a late, failed or incomplete backup.
+      # The other alerts come sooner, or name a worker or a bucket.
       - alert: KittenFSProblem
         expr: >-
           max without (instance)

@@ -57,6 +57,8 @@ class MonitoringFilesIT {
         server
             .calledWith(new ClientSecurity(Optional.of(GuardedRoutes.SECRET), Optional.empty()))
             .environment("KITTEN_CLUSTER_SECRET", GuardedRoutes.SECRET)
+            .environment("KITTEN_BACKUP_TO", directory.resolve("backups").toString())
+            .environment("KITTEN_BACKUP_PASSWORD", "a password")
             .flags("--plain-http", "--insecure")
             .launch());
   }
