@@ -10,9 +10,16 @@ x-machine: &machine
     KITTEN_JOIN: a,b,c
     KITTEN_CLUSTER_SECRET: ${KITTEN_CLUSTER_SECRET:-}
     KITTEN_INSECURE: ${KITTEN_INSECURE:-}
+    # Backups to an S3 server; see docs/backup.md.
+    KITTEN_BACKUP_TO: ${KITTEN_BACKUP_TO:-}
+    KITTEN_BACKUP_PASSWORD: ${KITTEN_BACKUP_PASSWORD:-}
+    AWS_ACCESS_KEY_ID: ${AWS_ACCESS_KEY_ID:-}
+    AWS_SECRET_ACCESS_KEY: ${AWS_SECRET_ACCESS_KEY:-}
   restart: unless-stopped
   stop_grace_period: 15s
   read_only: true
+  # kittenfs restore has its temporary files here, and a native library.
+  tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
 

@@ -8,6 +8,7 @@ memory: 1Gi
 clusterDomain: cluster.local
 # Further names by which clients reach the store.
 hosts: []
+# The settings for backups are in the Secret RELEASE-backup; see docs/docker.md.
 # Further variables, as in a pod: [{name: KITTEN_KEEP_DELETED, value: 7d}]
 env: []
 # As in a pod. For a private registry: [{name: my-registry}]

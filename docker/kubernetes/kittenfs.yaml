@@ -61,6 +61,8 @@ spec:
         - name: kittenfs
           image: kittenfs:latest
           imagePullPolicy: IfNotPresent
+          envFrom:
+            - secretRef: {name: "kittenfs-backup", optional: true}
           env:
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
@@ -98,9 +100,12 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: store-id, mountPath: /var/lib/kittenfs-id}
+            - {name: tmp, mountPath: /tmp}
             - {name: secret, mountPath: /secret, readOnly: true}
       volumes:
         - name: store-id
+          emptyDir: {}
+        - name: tmp
           emptyDir: {}
         - name: secret
           secret: {secretName: "kittenfs", defaultMode: 0440}

@@ -60,6 +60,18 @@ misses_its_disk() {
 }
 check "the service does not start without its store" misses_its_disk
 
+has_backup() { [[ $(on_machine 'kittenfs status' 2>&1) == *"The last complete backup"* ]]; }
+
+backs_up() {
+  on_machine "grep ^KITTEN_BACKUP_TO=/ docs/backup.md >>/etc/default/kittenfs
+    echo KITTEN_BACKUP_PASSWORD=a-password | tee -a /etc/default/kittenfs >>~/.config/kittenfs/config
+    systemctl restart kittenfs"
+  await "the first backup" has_backup
+  quietly on_machine 'kittenfs rm kv:cat.jpg && kittenfs restore --from /var/lib/private/kittenfs-backup kv:cat.jpg'
+  has_photo 'kittenfs cat kv:cat.jpg'
+}
+check "the service backs up to its directory for backups" backs_up
+
 mirrors() {
   on_machine 'install -m 600 ~/.config/kittenfs/config /etc/default/kittenfs-mirror
     cp /usr/share/doc/kittenfs/kittenfs-mirror.service /etc/systemd/system'

@@ -72,6 +72,9 @@ spec:
         - name: kittenfs
           image: {{ .Values.image }}
           imagePullPolicy: IfNotPresent
+          # KITTEN_BACKUP_TO, its password and its keys, if the store makes backups.
+          envFrom:
+            - secretRef: {name: "{{ $name }}-backup", optional: true}
           env:
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
@@ -116,10 +119,14 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: store-id, mountPath: /var/lib/kittenfs-id}
+            - {name: tmp, mountPath: /tmp}
             - {name: secret, mountPath: /secret, readOnly: true}
       volumes:
         # Lasts as long as the pod, which therefore refuses to start if its node reboots without the disk.
         - name: store-id
+          emptyDir: {}
+        # For kittenfs restore.
+        - name: tmp
           emptyDir: {}
         - name: secret
           secret: {secretName: "{{ $name }}", defaultMode: 0440}
