@@ -17,8 +17,8 @@ PATH=$PATH:/usr/sbin:/sbin
 mapfile -t PAGES < <(basename -s .sh "$ROOT"/tests/guide-steps/*.sh | grep -vx common)
 
 run_pages() { # PAGE...
-  local program programs="age ansible aws caddy ccache certbot chromium duckdb gcc git ip mc minio nginx node pebble pgbackrest
-    promtool rclone restic ruby s3fs tofu traefik"
+  local program programs="ansible aws caddy ccache certbot chromium duckdb gcc git ip mc minio nginx node pebble pgbackrest
+    promtool rclone openssl restic ruby s3fs tofu traefik"
   [ "$*" != README ] || programs="aws ip"
   if [ "$(id -u)" -ne 0 ] || ! unshare --net --mount true; then
     say "The guides need root, and namespaces of Linux." >&2

@@ -1,20 +1,26 @@
 # shellcheck shell=bash
 
+# Nobody types the password.
+restic() { RESTIC_PASSWORD=choose-another-password command restic "$@"; }
+
 before_backup() {
-  mkdir -p /mnt/backup
+  start_backup_target
   take_the_tour
+  write_backup_settings
 }
 
-before_backup_run_it_every_night() { touch /mnt/backup/kittenfs/2020-01-0{1..8}-033001.tar; }
+before_backup_see_that_it_worked() { await has_backup; }
 
-before_backup_end() {
-  diff -r unpacked/family/recipes recipes
-  ./backup.sh
-  local kept=(/mnt/backup/kittenfs/2*.tar)
-  [ ${#kept[@]} -eq 7 ]
-  [ "${kept[0]##*/}" = 2020-01-04-033001.tar ]
-  [ -s "${kept[6]}" ]
-  echo '"cluster":"of another store"' >/mnt/backup/kittenfs/store-id
-  if ./backup.sh; then return 1; fi
-  [ -e "${kept[0]}" ]
+before_backup_get_one_file_back() {
+  write_backup_config
+  echo Oops | kittenfs cp - kv:family/recipes/soup.txt
+}
+
+before_backup_back_up_to_a_disk() {
+  kittenfs cat kv:family/recipes/soup.txt | cmp - recipes/soup.txt
+  diff -r unpacked/objects/family/recipes recipes
+  sed -i '/^KITTEN_BACKUP_TO=/d; /^AWS_/d' /etc/default/kittenfs
+  grep ^KITTEN_BACKUP_TO=/ "$ROOT/docs/backup.md" >>/etc/default/kittenfs
+  systemctl restart kittenfs
+  await has_backup
 }

@@ -68,3 +68,21 @@ take_the_tour() {
 anna_reads_the_recipe() { # [PASSWORD]
   curl -u "anna:${1:-annas-password}" localhost:3000/kv/family/recipes/pancakes.txt | grep -x "Flour, milk, eggs"
 }
+
+# The S3 server of backup.md, whose certificate KittenFS and restic then trust.
+start_backup_target() {
+  mkdir target-certs
+  openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=s3.example.net -addext subjectAltName=DNS:s3.example.net \
+    -keyout target-certs/private.key -out target-certs/public.crt
+  export AWS_CA_BUNDLE=$PWD/target-certs/public.crt SSL_CERT_FILE=$PWD/target-certs/public.crt
+  echo 10.0.0.2 s3.example.net >>/etc/hosts
+  MINIO_ROOT_USER=YOUR_KEY MINIO_ROOT_PASSWORD=YOUR_SECRET_KEY MINIO_BROWSER=off \
+    minio server --address 10.0.0.2:443 --certs-dir target-certs target-data &
+  await curl --cacert "$SSL_CERT_FILE" https://s3.example.net/minio/health/cluster
+}
+
+write_backup_settings() { block_in backup ini >>/etc/default/kittenfs; }
+
+write_backup_config() { block_in backup ini | grep -v ^KITTEN_BACKUP_TO= >>~/.config/kittenfs/config; }
+
+has_backup() { [[ $(kittenfs status) == *"The last complete backup"* ]]; }

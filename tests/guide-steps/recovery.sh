@@ -9,9 +9,12 @@ kittenfs() {
 }
 
 before_recovery() {
+  start_backup_target
   take_the_tour
-  mkdir -p /mnt/backup/kittenfs
-  kittenfs backup /mnt/backup/kittenfs/2027-03-01-033001.tar
+  write_backup_settings
+  write_backup_config
+  systemctl restart kittenfs
+  await has_backup
   echo Oops | kittenfs cp - kv:family/recipes/pancakes.txt
 }
 
@@ -32,13 +35,15 @@ before_recovery_from_a_backup() {
 before_recovery_the_server_is_gone() {
   anna_reads_the_recipe
   echo Oops | kittenfs cp - kv:family/recipes/pancakes.txt
-  kittenfs restore --only kv:family/recipes/ /mnt/backup/kittenfs/2027-03-01-033001.tar
+  kittenfs restore --from s3:https://s3.example.net/acme/kittenfs kv:family/recipes/
   anna_reads_the_recipe
   systemctl stop kittenfs
-  block_in recovery ini | sed "s|YOUR_SECRET|$(cat /var/lib/kittenfs/cluster-secret)|" >>/etc/default/kittenfs
   rm -r /var/lib/private/kittenfs /var/lib/kittenfs-id
 }
 
-before_recovery_i_lost_my_token() { anna_reads_the_recipe; }
+before_recovery_i_lost_my_token() {
+  anna_reads_the_recipe
+  await kittenfs status --check
+}
 
 before_recovery_end() { anna_reads_the_recipe a-new-password; }
