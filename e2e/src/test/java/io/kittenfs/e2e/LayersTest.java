@@ -57,7 +57,7 @@ class LayersTest {
               store.value store.record store.command store.database store.legacy store.runtime
                 store.blob store.feed store.maintenance store.transfer store store.keys
               raft raft.ratis
-              kv.watch kv.past kv.request kv.zip kv
+              kv.watch kv.past kv.request kv.zip kv.move kv
               s3.protocol s3.body s3.rules s3.signature access.admin access.signon s3.operations
                 s3.events s3.uploads s3
               worker.cache worker.moves worker.registration worker.groups.storage worker.groups
@@ -67,7 +67,7 @@ class LayersTest {
                 master.membership master.rebalance master.standby master.health master.events
                 master.node access.routes master.notify.source master.legacy master.notify
                 master.routes master
-              commands.legacy commands commands.cluster commands.selection commands.objects
+              commands commands.legacy commands.cluster commands.selection commands.objects
                 commands.changes commands.buckets commands.accounts commands.cp commands.restic
                 commands.targets commands.snapshots commands.backup commands.mirror
               app.home app.background app.disks app.minio.drives app.minio app.legacy

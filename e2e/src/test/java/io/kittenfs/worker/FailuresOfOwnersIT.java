@@ -23,6 +23,7 @@ import io.kittenfs.s3.S3Routes;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.TestStores;
 import io.kittenfs.tasks.SystemScheduler;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -89,7 +90,7 @@ class FailuresOfOwnersIT {
                   limits,
                   clock,
                   client.scheduler())
-              .addTo(routes);
+              .addTo(routes, UpgradeGate.OPEN);
           S3Routes.addTo(
               routes,
               new BucketDirectory(

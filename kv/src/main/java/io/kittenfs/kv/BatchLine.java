@@ -18,6 +18,7 @@ import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.request.MediaTypes;
 import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.KeyCall;
+import io.kittenfs.kv.move.KeyMove;
 import io.kittenfs.kv.request.TimeToLive;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.RepresentationFields;
@@ -52,6 +53,7 @@ import java.util.stream.Stream;
  *     ?since=}, or one old version
  * @param holds whether the deleted value is held, as with {@code ?hold=}
  * @param version as in {@code ?version=}
+ * @param move present for a move, whose method is DELETE because its key is the source
  */
 record BatchLine(
     String method,
@@ -61,7 +63,8 @@ record BatchLine(
     byte[] body,
     Removal removal,
     boolean holds,
-    Optional<VersionId> version) {
+    Optional<VersionId> version,
+    Optional<KeyMove> move) {
   /** The largest value that a line puts or gets. */
   static final int MAX_VALUE_BYTES = 1 << 20;
 
@@ -75,7 +78,7 @@ record BatchLine(
       "Each line must be one JSON object, such as {\"get\": \"KEY\"}. With curl, use --data-binary"
           + " @FILE, which keeps the lines of a file.";
 
-  private static final List<String> REQUEST_KINDS = List.of("get", "put", "delete", "undo");
+  private static final List<String> REQUEST_KINDS = List.of("get", "put", "delete", "undo", "move");
 
   /** Members of a line that become header fields of the request. */
   private static final Map<String, String> HEADERS_BY_MEMBER =
@@ -91,7 +94,9 @@ record BatchLine(
           "delete",
           List.of("if_match", "if_none_match", "forever", "held", "hold", "since", "version"),
           "undo",
-          List.of("if_match", "if_none_match", "version"));
+          List.of("if_match", "if_none_match", "version"),
+          "move",
+          Stream.concat(Stream.of("if_match"), KeyMove.PARAMETERS.stream()).toList());
 
   /** Refuses duplicate members and a second object, which would be dropped silently. */
   private static final ObjectReader READER =
@@ -114,7 +119,8 @@ record BatchLine(
     JsonNode line = parseObject(json);
     List<String> requests = REQUEST_KINDS.stream().filter(line::has).toList();
     if (requests.size() != 1) {
-      throw invalid("Name the key with exactly one of \"get\", \"put\", \"delete\" and \"undo\".");
+      throw invalid(
+          "Name the key with exactly one of \"get\", \"put\", \"delete\", \"undo\" and \"move\".");
     }
     String request = requests.get(0);
     Key key = Key.of(textMember(line, request));
@@ -139,7 +145,12 @@ record BatchLine(
       }
     }
     byte[] body = request.equals("put") ? value(line, headers) : new byte[0];
-    String method = request.equals("undo") ? "POST" : request.toUpperCase(Locale.ROOT);
+    String method =
+        switch (request) {
+          case "undo" -> "POST";
+          case "move" -> "DELETE";
+          default -> request.toUpperCase(Locale.ROOT);
+        };
     Optional<VersionId> version =
         optionalTextMember(line, KvProtocol.VERSION_PARAMETER).map(VersionId::of);
     Removal removal = removal(line, version.filter(any -> request.equals("delete")));
@@ -151,7 +162,16 @@ record BatchLine(
         body,
         removal,
         booleanMember(line, KvProtocol.HOLD_PARAMETER),
-        version);
+        version,
+        request.equals("move") ? Optional.of(move(key, line)) : Optional.empty());
+  }
+
+  private static KeyMove move(Key from, JsonNode line) {
+    return KvMove.parse(
+        from,
+        optionalTextMember(line, "if_match"),
+        name -> optionalTextMember(line, name),
+        name -> booleanMember(line, name));
   }
 
   private static Removal removal(JsonNode line, Optional<VersionId> oldVersion) {

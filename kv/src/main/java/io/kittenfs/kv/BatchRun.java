@@ -11,21 +11,30 @@ import io.kittenfs.keys.ChangeOptions;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.kv.move.KeyMover;
 import io.kittenfs.kv.request.DeletionId;
 import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.VersionId;
+import io.kittenfs.tasks.Scheduler;
+import io.kittenfs.tasks.TaskGroup;
+import io.kittenfs.wire.UpgradeGate;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs the lines of one batch in rounds, each with at most one line of a key, and writes their
@@ -42,9 +51,13 @@ final class BatchRun {
 
   private static final int MAX_SMALL_VALUE_BYTES = 32 << 10;
 
+  private static final int PARALLEL_MOVES = 8;
+
   private final Exchange exchange;
   private final ClusterKeys keys;
   private final AccessControl control;
+  private final KeyMover mover;
+  private final Scheduler scheduler;
   private final int maxSmallValueBytes;
   private final DeletionId deletion;
 
@@ -72,7 +85,15 @@ final class BatchRun {
     }
   }
 
-  BatchRun(Exchange exchange, ClusterKeys keys, AccessControl control, List<BatchLine> lines) {
+  BatchRun(
+      Exchange exchange,
+      ClusterKeys keys,
+      AccessControl control,
+      UpgradeGate upgrade,
+      Scheduler scheduler,
+      List<BatchLine> lines) {
+    this.mover = new KeyMover(exchange, keys, control, upgrade);
+    this.scheduler = scheduler;
     this.exchange = exchange;
     this.keys = keys;
     this.control = control;
@@ -124,7 +145,7 @@ final class BatchRun {
     List<PendingLine> round = new ArrayList<>();
     Set<Key> seen = new HashSet<>();
     for (PendingLine next : pending) {
-      if (next.responseLine == null && seen.add(next.line.key())) {
+      if (next.responseLine == null && addKeys(next.line, seen)) {
         used += next.reservedValueBytes;
         if (round.isEmpty() || next.reservedValueBytes == 0 || used <= MEMORY_BUDGET_BYTES) {
           round.add(next);
@@ -134,7 +155,48 @@ final class BatchRun {
     return round;
   }
 
+  /** Adds the keys of a line to a set, and returns whether all of them are new there. */
+  private static boolean addKeys(BatchLine line, Set<Key> keys) {
+    boolean isNew = keys.add(line.key());
+    return line.move().map(move -> keys.add(move.to())).orElse(true) && isNew;
+  }
+
   private void run(List<PendingLine> round) {
+    Map<Boolean, List<PendingLine>> byIsMove =
+        round.stream().collect(Collectors.partitioningBy(next -> next.line.move().isPresent()));
+    runCalls(byIsMove.get(false));
+    if (!byIsMove.get(true).isEmpty()) {
+      runMoves(byIsMove.get(true));
+    }
+  }
+
+  /** A move takes several calls, so moves run side by side to share their syncs. */
+  private void runMoves(List<PendingLine> moves) {
+    Map<PendingLine, KittenException> failures = new ConcurrentHashMap<>();
+    try (TaskGroup tasks = new TaskGroup(scheduler, "moves", PARALLEL_MOVES)) {
+      for (PendingLine next : moves) {
+        try {
+          Supplier<KeyMover.Moved> move =
+              mover.prepare(next.line.move().orElseThrow(), next.change.idempotencyKey());
+          tasks.start(
+              1,
+              () -> {
+                try {
+                  next.responseLine = WireJson.write(move.get());
+                  next.statusLogger.accept(204);
+                } catch (KittenException e) {
+                  failures.put(next, e);
+                }
+              });
+        } catch (KittenException e) {
+          failures.put(next, e);
+        }
+      }
+    }
+    moves.stream().filter(failures::containsKey).forEach(next -> fail(next, failures.get(next)));
+  }
+
+  private void runCalls(List<PendingLine> round) {
     List<PendingLine> allowed = new ArrayList<>();
     List<KeyCall> calls = new ArrayList<>();
     for (PendingLine next : round) {

@@ -2,14 +2,11 @@ package io.kittenfs.kv;
 
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.error.ErrorCode;
-import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.KeyLists;
 import io.kittenfs.keys.VersionListing;
 import io.kittenfs.keys.folders.FolderLists;
 import io.kittenfs.model.ListScope;
 import io.kittenfs.wire.ListedKey;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.Optional;
@@ -19,16 +16,8 @@ record ClusterLists(KeyLists keys, ListScope scope) implements FolderLists {
   @Override
   public Iterator<ListingEntry> values(ListScope.Kind kind) {
     return keys.list(scope.withKind(kind), Optional.empty(), Integer.MAX_VALUE).stream()
-        .map(ClusterLists::entry)
+        .map(ListedKey::entryFromDisk)
         .iterator();
-  }
-
-  private static ListingEntry entry(ListedKey listed) {
-    try {
-      return listed.entry();
-    } catch (IOException e) {
-      throw new KittenException(ErrorCode.BAD_GATEWAY, "A disk sent a malformed list.", e);
-    }
   }
 
   @Override

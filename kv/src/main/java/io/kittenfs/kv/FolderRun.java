@@ -238,7 +238,7 @@ final class FolderRun {
     writeLine(exchange.stream(), totals);
   }
 
-  private static void writeLine(OutputStream out, Object document) throws IOException {
+  static void writeLine(OutputStream out, Object document) throws IOException {
     out.write(WireJson.write(document));
     out.write('\n');
     out.flush();

@@ -62,12 +62,13 @@ public record KeyProtocols(
     RuleChanges changes = names.withWritableCheck(rules);
     Subscriptions subscriptions = new Subscriptions(client.feeds(), limits.waiters(), scheduler);
     new KvRoutes(keys, subscriptions, new Explanation(client)::document, limits, clock, scheduler)
-        .addTo(routes);
+        .addTo(routes, rules.upgrade());
     PublicRoutes.addTo(routes, changes, limits.forwarding());
     BucketDirectory buckets =
         new BucketDirectory(keys, s3.buckets(), routes.control()::rules, changes);
     routes.control().bucketCreation().setBucketFinder(buckets::exists);
     new BucketRoutes(buckets, routes.control(), limits.lists(), clock).addTo(routes);
+    new KvMove(buckets, routes.control(), limits, rules.upgrade(), clock).addTo(routes);
     new ZipRoute(keys, routes.control(), limits, routes.spools()).addTo(routes);
     s3Routes.addTo(routes, buckets, subscriptions, limits, s3, clock, scheduler, random);
   }

@@ -5,11 +5,12 @@ import static io.kittenfs.error.KittenException.invalid;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
-import io.kittenfs.http.Bulkhead;
+import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.kv.request.WriteHeaders;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,33 +27,43 @@ final class KvBatch {
 
   private final ClusterKeys keys;
   private final AccessControl control;
-  private final Bulkhead batches;
-  private final Bulkhead lists;
+  private final Bulkheads limits;
+  private final UpgradeGate upgrade;
 
   /**
    * @param control checks each line
-   * @param batches limits batches
-   * @param lists limits lists; each batch counts as one
+   * @param limits each batch also counts as a list
    */
-  KvBatch(ClusterKeys keys, AccessControl control, Bulkhead batches, Bulkhead lists) {
+  KvBatch(ClusterKeys keys, AccessControl control, Bulkheads limits, UpgradeGate upgrade) {
     this.keys = keys;
     this.control = control;
-    this.batches = batches;
-    this.lists = lists;
+    this.limits = limits;
+    this.upgrade = upgrade;
   }
 
   /** Answers with one line for each line of the request, in the same order. */
   void answer(Exchange exchange) throws IOException {
     WriteHeaders.refuseS3Headers(exchange);
     exchange.receiveBody(MAX_BODY_BYTES);
-    batches.run(() ->
-        lists.run(() -> {
-          // Reads the whole body first, because many clients read no response before they
-          // have sent everything.
-          List<BatchLine> lines = lines(exchange);
-          exchange.begin(200, KvList.NDJSON_TYPE);
-          new BatchRun(exchange, keys.forRequest(exchange.requestId()), control, lines).answer();
-        }));
+    limits
+        .batches()
+        .run(() ->
+            limits
+                .lists()
+                .run(() -> {
+                  // Reads the whole body first, because many clients read no response before they
+                  // have sent everything.
+                  List<BatchLine> lines = lines(exchange);
+                  exchange.begin(200, KvList.NDJSON_TYPE);
+                  new BatchRun(
+                          exchange,
+                          keys.forRequest(exchange.requestId()),
+                          control,
+                          upgrade,
+                          limits.scheduler(),
+                          lines)
+                      .answer();
+                }));
   }
 
   private static List<BatchLine> lines(Exchange exchange) throws IOException {

@@ -23,6 +23,7 @@ import io.kittenfs.model.RequestId;
 import io.kittenfs.model.history.Removal;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.KvProtocol;
+import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -74,8 +75,8 @@ public final class KvRoutes {
   }
 
   /** Adds the routes. */
-  public void addTo(Routes routes) {
-    KvBatch batch = new KvBatch(keys, routes.control(), limits.batches(), limits.lists());
+  public void addTo(Routes routes, UpgradeGate upgrade) {
+    KvBatch batch = new KvBatch(keys, routes.control(), limits, upgrade);
     WatchRoutes watch = new WatchRoutes(keys, subscriptions, routes.control(), scheduler);
     watch.addTo(routes);
     new VersionRoutes(keys, routes.control(), limits, clock).addTo(routes);

@@ -69,7 +69,8 @@ final class PutHead {
         TimeToLive.of(exchange),
         TimeParameters.of(exchange),
         DigestClaims.of(exchange),
-        !isRaw && fields.contentType().filter(MediaTypes::isForm).isPresent());
+        !isRaw && fields.contentType().filter(MediaTypes::isForm).isPresent(),
+        exchange.query().flag(KvProtocol.OVERDRAW_PARAMETER));
   }
 
   private static void requireWholeBody(Exchange exchange) {

@@ -436,6 +436,34 @@ paths:
           content:
             application/x-ndjson: {schema: {$ref: "#/components/schemas/BatchAnswer"}}
         default: {$ref: "#/components/responses/Problem"}
+  /kv:move:
+    post:
+      tags: [keys]
+      summary: Move one key, or plan a move of keys and folders
+      parameters:
+        - {name: key, in: query, description: the source; its ETag goes into If-Match, schema: {type: string}}
+        - {name: to, in: query, description: the target, schema: {type: string}}
+        - {name: replace, in: query, description: "the ETag of the target, or * for any; without it, the target must not exist", schema: {type: string}}
+        - {name: modified_at, in: query, description: by default that of the source, schema: {type: string, format: date-time}}
+        - {name: back, in: query, description: "reverts a move, and so may exceed the quota as an undo may", schema: {type: boolean}}
+        - {name: restore, in: query, description: the source gets its former value back, schema: {type: boolean}}
+        - {name: dry_run, in: query, description: plans the move in the body, schema: {type: boolean}}
+        - {name: steps, in: query, description: "with dry_run: a line for each step, and then the totals", schema: {type: boolean}}
+        - {$ref: "#/components/parameters/IfMatch"}
+      requestBody:
+        content:
+          application/json: {schema: {$ref: "#/components/schemas/ToMove"}}
+      responses:
+        "200":
+          description: the target was replaced; or the plan
+          content:
+            application/json: {schema: {anyOf: [{$ref: "#/components/schemas/BatchAnswer"}, {$ref: "#/components/schemas/MoveTotals"}]}}
+            application/x-ndjson: {schema: {anyOf: [{$ref: "#/components/schemas/MoveStep"}, {$ref: "#/components/schemas/MoveTotals"}]}}
+        "201":
+          description: the target is new
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/BatchAnswer"}}
+        default: {$ref: "#/components/responses/Problem"}
   /kv:zip:
     get:
       tags: [keys]
@@ -1209,6 +1237,7 @@ components:
       headers:
         ETag: {schema: {type: string}}
         Repr-Digest: {description: SHA-256 of the whole value, schema: {type: string}}
+        Kitten-Damaged: {description: "in a HEAD, if the store has found damage in the value", schema: {type: boolean}}
       content:
         "*/*": {schema: {type: string, format: binary}}
     Stored:
@@ -1370,12 +1399,18 @@ components:
         line: {$ref: "#/components/schemas/BatchLine"}
     BatchLine:
       type: object
-      description: has get, put, delete or undo, each with a key
+      description: has get, put, delete, undo or move, each with a key
       properties:
         get: {type: string}
         put: {type: string}
         delete: {type: string}
         undo: {type: string}
+        move: {type: string, description: "takes if_match, and the five members below as /kv:move does"}
+        to: {type: string}
+        replace: {type: string}
+        modified_at: {type: string, format: date-time}
+        back: {type: boolean}
+        restore: {type: boolean}
         forever: {type: boolean}
         held: {type: boolean, description: destroys only the held values}
         hold: {type: boolean, description: the deleted value stays on a full disk}
@@ -1397,7 +1432,51 @@ components:
         content_type: {type: string}
         value: {type: string}
         base64: {type: string}
+        restored: {type: boolean, description: for a move with restore}
         detail: {type: string}
+    ToMove:
+      type: object
+      required: [moves]
+      additionalProperties: false
+      properties:
+        moves:
+          type: array
+          items:
+            type: object
+            description: has a key, or a prefix that ends with a slash
+            required: [to]
+            properties: {key: {type: string}, prefix: {type: string}, to: {type: string}}
+        copy: {type: boolean, description: the sources stay}
+        buckets: {type: boolean, description: the client creates and deletes the buckets that the totals name}
+    MoveStep:
+      type: object
+      required: [key, to, bytes, line]
+      properties:
+        key: {type: string}
+        to: {type: string}
+        bytes: {type: integer}
+        effects:
+          type: array
+          items:
+            type: object
+            required: [kind]
+            properties:
+              kind: {enum: [replaced, replaced_version, public, shared, rule, lock, outside, private, unshared, old_version]}
+              detail: {type: string}
+        line: {$ref: "#/components/schemas/BatchLine"}
+    MoveTotals:
+      type: object
+      required: [keys, bytes, notes, effects, creates, deletes]
+      properties:
+        keys: {type: integer}
+        bytes: {type: integer}
+        notes: {type: array, description: sentences about folders and buckets, items: {type: string}}
+        effects: {type: array, description: sentences about the objects, items: {type: string}}
+        obstacle: {type: string, description: why the move cannot be done as a whole}
+        creates:
+          type: array
+          items: {type: object, required: [name], properties: {name: {type: string}, like: {type: string}}}
+        deletes: {type: array, items: {type: string}}
     ToSign:
       type: object
       required: [key, method, ttl]

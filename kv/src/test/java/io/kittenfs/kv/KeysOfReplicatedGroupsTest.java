@@ -47,6 +47,7 @@ import io.kittenfs.transport.TestClients;
 import io.kittenfs.wire.GapsPage;
 import io.kittenfs.wire.KeyReplica;
 import io.kittenfs.wire.ListingPage;
+import io.kittenfs.wire.UpgradeGate;
 import io.kittenfs.wire.UsagePage;
 import io.kittenfs.wire.cluster.ClusterMap;
 import io.kittenfs.wire.cluster.ClusterView;
@@ -119,7 +120,7 @@ class KeysOfReplicatedGroupsTest {
                         limits,
                         InstantSource.system(),
                         new SystemScheduler())
-                    .addTo(routes));
+                    .addTo(routes, UpgradeGate.OPEN));
     running.add(0, service);
     return new RawClient(service.port());
   }

@@ -52,6 +52,9 @@ class RoutesOfAMasterAreGuardedTest {
   /** Checks the rights for each line of the body. */
   private static final String BATCH = "POST /kv:batch";
 
+  /** Checks the rights for the keys in its parameters or its body. */
+  private static final String MOVE = "POST /kv:move";
+
   /** Signs only requests that the caller may send. */
   private static final String SIGN = "POST /kv:sign";
 
@@ -107,6 +110,7 @@ class RoutesOfAMasterAreGuardedTest {
                 FOR_EVERYBODY,
                 new String[] {
                   BATCH,
+                  MOVE,
                   SIGN,
                   "GET /whoami",
                   "POST /ui/login/session",
@@ -219,6 +223,7 @@ class RoutesOfAMasterAreGuardedTest {
             "GET /ui/read",
             "POST /ui/qr",
             BATCH,
+            MOVE,
             SIGN);
   }
 
@@ -271,6 +276,7 @@ class RoutesOfAMasterAreGuardedTest {
             "PATCH /kv/{key}",
             BATCH,
             "POST /kv:buckets/{name}",
+            MOVE,
             SIGN,
             "POST /kv:undo",
             "POST /kv:undo/{key}",

@@ -242,6 +242,14 @@ final class CostedOperations {
         elements,
         folder -> kv("DELETE", "/kv?forever=true&prefix=" + folder, ""));
     onDeleted("POST /kv:undo", elements, folder -> kv("POST", "/kv:undo?prefix=" + folder, ""));
+    onKeys(
+        "POST /kv:move",
+        elements,
+        folder ->
+            kv(
+                "POST",
+                "/kv:move?dry_run=true&steps=true",
+                "{\"moves\": [{\"prefix\": \"%s\", \"to\": \"box/crowded/\"}]}".formatted(folder)));
     onKeys("GET /kv:zip", elements, folder -> kv("GET", "/kv:zip?prefix=" + folder, ""));
     onKeys(
         "POST /kv:batch",

@@ -246,13 +246,22 @@ final class TokenUser {
                   ? newValue()
                   : "";
         };
+    List<String> headers =
+        new ArrayList<>(List.of("Authorization: Bearer " + token.path("token").asText()));
+    if (route.path().equals("/kv:move")) {
+      query =
+          "key=%s&to=%s-moved&%s"
+              .formatted(
+                  target.key(), target.key(), query.replaceAll("\\b(key|to|steps)=[^&]*", ""));
+      headers.add("If-Match: \"" + target.id() + "\"");
+    }
     return cluster.send(
         node,
         route.method(),
         path + "?" + query,
         body,
         Stream.concat(
-                Stream.of("Authorization: Bearer " + token.path("token").asText()),
+                headers.stream(),
                 furtherHeaders.entrySet().stream().map(it -> it.getKey() + ": " + it.getValue()))
             .toArray(String[]::new));
   }
@@ -276,6 +285,7 @@ final class TokenUser {
       case "lock_days" -> any(List.of("1", "none"));
       case "expires_at" -> now().plus(Duration.ofDays(100)).toString();
       case "dry_run" -> "false";
+      case "replace" -> "*";
       case "url" -> "http://127.0.0.1:1";
       case "since", "at", "modified_at", "stored_at", "ended_at" ->
           now().minusSeconds(any(List.of(0, 5, 100_000, 40_000_000))).toString();

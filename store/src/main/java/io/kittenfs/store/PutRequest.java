@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param joins if the value completes a multipart upload, the key of any of its parts
  * @param author as {@link ChangeOptions#author}
  * @param event as {@link ChangeOptions#event}
+ * @param overdraws whether the quota's limits for an undo apply
  */
 public record PutRequest(
     StagedValue value,
@@ -39,7 +40,8 @@ public record PutRequest(
     boolean holds,
     Optional<Key> joins,
     String author,
-    EventType event) {
+    EventType event,
+    boolean overdraws) {
   /** A request that raises the ordinary event of a put. */
   public PutRequest(
       StagedValue value,
@@ -51,7 +53,7 @@ public record PutRequest(
       boolean holds,
       Optional<Key> joins,
       String author) {
-    this(value, fields, condition, ttl, once, times, holds, joins, author, EventType.PUT);
+    this(value, fields, condition, ttl, once, times, holds, joins, author, EventType.PUT, false);
   }
 
   /** A request without an author that completes no multipart upload. */

@@ -77,6 +77,11 @@ public final class QuotaGuard {
    */
   public record QuotaDemand(
       Key key, String bucket, Usage size, boolean holds, boolean isUndo, long credit) {
+    /** This demand for a write that may exceed the quota as far as an undo may. */
+    public QuotaDemand withLimitsOfUndo() {
+      return new QuotaDemand(key, bucket, size, holds, true, credit);
+    }
+
     boolean fits(Quota quota, Usage used, Usage growth) {
       return isUndo ? quota.allowsUndo(used, growth) : quota.allows(credited(used), growth);
     }

@@ -244,6 +244,11 @@ public final class Store implements Closeable {
     return metadata(key.hash());
   }
 
+  /** Whether the bytes of a value are known to be damaged in this copy. */
+  public boolean isDamaged(Metadata value) {
+    return parts.damage.has(value);
+  }
+
   /** As {@link #metadata(Key)}, for the key with this hash. */
   public Optional<Metadata> metadata(KeyHash hash) {
     return parts.reader.record(hash).map(StoredRecord::metadata);

@@ -164,6 +164,7 @@ final class StoreWriter {
             .ttl(request.ttl())
             .joins(request.joins())
             .event(request.event())
+            .overdraws(request.overdraws() && commands.options().upgrade().isOpen())
             .context(context)
             .build();
     return saved.withGivenTimes(put, request.times());

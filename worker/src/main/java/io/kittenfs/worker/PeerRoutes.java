@@ -75,7 +75,8 @@ final class PeerRoutes {
               "ttl",
               KvProtocol.MODIFIED_AT_PARAMETER,
               KvProtocol.EXPIRES_AT_PARAMETER,
-              KvProtocol.HOLD_PARAMETER)
+              KvProtocol.HOLD_PARAMETER,
+              KvProtocol.OVERDRAW_PARAMETER)
           .addAll(GivenVersion.PARAMETERS)
           .build();
   private static final Logger LOGGER = LoggerFactory.getLogger(PeerRoutes.class);

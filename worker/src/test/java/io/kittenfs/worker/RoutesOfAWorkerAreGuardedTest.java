@@ -45,6 +45,9 @@ class RoutesOfAWorkerAreGuardedTest {
   /** Checks the rights for each of its lines. */
   private static final String BATCH = "POST /kv:batch";
 
+  /** Checks the rights for the keys in its parameters or its body. */
+  private static final String MOVE = "POST /kv:move";
+
   /** Signs only what its caller may do. */
   private static final String SIGN = "POST /kv:sign";
 
@@ -104,7 +107,7 @@ class RoutesOfAWorkerAreGuardedTest {
   void whoMayWriteOtherKeysMayDoNothingElse() {
     assertThat(routes.openTo(bearer("another")))
         .containsExactly(
-            ObjectArrays.concat(FOR_EVERYBODY, new String[] {BATCH, SIGN}, String.class));
+            ObjectArrays.concat(FOR_EVERYBODY, new String[] {BATCH, MOVE, SIGN}, String.class));
     nothingHappened();
   }
 
@@ -137,6 +140,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "GET /ready/here",
             "GET /stats",
             BATCH,
+            MOVE,
             SIGN);
     nothingHappened();
   }
@@ -172,6 +176,7 @@ class RoutesOfAWorkerAreGuardedTest {
             "PATCH /kv/{key}",
             BATCH,
             "POST /kv:buckets/{name}",
+            MOVE,
             SIGN,
             "POST /kv:undo",
             "POST /kv:undo/{key}",
@@ -214,6 +219,7 @@ class RoutesOfAWorkerAreGuardedTest {
                   "POST /ui/uploads/{key}",
                   "PUT /ui/uploads/{key}",
                   BATCH,
+                  MOVE,
                   SIGN
                 },
                 String.class));

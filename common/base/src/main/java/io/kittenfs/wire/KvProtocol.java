@@ -73,6 +73,12 @@ public final class KvProtocol {
   /** Parameter of a PUT between nodes whose body is a list of {@link ValuePart}s. */
   public static final String JOIN_PARTS_PARAMETER = "joined";
 
+  /** The flag of a PUT between nodes that may exceed the quota as far as an undo may. */
+  public static final String OVERDRAW_PARAMETER = "overdraw";
+
+  /** The route that moves one object, or plans a move in a dry run. */
+  public static final String MOVE_ROUTE = "/kv:move";
+
   /** Parameter of a deletion: whether the value is deleted at once, instead of kept for a while. */
   public static final String DELETE_FOREVER_PARAMETER = "forever";
 

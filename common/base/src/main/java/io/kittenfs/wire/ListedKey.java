@@ -6,6 +6,8 @@ import com.google.common.base.Ascii;
 import io.kittenfs.api.Change;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.api.VersionEntry;
+import io.kittenfs.error.ErrorCode;
+import io.kittenfs.error.KittenException;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
@@ -76,6 +78,15 @@ public final class ListedKey {
     return json == null
         ? entry
         : WireJson.read(json.getBytes(StandardCharsets.UTF_8), ListingEntry.class);
+  }
+
+  /** As {@link #entry}, but throws BAD_GATEWAY if the disk has sent a malformed one. */
+  public ListingEntry entryFromDisk() {
+    try {
+      return entry();
+    } catch (IOException e) {
+      throw new KittenException(ErrorCode.BAD_GATEWAY, "A disk sent a malformed list.", e);
+    }
   }
 
   /** A key with its present value. */

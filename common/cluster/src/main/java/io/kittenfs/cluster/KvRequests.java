@@ -159,6 +159,9 @@ final class KvRequests {
     Map<String, String> parameters = new HashMap<>(parameters(options.change()));
     options.ttl().ifPresent(ttl -> parameters.put(KvProtocol.TTL_PARAMETER, text(ttl)));
     parameters.putAll(options.times().parameters());
+    if (options.overdraws()) {
+      parameters.put(KvProtocol.OVERDRAW_PARAMETER, "true");
+    }
     return parameters;
   }
 

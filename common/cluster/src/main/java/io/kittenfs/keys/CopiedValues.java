@@ -92,7 +92,7 @@ public final class CopiedValues extends ReplayableBody {
   public void writeTo(OutputStream out) throws IOException {
     for (Source each : sources) {
       try (Value value = CopySteps.openSource(keys, each.key(), each.options())) {
-        value.writeTo(out, cause -> CopySteps.unreadable(each.key(), cause));
+        value.writeTo(out, cause -> CopySteps.unreadable(keys, each.key(), cause));
       }
     }
   }

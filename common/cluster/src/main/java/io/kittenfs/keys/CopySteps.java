@@ -46,7 +46,7 @@ public final class CopySteps {
           e);
     } catch (KittenException e) {
       throw e.code() == ErrorCode.INTERNAL || e.code() == ErrorCode.BAD_GATEWAY
-          ? unreadable(key, e)
+          ? unreadable(keys, key, e)
           : e;
     }
     if (found.filter(value -> value.info().isMarker()).isPresent()) {
@@ -60,10 +60,17 @@ public final class CopySteps {
             "There is no value under the key " + key + " to copy. Nothing was stored."));
   }
 
-  static KittenException unreadable(Key key, Exception cause) {
+  static KittenException unreadable(KeyOperations keys, Key key, Exception cause) {
+    boolean isDamaged =
+        KeyOutcome.attempt(() -> KeyCall.head(key).runOn(keys)) instanceof KeyOutcome.Found found
+            && found.info().isDamaged();
     return new KittenException(
         ErrorCode.BAD_GATEWAY,
-        "Reading the key " + key + " failed during the copy. Nothing was stored; try again.",
+        isDamaged
+            ? "The object "
+                + key
+                + " is damaged on the disk, so nothing was stored. Store it again, or restore it from a backup."
+            : "Reading the key " + key + " failed during the copy. Nothing was stored; try again.",
         cause);
   }
 

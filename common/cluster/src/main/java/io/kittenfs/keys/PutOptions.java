@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param ttl the time after which the key expires; empty for never
  * @param digests the digests that the body and the value must have
  * @param isForm whether the body is a form of the type in the fields, which contains the value
+ * @param overdraws whether the write may exceed the quota as far as an undo may. A move needs this
+ *     until it has deleted its source
  */
 @RecordBuilder
 public record PutOptions(
@@ -24,7 +26,8 @@ public record PutOptions(
     Optional<Duration> ttl,
     GivenTimes times,
     DigestClaims digests,
-    boolean isForm)
+    boolean isForm,
+    boolean overdraws)
     implements PutOptionsBuilder.With {
   /**
    * The options for a value with these fields. If the fields have an MD5, it is dropped and
@@ -40,6 +43,7 @@ public record PutOptions(
         Optional.empty(),
         GivenTimes.NONE,
         DigestClaims.NONE,
+        false,
         false);
   }
 

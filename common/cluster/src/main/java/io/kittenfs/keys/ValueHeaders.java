@@ -30,6 +30,9 @@ public final class ValueHeaders {
    */
   public static final String STORED_HEADER = "Kitten-Stored";
 
+  /** The header of a HEAD for a value whose bytes are known to be damaged. */
+  public static final String DAMAGED_HEADER = "Kitten-Damaged";
+
   /** The Cache-Control of a value that was stored without one. */
   public static final String DEFAULT_CACHE_CONTROL = "no-cache";
 
@@ -96,6 +99,9 @@ public final class ValueHeaders {
         .forEach((name, text) -> setHeader.accept(name, NON_LATIN1.replaceFrom(text, '?')));
     value.digest().ifPresent(digest -> setHeader.accept(DIGEST, Metadata.reprDigestOf(digest)));
     value.version().ifPresent(version -> write(version, setHeader));
+    if (value.isDamaged()) {
+      setHeader.accept(DAMAGED_HEADER, "true");
+    }
   }
 
   /** Writes the fields that name a version. */
@@ -149,7 +155,8 @@ public final class ValueHeaders {
             .map(range -> Long.parseLong(range.group(2)))
             .orElse(length(response)),
         optional(response, DIGEST).map(Metadata::parseReprDigest),
-        version(response));
+        version(response),
+        response.contains(DAMAGED_HEADER));
   }
 
   /**

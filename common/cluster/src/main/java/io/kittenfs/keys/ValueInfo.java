@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param digest its SHA-256; empty from workers of the oldest supported release
  * @param version the version of the value; empty if it has no version id, as in a bucket without
  *     versioning
+ * @param isDamaged whether the owner has found damage in its bytes. Only a head reports that
  */
 public record ValueInfo(
     String etag,
@@ -25,7 +26,26 @@ public record ValueInfo(
     RepresentationFields fields,
     long size,
     Optional<HashCode> digest,
-    Optional<VersionTag> version) {
+    Optional<VersionTag> version,
+    boolean isDamaged) {
+
+  /** Describes a value without known damage. */
+  public ValueInfo(
+      String etag,
+      Instant modified,
+      Optional<Instant> expires,
+      RepresentationFields fields,
+      long size,
+      Optional<HashCode> digest,
+      Optional<VersionTag> version) {
+    this(etag, modified, expires, fields, size, digest, version, false);
+  }
+
+  /** This description for a value whose bytes are damaged. */
+  public ValueInfo asDamaged() {
+    return new ValueInfo(etag, modified, expires, fields, size, digest, version, true);
+  }
+
   /** Describes a stored value. */
   public static ValueInfo of(Metadata stored) {
     return new ValueInfo(

@@ -116,6 +116,27 @@ class QuotasTest {
     store("b", 1_000);
   }
 
+  private int move(String from, String to) {
+    String etag = admin.send("HEAD", "/kv/" + from).header("ETag");
+    return app.basic("POST", "/kv:move?key=" + from + "&to=" + to, "", "If-Match: " + etag)
+        .status();
+  }
+
+  @Test
+  void aMoveNeedsRoomOnlyIfAVersionStaysBehind() {
+    store("0", 1_000);
+    for (int name = 0; name < 8; name++) {
+      assertThat(move(bucket + "/" + name, bucket + "/" + (name + 1))).isEqualTo(201);
+    }
+    assertThat(usage().path("bytes").asInt()).isEqualTo(1_000);
+    assertThat(app.basic("PUT", "/kv/" + bucket + "/more?overdraw=true", "x").status())
+        .isEqualTo(400);
+
+    assertThat(admin.send("PUT", "/kv:buckets/" + bucket + "/versions?versioning=enabled").status())
+        .isEqualTo(204);
+    assertThat(move(bucket + "/8", bucket + "/9")).isEqualTo(507);
+  }
+
   @Test
   void noRouteStoresAnythingBesideAFullQuota() throws IOException {
     assertThat(admin.send("PUT", "/kv:buckets/" + bucket + "/quota?quota_objects=1").status())

@@ -73,6 +73,7 @@ final class SafeWriteRequests {
                     + "&"
                     + deletion()));
     all.put("POST /kv:batch", () -> client.basic("POST", "/kv:batch", line() + "\n" + line()));
+    all.put("POST /kv:move", this::move);
     all.put("POST /kv:sign", this::signed);
     all.put("POST /tokens/links", this::changeThroughLink);
     all.put(
@@ -171,6 +172,19 @@ final class SafeWriteRequests {
       case 2 -> client.basic("PUT", target, valueOf(chosen), "If-None-Match: *");
       default -> client.basic("PUT", target, valueOf(chosen));
     };
+  }
+
+  private Reply move() {
+    String from = choices.of(key, "vault/0");
+    return client.basic(
+        "POST",
+        "/kv:move?replace=*&key=%s&to=%s%s"
+            .formatted(
+                from,
+                from.equals(key) ? "vault/0" : key,
+                choices.of("", "&back", "&restore", "&modified_at=2001-01-01T00:00:00Z")),
+        "",
+        "If-Match: " + send("HEAD", "/kv/" + from).header("ETag"));
   }
 
   private Reply signed() {

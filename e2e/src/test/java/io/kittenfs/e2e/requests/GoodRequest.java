@@ -52,6 +52,9 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       any DELETE /kv?prefix={key}&exact=true&dry_run=true unless unknown=1
       any POST /kv:batch with {"put": "a", "value": "text", "ttl": "10m"}~{"get": "a"}~{"delete": "a", "if_match": "\\"1\\""}
       any POST /kv:batch with {"put": "b", "base64": "AAEC", "content_type": "text/plain", "if_none_match": "*"}
+      any POST /kv:batch with {"move": "a", "to": "b", "if_match": "\\"1\\"", "replace": "*"}
+      any POST /kv:move?dry_run=true with {"moves": [{"key": "a", "to": "b"}, {"prefix": "box/", "to": "new/"}], "buckets": true}
+      any POST /kv:move?dry_run=true&steps=true with {"moves": [{"prefix": "box/", "to": "new/"}]}
       any POST /kv:sign with {"key": "a", "method": "GET", "ttl": "1h"}
       any GET /kv/{key}?token=00112233aabb&until={number}&signature=00112233
       any GET /explain/{key}

@@ -6,9 +6,9 @@ import io.kittenfs.access.Credential;
 import io.kittenfs.access.Session;
 import io.kittenfs.access.http.Access;
 import io.kittenfs.access.http.AccessControl;
+import io.kittenfs.access.http.HistoryAccess;
 import io.kittenfs.access.http.KeyActions;
 import io.kittenfs.access.http.UrlSignature;
-import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Exchange;
@@ -21,11 +21,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Creates, lists and withdraws shared links. A link is a URL that a token of its own has signed, so
@@ -98,7 +96,7 @@ record LinkRoutes(
         200,
         tokens
             .links()
-            .filter(link -> mayManage(sender, link, parents))
+            .filter(link -> HistoryAccess.mayManage(sender, link, parents))
             .sorted(Comparator.comparing(Credential::createdAt).reversed())
             .map(link -> describe(link, tokens, parents, sender))
             .filter(link -> link.expiresAt().isAfter(now))
@@ -112,7 +110,7 @@ record LinkRoutes(
         tokens
             .links()
             .filter(it -> it.id().equals(exchange.pathParameter("id")))
-            .filter(it -> mayManage(sender, it, tokens.possibleParents()))
+            .filter(it -> HistoryAccess.mayManage(sender, it, tokens.possibleParents()))
             .findAny()
             .orElseThrow(() ->
                 new KittenException(
@@ -120,16 +118,6 @@ record LinkRoutes(
                     "No link of yours has this id. It has ended already, belongs to another user, or is a signed URL, which is not listed and cannot be withdrawn."));
     changes.accept(AccountChange.deleting(link));
     exchange.status(204);
-  }
-
-  /** Admins manage all links, and other tokens those that they or their keys have created. */
-  private static boolean mayManage(
-      Optional<Credential> sender, Credential link, Map<String, Credential> parents) {
-    return sender.isEmpty()
-        || sender.get().has(Credential.Right.ADMIN)
-        || Stream.iterate(link, Objects::nonNull, token -> parentOf(token, parents))
-            .limit(TokenResolver.MAX_PARENTS + 2)
-            .anyMatch(token -> token.id().equals(sender.get().id()));
   }
 
   /** Null if it has none. */

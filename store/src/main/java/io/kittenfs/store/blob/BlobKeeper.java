@@ -181,7 +181,7 @@ public final class BlobKeeper implements AutoCloseable {
       return false;
     }
     BlobId id = blob.get().id();
-    if (!peers.hasOthers() && damage.has(record) && files.has(id)) {
+    if (!peers.hasOthers() && damage.has(record.metadata()) && files.has(id)) {
       // Set the damaged file aside, so that its intact part stays on this disk.
       files.setAside(id);
     }
@@ -278,7 +278,9 @@ public final class BlobKeeper implements AutoCloseable {
    * value is known to be damaged.
    */
   public Optional<LinkableFiles> linkableFiles(StoredRecord record, long offset, long length) {
-    if (length < LinkableFiles.MIN_BYTES || record.blob().isEmpty() || damage.has(record)) {
+    if (length < LinkableFiles.MIN_BYTES
+        || record.blob().isEmpty()
+        || damage.has(record.metadata())) {
       return Optional.empty();
     }
     try {

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param joins if the value completes a multipart upload, the key of any of its parts. From then on
  *     the value counts against the quota in place of the parts
  * @param event the type of the event for webhooks
+ * @param overdraws whether the quota's limits for an undo apply
  */
 @RecordBuilder
 public record PutCommand(
@@ -47,6 +48,7 @@ public record PutCommand(
     Optional<Placement> placement,
     Optional<Key> joins,
     EventType event,
+    boolean overdraws,
     WriteContext context)
     implements StoreCommand<PutOutcome>, PutCommandBuilder.With {
   /** An ordinary put without a condition or a time to live. */
@@ -108,7 +110,11 @@ public record PutCommand(
             transaction.nextVersion(nowMillis),
             present.map(Metadata::created).orElse(modified),
             expires.or(() -> ttl.map(history.time()::expiryAfter)));
-    transaction.usage().enforceQuotas();
+    if (overdraws) {
+      transaction.usage().enforceQuotasOfUndo();
+    } else {
+      transaction.usage().enforceQuotas();
+    }
     Metadata stored = history.store(record, false).metadata();
     assert history.isConsistent() : key;
     return new PutOutcome(stored, present.isEmpty());

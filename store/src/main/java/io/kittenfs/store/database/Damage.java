@@ -151,10 +151,11 @@ public final class Damage {
   }
 
   /** Whether the value of a record is known to be damaged. */
-  public boolean has(StoredRecord record) {
-    Metadata value = record.metadata();
-    return Long.valueOf(value.historyId())
-        .equals(values.get(new RecordAddress(value.key().hash(), Layer.VERSIONS.addressOf(value))));
+  public boolean has(Metadata value) {
+    return !values.isEmpty()
+        && Long.valueOf(value.historyId())
+            .equals(
+                values.get(new RecordAddress(value.key().hash(), Layer.VERSIONS.addressOf(value))));
   }
 
   /** The key of a record, encoded for log lines. */

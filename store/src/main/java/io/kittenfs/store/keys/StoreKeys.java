@@ -110,7 +110,9 @@ public final class StoreKeys implements KeyOperations {
           ? store.get(key).map(found -> open(found, options))
           : store
               .metadata(key)
-              .flatMap(found -> PartDigests.describe(found, store::get))
+              .flatMap(found ->
+                  PartDigests.describe(found, store::get)
+                      .map(info -> store.isDamaged(found) ? info.asDamaged() : info))
               .map(found -> describe(found, options));
     });
   }
@@ -245,6 +247,7 @@ public final class StoreKeys implements KeyOperations {
           .filter(any ->
               joinedPartKey.isEmpty()
                   && !options.times().isRepair()
+                  && !options.overdraws()
                   && !isRepeat(store, key, options.change()))
           .ifPresent(any -> writer.checkSizeWith(arrival::expect));
       RepresentationFields fields = bodies.write(key, options, body, writer);
@@ -341,6 +344,7 @@ public final class StoreKeys implements KeyOperations {
         .buckets()
         .quotas()
         .ofPut(key, request.fields(), size, request.holds())
+        .map(demand -> request.overdraws() ? demand.withLimitsOfUndo() : demand)
         .filter(any -> request.once().filter(once -> store.hasResultFor(key, once)).isEmpty());
   }
 
@@ -402,7 +406,8 @@ public final class StoreKeys implements KeyOperations {
         change.holds(),
         joinedPartKey,
         change.author(),
-        change.event());
+        change.event(),
+        options.overdraws());
   }
 
   static WriteResult result(PutOutcome stored) {

@@ -136,7 +136,7 @@ public record Quota(Long bytes, Long objects) {
     if (!allowsUndo(used, growth)) {
       throw new Refusal(
           ErrorCode.QUOTA_EXCEEDED,
-          "Undo would take the bucket %1$s beyond twice its quota, so this was not restored. Raise the quota with `kittenfs bucket set %1$s %2$s`."
+          "This would take the bucket %1$s beyond twice its quota, so it was not done. Raise the quota with `kittenfs bucket set %1$s %2$s`."
               .formatted(
                   bucket,
                   allowsUndo(used, Usage.of(growth.objects(), 0))

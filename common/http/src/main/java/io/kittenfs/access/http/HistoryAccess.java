@@ -3,6 +3,7 @@ package io.kittenfs.access.http;
 import com.google.common.collect.Maps;
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.policy.TokenResolver;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.ClusterSettings;
@@ -11,11 +12,16 @@ import io.kittenfs.model.history.PastBucket;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The part of {@link AccessControl} for the history of buckets. Thread-safe. */
 public final class HistoryAccess {
@@ -37,6 +43,39 @@ public final class HistoryAccess {
     return tokens.get().stream()
         .anyMatch(token ->
             token.is(Credential.Kind.LINK) && token.prefixes().get(0).startsWith(bucket + "/"));
+  }
+
+  /**
+   * The keys and folders of the valid links that a sender {@linkplain #mayManage manages}.
+   *
+   * @param sender empty for the secret
+   */
+  public Set<String> linkedNames(Optional<Credential> sender) {
+    Map<String, Credential> byId = new HashMap<>();
+    tokens.get().forEach(token -> byId.put(token.id(), token));
+    return byId.values().stream()
+        .filter(token -> token.is(Credential.Kind.LINK) && !token.isExpired(clock.instant()))
+        .filter(link -> mayManage(sender, link, byId))
+        .map(link -> link.prefixes().get(0))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether a sender may list and withdraw a link. Admins manage all links, and other tokens those
+   * that they or their keys have created.
+   *
+   * @param parents tokens by their ids
+   */
+  public static boolean mayManage(
+      Optional<Credential> sender, Credential link, Map<String, Credential> parents) {
+    return sender.isEmpty()
+        || sender.get().has(Credential.Right.ADMIN)
+        || Stream.iterate(
+                link,
+                Objects::nonNull,
+                it -> it.account().parent() == null ? null : parents.get(it.account().parent()))
+            .limit(TokenResolver.MAX_PARENTS + 2)
+            .anyMatch(token -> token.id().equals(sender.get().id()));
   }
 
   /** Sets the function behind {@link #pastBucketOf}. Call this before the node serves requests. */
