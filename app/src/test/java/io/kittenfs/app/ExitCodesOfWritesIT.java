@@ -71,7 +71,7 @@ class ExitCodesOfWritesIT {
     "cp kv:a/1 kv:x, 0",
     "cp kv:a/ kv:x/, 1",
     "mv kv:a/1 kv:x, 0",
-    "mv kv:a/1 kv:x, 1",
+    "mv kv:a/ kv:x/, 1",
     "rm kv:a/1, 0",
     "rm kv:a/1 kv:a/2, 1",
     "rm -y kv:a/, 0",

@@ -118,6 +118,29 @@ class MoveAndCopyTest {
   }
 
   @Test
+  void aServerWithoutTheRouteCopiesAndDeletes() throws IOException {
+    machine.client().sendText("PUT", "/kv/a/old?ttl=1d&modified_at=2020-01-01T00:00:00Z", "meow");
+    Reply before = machine.client().send("GET", "/kv/a/old");
+    try (Shell shell = new Shell(machine)) {
+      shell.connectThrough(chain ->
+          chain.proceed(
+              chain
+                  .request()
+                  .newBuilder()
+                  .url(chain.request().url().toString().replace("/kv:move", "/kv:unknown"))
+                  .build()));
+
+      assertThat(shell.run("mv kv:a kv:x")).as(shell::messages).isZero();
+    }
+
+    assertThat(keys()).containsExactly("a2", "c", "x/1 +%", "x/b/2", "x/old");
+    for (String field : List.of("Expires", "Last-Modified")) {
+      assertThat(machine.client().send("GET", "/kv/x/old").header(field))
+          .isEqualTo(before.header(field));
+    }
+  }
+
+  @Test
   void aSourceThatIsMovedAlreadyHoldsUpNoOther() {
     assertThat(machine.run("mv", "kv:c", "kv:x/")).isZero();
     assertThat(machine.run("mv", "kv:c", "kv:a2", "kv:x/")).isEqualTo(3);

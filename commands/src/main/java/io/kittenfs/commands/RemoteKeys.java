@@ -269,7 +269,12 @@ public final class RemoteKeys {
                     ? Map.of()
                     : Map.of("Kitten-Copy-Version", source.version()))
             .withAll(times.parameters());
-    runTranslatingFailure(() -> nodeTransport.copy(copy, Void.class));
+    copy(copy);
+  }
+
+  /** Sends a request that copies a value within the cluster, and so may take long. */
+  public void copy(Call call) throws IOException {
+    runTranslatingFailure(() -> nodeTransport.copy(call, Void.class));
   }
 
   /**
@@ -439,6 +444,11 @@ public final class RemoteKeys {
    */
   public <T> T askWithRetries(Call call, Class<T> type) throws IOException {
     return runTranslatingFailure(() -> nodeTransport.askWithRetries(call, type));
+  }
+
+  /** As {@link Transport#readWithRetries}. */
+  public <T> T readWithRetries(Call call, Transport.BodyReader<T> reader) throws IOException {
+    return runTranslatingFailure(() -> nodeTransport.readWithRetries(call, reader));
   }
 
   /** The node's description of itself, from {@code GET /}. */

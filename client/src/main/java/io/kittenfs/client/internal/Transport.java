@@ -144,6 +144,26 @@ public final class Transport implements AutoCloseable {
     return send(call, retries, answer -> answer.body().byteStream());
   }
 
+  /** Reads the body of an answer. */
+  @FunctionalInterface
+  public interface BodyReader<T> {
+    T read(InputStream body) throws IOException;
+  }
+
+  /** Sends a read like {@link #askWithRetries}. The reader begins again if its body breaks off. */
+  public <T> T readWithRetries(Call call, BodyReader<T> reader) {
+    return send(
+        call,
+        retries,
+        answer -> {
+          try (answer) {
+            return reader.read(answer.body().byteStream());
+          } catch (JsonProcessingException e) {
+            throw foreignAnswerFailure(call).causedBy(e);
+          }
+        });
+  }
+
   /** Sends a request about one key. A change gets an idempotency key. */
   public Value open(Call call) {
     return send(

@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
     name = "mv",
     description = {
       "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
-      "Copies each object, and then deletes the original unless it has changed meanwhile.",
+      "First names what else changes, such as objects that are replaced or become public.",
+      "Then copies each object, and deletes the original unless it has changed meanwhile.",
       "An object keeps its timestamps, unless it replaces a newer object or your token has the safe_write right."
     })
 public final class Mv extends ClientCommand {

@@ -20,7 +20,33 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Plans and runs a {@code cp} or {@code mv} within the cluster. */
 record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boolean isMove) {
-  /** Copies or moves keys and folders to the last of these places, and returns the exit code. */
+  /** The copy or the move of one value. */
+  interface KeyTransfer extends Transfers.Transfer {
+    RemoteKeys.Entry source();
+
+    String target();
+
+    @Override
+    default String name() {
+      return "kv:" + source().key();
+    }
+
+    @Override
+    default long size() {
+      return source().size();
+    }
+
+    /** False for the marker of a folder that goes to the top level, which needs none. */
+    default boolean hasTarget() {
+      return !target().isEmpty() || !Download.isFolder(source());
+    }
+  }
+
+  /**
+   * Copies or moves keys and folders to the last of these places, and returns the exit code.
+   *
+   * @param keyWalker lists the sources of a copy; the server plans a move
+   */
   int run(List<String> sourcesAndTarget, RemoteKeys.Walker keyWalker, FailureLog failures)
       throws IOException {
     List<String> sources =
@@ -36,24 +62,33 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
       throw command.usageError(
           "kv: is the top of the store; is a variable empty? If you mean it, add --yes.");
     }
+    MovePlans moves =
+        new MovePlans(
+            keys,
+            (key, from) -> target(key, from, target.to(), sources.size() > 1),
+            this::isLeftOut);
     try (SortedSpool<PlannedCopy> plan =
         new SortedSpool<>(
             PlannedCopy.class, Comparator.comparing(PlannedCopy::target, KeyLookup.ORDER))) {
-      Set<String> folders = plan(keyWalker, sources, target, plan, failures);
-      Sequence<RemoteCopy> copies =
-          plan.map(it -> new RemoteCopy(keys, it.source().entry(), it.target(), isMove));
+      Set<String> folders = plan(isMove ? moves : keyWalker, sources, target, plan, failures);
+      Sequence<KeyTransfer> copies =
+          plan.map(it ->
+              isMove
+                  ? moves.move(it.source().entry(), it.target())
+                  : new RemoteCopy(keys, it.source().entry(), it.target()));
       requireDistinct(copies);
       copies.forEach(copy -> requireTargetOutside(copy, folders));
       if (folders.isEmpty()) {
         target.requireNoFolderOfThatName();
       }
+      moves.sentences().forEach(it -> command.messages().println(ClientCommand.printable(it)));
       return flags.selection().isDryRun()
           ? Transfers.dryRun(command, isMove ? "move" : "copy", copies, failures)
-          : run(target.confirmOverwrites(copies, RemoteCopy::target, failures), failures);
+          : run(target.confirmOverwrites(copies, KeyTransfer::target, failures), failures);
     }
   }
 
-  private int run(Sequence<RemoteCopy> copies, FailureLog failures) throws IOException {
+  private int run(Sequence<KeyTransfer> copies, FailureLog failures) throws IOException {
     return new Transfers(command.messages(), failures, isMove ? "moved" : "copied").run(copies);
   }
 
@@ -119,7 +154,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
   /** The use of a key as a source, or as a target. */
   private record SourceOrTargetKey(String key, boolean isTarget) {}
 
-  private static void requireDistinct(Sequence<RemoteCopy> copies) throws IOException {
+  private static void requireDistinct(Sequence<KeyTransfer> copies) throws IOException {
     try (SortedSpool<SourceOrTargetKey> uses =
         new SortedSpool<>(SourceOrTargetKey.class, Comparator.comparing(SourceOrTargetKey::key))) {
       // Add the sources first. The sort is stable, so a target then comes after any source with
@@ -142,7 +177,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
    * Refuses a target inside a source folder, because a second run would copy the results of the
    * first.
    */
-  private void requireTargetOutside(RemoteCopy copy, Set<String> sourceFolders) {
+  private void requireTargetOutside(KeyTransfer copy, Set<String> sourceFolders) {
     for (String folder : sourceFolders) {
       if (copy.target().startsWith(folder) && !isLeftOut(copy.target(), folder)) {
         throw command.usageError(

@@ -24,7 +24,13 @@ import java.util.Map;
  *
  * @param there what the cluster had under the key before; null for nothing
  */
-record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entry there)
+record Upload(
+    RemoteKeys keys,
+    DamagedObjects damaged,
+    Path file,
+    String key,
+    long size,
+    RemoteKeys.Entry there)
     implements Transfers.Transfer {
 
   @Override
@@ -43,10 +49,11 @@ record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entr
         || !exists(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
   }
 
-  private boolean exists(HashCode digest) {
+  private boolean exists(HashCode digest) throws IOException {
     return there != null
         && there.times().expires().isEmpty()
-        && there.digest().equals(digest.toString());
+        && there.digest().equals(digest.toString())
+        && !damaged.contains(key);
   }
 
   @Override

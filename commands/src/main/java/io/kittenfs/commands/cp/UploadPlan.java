@@ -157,9 +157,11 @@ final class UploadPlan implements Closeable {
       plannedFiles.add(
           new FileToUpload(file.key(), file.source(), file.size(), there.orElse(null)));
     });
+    DamagedObjects damaged = new DamagedObjects(keys);
     return plannedFiles.map(file ->
         new Upload(
             keys,
+            damaged,
             path(file),
             file.key(),
             file.size(),

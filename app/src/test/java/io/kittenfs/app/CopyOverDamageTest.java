@@ -1,0 +1,39 @@
+package io.kittenfs.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kittenfs.fixture.BitRot;
+import io.kittenfs.fixture.FilesBelow;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An object that the store knows to be damaged never counts as being there already. */
+class CopyOverDamageTest {
+  private static final String VALUE = "0123456789".repeat(10_000);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"cp file kv:box/bad", "cp kv:box/good kv:box/bad", "mv kv:box/good kv:box/bad"})
+  void aGoodCopyRepairsIt(String line, @TempDir Path data) throws IOException {
+    try (OneMachine machine = new OneMachine(data);
+        Shell shell = new Shell(machine)) {
+      shell.write("file", VALUE);
+      assertThat(shell.run("cp file kv:box/bad")).isZero();
+      FilesBelow.list(data).stream()
+          .filter(file -> file.toString().contains("blobs"))
+          .forEach(BitRot::flip);
+      assertThat(shell.run("cp file kv:box/good")).isZero();
+
+      assertThat(shell.run("cp kv:box/bad kv:box/other")).isOne();
+      assertThat(shell.messages()).contains("box/bad is damaged").doesNotContain("try again");
+      await().until(() -> machine.send("GET", "/problems", "").text().contains("values-damaged"));
+
+      assertThat(shell.run(line)).as(shell::messages).isZero();
+      assertThat(machine.get("box/bad").equals(VALUE)).isTrue();
+    }
+  }
+}
