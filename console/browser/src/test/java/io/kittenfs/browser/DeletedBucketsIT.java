@@ -32,8 +32,9 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     page.open("keys/");
     page.press("Select " + bucket);
     page.press(action);
-    page.awaitText(
-        action.equals("Rename") ? "A new bucket gets the settings of this one." : WARNING);
+    if (action.equals("Delete")) {
+      page.awaitText(WARNING);
+    }
   }
 
   private void assertGone(String bucket) {
@@ -75,6 +76,8 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
     String settings = get("/kv:buckets/before").json().path("settings").toString();
     start("Rename", "before");
     enter("after");
+    page.awaitText("The new bucket after will get the settings of before");
+    page.find("dialog[open] button.danger").click();
     page.awaitText("Moved 1 object.");
     assertGone("before");
     assertThat(get("/kv:buckets/after").json().path("settings").toString())
@@ -86,15 +89,15 @@ class DeletedBucketsIT extends WithAndWithoutSecret {
   }
 
   @Test
-  void movedOnlyWithItsLastFile() {
+  void movedIntoAFolder() {
     fill("moving", "a", "b");
     cluster.put(folder + "moving/b", "in the way", ADMIN);
     start("Move", "moving");
     enter(folder);
-    page.awaitText("The object exists already");
+    page.awaitText("The bucket moving will be deleted. Its settings");
     assertHasSettings("moving");
     page.press("Replace");
-    page.awaitText("Moved 1 object.");
+    page.awaitText("Moved 2 objects.");
     assertGone("moving");
   }
 

@@ -37,7 +37,7 @@ class MovingFilesIT extends WithAndWithoutSecret {
     enter("a");
     page.awaitText("is there already");
     enter("b");
-    page.awaitText("The object exists already");
+    page.awaitText("b will be replaced.");
     assertThat(stored()).containsExactly("a=a", "b=b");
     page.press("Replace");
     page.awaitText("Moved 1 object.");
@@ -68,15 +68,16 @@ class MovingFilesIT extends WithAndWithoutSecret {
   }
 
   @Test
-  void aFileThatChangesMeanwhileStays() {
-    openWith("a");
+  void aFileThatChangesAfterTheQuestionStays() {
+    openWith("a", "b");
     page.press("a");
     page.press("Rename");
-    page.find("dialog input");
-    cluster.master().sendText("PUT", "/kv/" + folder + "a", "newer", ADMIN);
     enter("b");
-    page.awaitText("The object was changed meanwhile.");
-    assertThat(stored()).containsExactly("a=newer");
+    page.awaitText("b will be replaced.");
+    cluster.master().sendText("PUT", "/kv/" + folder + "a", "newer", ADMIN);
+    page.press("Replace");
+    page.awaitText("Others changed 1 object meanwhile");
+    assertThat(stored()).containsExactly("a=newer", "b=b");
     browser.letPass(Duration.ofMinutes(2));
     assertThat(page.texts(".notice")).hasSize(1);
     browser.openNewWindow();

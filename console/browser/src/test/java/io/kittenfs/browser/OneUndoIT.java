@@ -117,6 +117,31 @@ class OneUndoIT extends OwnStore {
   }
 
   @Test
+  void aRepeatedMoveWithAReplacementHasOneUndo() {
+    putMany("moves/from/", "meow");
+    send("PUT", "/kv/moves/to/0", "woof");
+    page.open("keys/moves/");
+    page.press("Select from");
+    page.press("Rename");
+    page.type("to", Keys.ENTER);
+    loseAnswerTo(1);
+    page.press("Replace");
+    page.awaitText("Press Replace to go on.");
+    page.press("Replace");
+    page.awaitText("Moved 1,001 objects.");
+    assertThat(keys("moves/from/")).isEmpty();
+
+    loseAnswerTo(1);
+    page.press("Undo");
+    page.awaitText("KittenFS does not answer.");
+    page.press("Undo");
+    page.awaitText("Moved 1,001 objects back.");
+    assertThat(keys("moves/from/")).hasSize(MANY);
+    assertThat(keys("moves/to/")).containsExactly("moves/to/0");
+    assertThat(send("GET", "/kv/moves/to/0", "").text()).isEqualTo("woof");
+  }
+
+  @Test
   void aDeletionThatIsGivenUpHasAnUndo() {
     send("PUT", "/kv/given-up/dir/a", "meow");
     askToDelete("given-up", "dir");

@@ -108,12 +108,12 @@ class SameAsCommandsIT {
     UPLOAD("upload.store, upload.storeWhole PUT"),
     UPLOAD_IN_PARTS("parts.UploadInParts POST PUT PUT DELETE"),
     NEW_FOLDER("files.newFolder, folder.createFolder PUT"),
-    COPY("transfer.copy PUT"),
-    RENAME("transfer.run, transfer.vacate DELETE"),
+    COPY("transfer.copier PUT"),
+    RENAME("transfer.transfer POST, destination.rename, destination.askWhereTo"),
     RENAME_ONTO_NEWER(""),
     MOVE_FOLDER(""),
-    UNDO_OF_RENAME("transfer.moveBack POST"),
-    RENAME_BUCKET("transfer.createLike, directory.deleteEmptied"),
+    UNDO_OF_RENAME(""),
+    RENAME_BUCKET("transfer.Move, directory.deleteEmptied"),
     DELETE("details.details, deletion.remove DELETE"),
     DELETE_FOLDER("files.files, change.Change POST"),
     RESTORE("files.deletedFiles, deletion.restore POST"),
@@ -319,21 +319,26 @@ class SameAsCommandsIT {
       }
       case COPY -> {
         open(dir, "a", "Copy");
-        enter(clicked + "/dir/b", "Copied 1 object.");
+        if (kind == Kind.LOCKED) {
+          enter(clicked + "/dir/b", "will get the lock of the bucket");
+          page.find("dialog[open] button.danger").click();
+          page.awaitText("Copied 1 object.");
+        } else {
+          enter(clicked + "/dir/b", "Copied 1 object.");
+        }
       }
       case RENAME -> {
         open(dir, "a", "Rename");
-        page.awaitText("The history stays under the old name.");
-        enter("b", "Moved 1 object.");
+        move("b", "Moved 1 object.");
       }
       case RENAME_ONTO_NEWER -> {
         open(top, "old", "Move");
-        enter(clicked + "/dir/a", "The object exists already");
+        enter(clicked + "/dir/a", "will be replaced.");
         finish("Replace", "Moved 1 object.");
       }
       case MOVE_FOLDER -> {
         open(top, "Select dir", "Move");
-        enter(clicked + "/away/", "Moved 2 objects.");
+        move(clicked + "/away/", "Moved 2 objects.");
       }
       case UNDO_OF_RENAME -> {
         click(Action.RENAME);
@@ -341,7 +346,7 @@ class SameAsCommandsIT {
       }
       case RENAME_BUCKET -> {
         selectBucket("Rename");
-        enter(clicked + "2", "Moved 3 objects.");
+        move(clicked + "2", "Moved 3 objects.");
         assertThat(page.texts(".notice .bad")).isEmpty();
       }
       case DELETE -> {
@@ -475,6 +480,16 @@ class SameAsCommandsIT {
   private void enter(String text, String result) {
     page.find("dialog[open] form input").sendKeys(Keys.chord(Keys.CONTROL, "a"), text, Keys.ENTER);
     page.awaitText(result);
+  }
+
+  private void move(String target, String result) {
+    if (kind == Kind.PLAIN) {
+      enter(target, result);
+    } else {
+      enter(target, "will stay under the old name");
+      page.find("dialog[open] button.danger").click();
+      page.awaitText(result);
+    }
   }
 
   private void finish(String control, String result) {

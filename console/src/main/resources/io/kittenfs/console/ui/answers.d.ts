@@ -74,7 +74,28 @@ interface FolderStep {
   bytes: number;
   version?: string;
   note?: string;
-  line?: { delete?: string; undo?: string; version?: string; if_match?: string; if_none_match?: string };
+  line?: {
+    delete?: string;
+    undo?: string;
+    move?: string;
+    version?: string;
+    if_match?: string;
+    if_none_match?: string;
+    replace?: string;
+    modified_at?: string;
+    [other: string]: unknown;
+  };
+  to?: string;
+  effects?: { kind: string }[];
+  /** The console adds this to a step that an undo of its key does not revert. */
+  revert?: (etag?: string) => Promise<FolderStep>;
+}
+interface MoveTotals {
+  notes: string[];
+  effects: string[];
+  obstacle?: string;
+  creates: { name: string; like?: string }[];
+  deletes: string[];
 }
 interface DueTotals {
   objects: number;

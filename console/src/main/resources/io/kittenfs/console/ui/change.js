@@ -16,8 +16,9 @@ const REMEMBERED_MILLISECONDS = 600_000;
 /** @param {FolderStep[]} steps */
 function* batches(steps) {
   let [start, bytes] = [0, 0];
-  for (const [index, { line }] of steps.entries()) {
-    bytes += new TextEncoder().encode(JSON.stringify(line)).length;
+  for (const [index, { line, bytes: size }] of steps.entries()) {
+    // A move may copy its object, so a batch has at most 256 MB to move. That keeps Stop and the progress prompt.
+    bytes += new TextEncoder().encode(JSON.stringify(line)).length + (line?.move ? size / 1000 : 0);
     if (index + 1 - start === MAX_LINES || bytes >= MAX_BYTES || index + 1 === steps.length) {
       yield steps.slice(start, index + 1);
       [start, bytes] = [index + 1, 0];
@@ -85,8 +86,11 @@ export class Change {
     const failure = this.#doubtedSince && (await this.#send());
     if (failure && this.#doubtedSince) throw failure;
     this.#inverse ??= new Change(
-      [...this.#done].map(([{ key, line }, etag]) =>
-        line?.undo && !line.if_match ? deleting(key, etag) : restoring(key, etag),
+      await Promise.all(
+        [...this.#done].map(
+          async ([{ key, line, revert }, etag]) =>
+            revert?.(etag) ?? (line?.undo && !line.if_match ? deleting(key, etag) : restoring(key, etag)),
+        ),
       ),
     );
     return this.#inverse.run();
@@ -110,14 +114,19 @@ export class Change {
       .map((text) => JSON.parse(text));
     if (answers.length < batch.length) throw new Refusal(0, '');
     const isForgotten = Date.now() - this.#doubtedSince > REMEMBERED_MILLISECONDS;
-    answers.forEach(({ status, etag }, index) => {
+    answers.forEach(({ status, etag, restored }, index) => {
       const step = batch[index];
       const isUnmet = status === 404 || status === 412;
-      const stays = etag || (status === 412 && step.line?.if_none_match) || step.line?.undo || step.note;
+      const stays =
+        etag ||
+        (status === 412 && step.line?.if_none_match) ||
+        step.line?.undo ||
+        step.note ||
+        (step.line?.move && (status === 412 || !isForgotten));
       if (this.#done.has(step)) return;
       this.#left.delete(step);
       if (status < 300 || (isUnmet && !stays && isForgotten)) this.#done.set(step, etag);
-      else if (isUnmet && stays) this.#left.add(step);
+      if ((isUnmet && stays) || restored === false) this.#left.add(step);
     });
     const failures = answers.filter(({ status }) => status >= 300 && status !== 404 && status !== 412);
     if (!failures.some(({ status }) => status >= 500 && status !== 507 && (doubted || status !== 503)))

@@ -4,8 +4,8 @@ import { h, show } from './dom.js';
 import { button, confirm, field } from './controls.js';
 import { counted, reason, visible } from './format.js';
 import { icon } from './icons.js';
-import { SETTINGS_GO, findBucket } from './directory.js';
-import { folderOf, contents, isBucket, isWholeBucket, nameOf, parentOf } from './folder.js';
+import { findBucket } from './directory.js';
+import { folderOf, contents, isBucket, nameOf, parentOf } from './folder.js';
 import { transfer } from './transfer.js';
 
 /** @import {Item} from './folder.js' */
@@ -22,19 +22,12 @@ export const nameInput = (value) =>
     autocapitalize: 'none',
   });
 
-/** @param {Item[]} items */
-const whereHistoryStays = (items) =>
-  `The history stays under the old name.${items.some(isWholeBucket) ? ' If the old bucket keeps versions, it remains with them, and they still take space.' : ''}`;
-
 /** @type {(caller: Caller, item: Item) => void} */
 export const rename = (caller, item) => {
   const name = nameInput(nameOf(item.key));
   confirm({
     title: 'Rename',
-    content: [
-      field('New name', name),
-      h('p', {}, isWholeBucket(item) && 'A new bucket gets the settings of this one. ', whereHistoryStays([item])),
-    ],
+    content: field('New name', name),
     label: 'Rename',
     action: () => transfer(caller, 'Move', [[item, parentOf(item.key) + name.value + (item.value ? '' : '/')]]),
   });
@@ -104,10 +97,9 @@ export const askWhereTo = (caller, verb, items) => {
       field(
         isOneFile ? 'To this folder, or this new name' : 'To this folder',
         target,
-        'End a new folder with a slash. Objects are as public as the folder that they go to.',
+        'End a new folder with a slash.',
       ),
       folderPicker(caller, target, items),
-      verb === 'Move' && h('p', {}, whereHistoryStays(items), items.some(isWholeBucket) && ` ${SETTINGS_GO}`),
     ],
     label: verb,
     action,

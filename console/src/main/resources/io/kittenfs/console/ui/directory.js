@@ -5,7 +5,7 @@ import { ask, hasStatus, inParallel, send, url } from './api.js';
 
 /** @typedef {Partial<Record<'quota_bytes' | 'quota_objects' | 'versioning' | 'keep_versions' | 'lock_days' | 'like', string>>} Settings a missing one stays as it is */
 
-/** For each question that deletes a whole bucket, or moves it into a folder. */
+/** For each question that deletes a whole bucket. */
 export const SETTINGS_GO =
   'The settings of a bucket, such as public access and quota, are removed. Undo brings back only the objects.';
 

@@ -7,7 +7,7 @@ import { icon } from './icons.js';
 import { ask } from './api.js';
 import { address, linkTo } from './address.js';
 import { covers, may, mayDownload, mayDestroy } from './login.js';
-import { MAX_ITEMS, createFolder, deleted, folderOf, contents, usage } from './folder.js';
+import { MAX_ITEMS, OUTSIDE_BUCKETS, createFolder, deleted, folderOf, contents, isBucket, usage } from './folder.js';
 import { Listing } from './listing.js';
 import { changed, drawOnChange, follow } from './live.js';
 import { isBelow, mayPublish, visibility } from './buckets.js';
@@ -91,8 +91,14 @@ function newFolder(parent) {
     content: field('Name', name),
     label: 'Create',
     action: async () => {
-      await createFolder(`${parent}${name.value}/`);
-      location.hash = linkTo(`${parent}${name.value}/`);
+      const folder = `${parent}${name.value}/`;
+      const action = async () => {
+        await createFolder(folder);
+        location.hash = linkTo(folder);
+      };
+      if (parent || isBucket(folder)) return action();
+      const title = `${visible(name.value)} cannot be a bucket`;
+      return confirm({ title, content: OUTSIDE_BUCKETS, label: 'Create a folder', isDangerous: true, action });
     },
   });
 }

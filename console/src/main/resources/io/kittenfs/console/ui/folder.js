@@ -16,6 +16,9 @@ const NAMES = new Intl.Collator('en', { numeric: true });
 
 export const BUCKET_NAME = '[a-z0-9][a-z0-9.\\-]{1,61}[a-z0-9]';
 
+export const OUTSIDE_BUCKETS =
+  'S3 programs find nothing outside a bucket. A bucket has 3 to 63 lower-case letters, digits, dots and hyphens.';
+
 const BUCKET = new RegExp(`^${BUCKET_NAME}/$`);
 const BUCKET_MARKERS = '.s3/buckets/';
 
@@ -38,12 +41,9 @@ export const isWholeBucket = ({ key, value }) => !value && isBucket(key);
 export const isInternal = (key) => key.startsWith('.s3/');
 
 /**
- * The key of the empty value that lets an empty folder exist, as S3 programs expect it.
- * @param {string} folder
+ * Whether this is the empty value that lets an empty folder exist, as S3 programs expect it.
+ * @param {Value} value
  */
-export const markerOf = (folder) => (isBucket(folder) ? BUCKET_MARKERS + nameOf(folder) : folder);
-
-/** @param {Value} value */
 export const isMarker = ({ key, size }) => size === 0 && (key.endsWith('/') || key.startsWith(BUCKET_MARKERS));
 
 /** @param {string} folder */

@@ -6,10 +6,12 @@ import { MAX_ITEMS } from './folder.js';
 
 /**
  * The dry run of a request. Its last line has the totals.
- * @type {(method: string, path: string, parameters: import('./api.js').Parameters) => Promise<{steps: FolderStep[], gaps: Gap[]}>}
+ * @type {(method: string, path: string, parameters: import('./api.js').Parameters, document?: object) => Promise<{steps: FolderStep[], gaps: Gap[], totals: unknown}>}
  */
-export const planOf = async (method, path, parameters) => {
-  const { body } = await send(method, url(path, { ...parameters, dry_run: true, steps: true }));
+export const planOf = async (method, path, parameters, document) => {
+  const { body } = await send(method, url(path, { ...parameters, dry_run: true, steps: true }), {
+    body: JSON.stringify(document),
+  });
   const reader = /** @type {NonNullable<typeof body>} */ (body).pipeThrough(new TextDecoderStream()).getReader();
   const lines = [];
   let rest = '';
@@ -24,7 +26,7 @@ export const planOf = async (method, path, parameters) => {
   }
   const totals = lines.pop();
   if (totals?.keys === undefined) throw new Error('The list broke off. Nothing was changed; try again.');
-  return { steps: lines, gaps: totals.gaps ?? [] };
+  return { steps: lines, gaps: totals.gaps ?? [], totals };
 };
 
 /** @param {FolderStep[]} steps */

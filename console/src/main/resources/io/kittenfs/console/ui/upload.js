@@ -6,6 +6,7 @@ import { counted, duration, number, reason, size, visible } from './format.js';
 import { icon } from './icons.js';
 import { Refusal, hasStatus, inParallel, valueOf } from './api.js';
 import { findExisting } from './existing.js';
+import { isBucket } from './folder.js';
 import { fullBucket } from './full.js';
 import { MIN_PART_BYTES, PART_BYTES, UploadInParts } from './parts.js';
 import { persist, sha256, toHex, transmit } from './transmit.js';
@@ -142,6 +143,8 @@ const summary = (added, same) => {
   return [
     added.length && `Stored ${amounts.filter(Boolean).join(' and ')}.`,
     same && `${counted(same, 'object')} ${same === 1 ? 'was' : 'were'} there already.`,
+    added.some(({ key }) => !isBucket(key.slice(0, key.indexOf('/') + 1))) &&
+      'S3 programs cannot reach objects outside a bucket.',
     added.some(({ file }) => file.webkitRelativePath) && 'To include empty folders, drop the folder on the page.',
   ]
     .filter(Boolean)
