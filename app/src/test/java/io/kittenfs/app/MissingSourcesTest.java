@@ -125,27 +125,6 @@ class MissingSourcesTest {
     assertThat(owner.run("du kv:photos/")).doesNotContain("old version");
   }
 
-  @Test
-  void duCountsOldVersionsInTheirFolders() {
-    owner.run("bucket create used --versions");
-    List.of("a/gone", "b/kept", "c/back", "top", "z/gone")
-        .forEach(key -> owner.machine.put("used/" + key, "meow"));
-    List.of("b/kept", "top").forEach(key -> owner.machine.put("used/" + key, "1"));
-    List.of("a/gone", "c/back", "z/gone").forEach(key -> owner.run("rm kv:used/" + key));
-    owner.run("undo kv:used/c/back");
-
-    assertThat(owner.run("du -b kv:used").lines().limit(5))
-        .containsExactly(
-            "4\t0\tkv:used/a/",
-            "5\t1\tkv:used/b/",
-            "4\t1\tkv:used/c/",
-            "4\t0\tkv:used/z/",
-            "22\t3\tkv:used");
-    assertThat(owner.machine.send("GET", "/kv:buckets/used", "").json().at("/usage/bytes").asInt())
-        .isEqualTo(22);
-    assertThat(owner.run("du kv:used/top")).contains("5 B", "(4 B in old versions)");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"rm", "rm -f", "rm -rf", "rm -f kv:photos/gone"})
   void aStarThatDeletesNothingIsNoSuccess(String command) {

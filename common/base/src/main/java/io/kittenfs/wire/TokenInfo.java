@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * A token as {@code /tokens} shows it.
  *
- * @param kind a token, a user or a person; null in the answer of an earlier release
+ * @param kind a token, a user or a person; null if the server does not report it
  * @param account null, and not written, for a token with only rights and prefixes
  * @param may all that the token may do, in phrases such as "read photos/"
  */
