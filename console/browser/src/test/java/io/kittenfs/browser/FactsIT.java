@@ -98,6 +98,21 @@ class FactsIT extends OwnStore {
   }
 
   @Test
+  void restoringWhatARuleHasDeletedNamesTheRule() {
+    send("PUT", "/kv/swept/old", "meow");
+    new S3Urls(store, store.token())
+        .set(
+            "swept",
+            "lifecycle",
+            "<LifecycleConfiguration><Rule><Status>Enabled</Status><Filter><Prefix/></Filter><Expiration><Date>2020-01-01T00:00:00Z</Date></Expiration></Rule></LifecycleConfiguration>");
+    await().until(() -> get("/kv?prefix=swept/").path("keys").isEmpty());
+    page.open("deleted/swept/");
+    page.press("Select old");
+    page.press("Restore");
+    page.awaitText("A lifecycle rule deletes swept/old again by midnight");
+  }
+
+  @Test
   void expiryOffersWhatIsSetAndSparesNewerContent() {
     send("PUT", "/kv/brief/a?ttl=36h", "meow");
     page.open("keys/brief/");

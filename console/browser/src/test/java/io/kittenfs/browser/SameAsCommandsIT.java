@@ -85,7 +85,7 @@ class SameAsCommandsIT {
           "workers.actions POST DELETE POST",
           "workers.copies PUT",
           "workers.planRebalance POST POST",
-          "workers.remove DELETE",
+          "workers.remove POST DELETE",
           "workers.slots DELETE",
           "workers.workers");
 

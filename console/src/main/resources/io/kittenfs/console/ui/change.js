@@ -2,7 +2,7 @@
 
 import { confirm, notice } from './controls.js';
 import { counted, number, reason, visible } from './format.js';
-import { Refusal, send } from './api.js';
+import { Refusal, send, valueOf } from './api.js';
 import { changed } from './live.js';
 
 const MAX_LINES = 1000;
@@ -144,10 +144,29 @@ export class Change {
  * @property {() => Promise<unknown>} [then] runs once all steps have run; a text that it returns is a trouble
  */
 
+/**
+ * A restored object keeps its age, so the rule that has deleted it does so again. A few objects stand for all.
+ * @param {FolderStep[]} done
+ */
+async function warnOfRule(done) {
+  const restored = done.filter(({ line }) => line?.undo).slice(0, 4);
+  const answers = await Promise.all(restored.map(({ key }) => send('HEAD', valueOf(key)).catch(() => undefined)));
+  const due = restored.find((_, index) => {
+    const at = new URLSearchParams(answers[index]?.headers.get('Kitten-Rule-Expiry') ?? '').get('at');
+    return at && Date.parse(at) < Date.now() + 86_400_000;
+  });
+  return (
+    due &&
+    `A lifecycle rule deletes ${visible(due.key)}${done.length > 1 ? ' and perhaps others' : ''} again by midnight (UTC). To keep it, move it away, or have an admin remove the rule.`
+  );
+}
+
 /** @type {(change: Change, outcome: Outcome, failure?: string) => Promise<void>} */
 const report = async (change, { text, whyLeft, undone, then }, failure) => {
   const { done, left } = change;
-  const trouble = [failure, left.length && whyLeft(left), !failure && (await then?.())].filter(Boolean).join(' ');
+  const trouble = [failure, left.length && whyLeft(left), !failure && (await then?.()), await warnOfRule(done)]
+    .filter(Boolean)
+    .join(' ');
   await changed().catch(() => {});
   const undo =
     undone &&

@@ -60,6 +60,9 @@ export const versionFields = (settings) => {
 export const mayFreeSpace = (caller, { name, usage }) =>
   Boolean(usage?.versions || usage?.held_bytes) && mayRewrite(caller, `${name}/`) && mayReadHistory(caller, `${name}/`);
 
+/** @param {FolderStep[]} steps they include delete markers, which users do not count as versions */
+const ofObjects = (steps) => `the old versions of ${counted(new Set(steps.map(({ key }) => key)).size, 'object')}`;
+
 /** @param {Bucket} bucket */
 export async function freeSpace({ name }) {
   const prefix = `${name}/`;
@@ -82,7 +85,7 @@ export async function freeSpace({ name }) {
       h(
         'p',
         {},
-        `This frees up to ${size(bytesOf(unlocked))} in ${counted(unlocked.length, 'old version')}. That cannot be undone: what was deleted or replaced can then no longer be put back. Present objects stay.`,
+        `This frees up to ${size(bytesOf(unlocked))} in ${ofObjects(unlocked)}. That cannot be undone: what was deleted or replaced can then no longer be put back. Present objects stay.`,
       ),
       stays && h('p', {}, stays),
     ],
@@ -103,7 +106,7 @@ export async function freeSpace({ name }) {
       const ofHeld = await new Change(same).run().finally(changed);
       const [done, left] = [[...ofOld.done, ...before, ...ofHeld.done], ofOld.left.length + ofHeld.left.length];
       notice(
-        `Removed ${counted(done.length, 'old version')} with ${size(bytesOf(done))}.`,
+        `Removed ${ofObjects(done)} with ${size(bytesOf(done))}.`,
         undefined,
         [
           stays,
