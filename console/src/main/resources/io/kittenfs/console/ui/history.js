@@ -1,8 +1,8 @@
 // The history of one file: its old versions, its deletions, and what undo keeps.
 
 import { h, show } from './dom.js';
-import { author, counted, exactTime, reason, size, timeText, visible } from './format.js';
 import { badge, button, dialog, table } from './controls.js';
+import { author, counted, exactTime, reason, size, timeText, visible } from './format.js';
 import { ask, send, url } from './api.js';
 import { Change, restoring, runAtOnce } from './change.js';
 import { may } from './login.js';
