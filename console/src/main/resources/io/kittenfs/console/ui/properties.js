@@ -5,7 +5,7 @@ import { button, confirm, field, iconButton, select } from './controls.js';
 import { counted, reason, time, timeText, visible } from './format.js';
 import { send, url, valueOf } from './api.js';
 import { findBucket } from './directory.js';
-import { isBucket } from './folder.js';
+import { isBucket, nameOf } from './folder.js';
 import { may } from './login.js';
 import { mayRewrite } from './rights.js';
 import { exchange, xmlOf } from './documents.js';
@@ -73,8 +73,8 @@ const editTags = (tags, save) => {
   });
 };
 
-/** @type {(caller: Caller, lock: VersionLock, save: Save) => void} */
-const editRetention = (caller, lock, save) => {
+/** @type {(caller: Caller, name: string, lock: VersionLock, save: Save) => void} */
+const editRetention = (caller, name, lock, save) => {
   const mode = select({
     ...(lock.mode !== 'compliance' && { GOVERNANCE: 'Governance: an admin can end it early' }),
     COMPLIANCE: 'Compliance: nobody can end it early',
@@ -84,7 +84,7 @@ const editRetention = (caller, lock, save) => {
   const bypass = { 'X-Amz-Bypass-Governance-Retention': 'true' };
   /** @type {HTMLDialogElement} */
   const box = confirm({
-    title: 'Retention',
+    title: `Retention of ${name}`,
     content: [
       h(
         'p',
@@ -123,7 +123,7 @@ const editRetention = (caller, lock, save) => {
       if (mode.value === 'GOVERNANCE') return action();
       return confirm({
         title: 'This cannot be taken back',
-        content: `This version stays and takes space until ${timeText(until)}. Nobody can end that early, not even an admin.`,
+        content: `This version of ${name} stays and takes space until ${timeText(until)}. Nobody can end that early, not even an admin.`,
         word: 'lock',
         label: 'Lock',
         isDangerous: true,
@@ -133,14 +133,15 @@ const editRetention = (caller, lock, save) => {
   });
 };
 
-/** @type {(isOn: boolean, save: Save) => void} */
-const editHold = (isOn, save) =>
+/** @type {(name: string, isOn: boolean, save: Save) => void} */
+const editHold = (name, isOn, save) =>
   confirm({
-    title: 'Legal hold',
+    title: `Legal hold of ${name}`,
     content: isOn
       ? 'Without the hold, this version can be destroyed once it has no retention.'
       : 'Nobody can destroy this version until an admin releases the hold.',
     label: isOn ? 'Release' : 'Hold',
+    isDangerous: isOn,
     action: () => save('hold', ['LegalHold', [['Status', isOn ? 'OFF' : 'ON']]]),
   });
 
@@ -236,14 +237,14 @@ export const properties = ({ key, etag, version }, caller) => {
               row(
                 'Retention',
                 describeRetention(lock),
-                mayUse('s3:PutObjectRetention') && (() => editRetention(caller, lock, save)),
+                mayUse('s3:PutObjectRetention') && (() => editRetention(caller, visible(nameOf(key)), lock, save)),
               ),
             may(caller, 's3:GetObjectLegalHold', key) &&
               row(
                 'Legal hold',
                 lock.legal_hold ? 'On' : 'Off',
                 (lock.legal_hold ? may(caller, 'admin') : mayUse('s3:PutObjectLegalHold')) &&
-                  (() => editHold(lock.legal_hold, save)),
+                  (() => editHold(visible(nameOf(key)), lock.legal_hold, save)),
                 lock.legal_hold ? 'Release' : 'Set',
               ),
           ],
