@@ -11,6 +11,8 @@ import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -174,12 +176,19 @@ final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /** Starts an S3 server of another kind, and waits until it answers. */
+  /** Starts an S3 server of another kind, and waits until it listens. */
   static ServerProcess other(ProcessBuilder command, int port, Path data)
       throws IOException, InterruptedException {
     Programs.run(command.command().getFirst(), "");
-    return new ServerProcess(
-        command, port, data, it -> it.client().send("GET", "/").status() < 500);
+    return new ServerProcess(command, port, data, ServerProcess::isListening);
+  }
+
+  private boolean isListening() {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private boolean isHealthy() {
