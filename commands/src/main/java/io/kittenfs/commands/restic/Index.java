@@ -35,6 +35,7 @@ final class Index implements Closeable {
   private final Closer tables = Closer.create();
   private final IdTable packs;
   private final IdTable blobs;
+  private int damagedCopyCount;
 
   /** What is known of a pack or of a copy of a blob. */
   enum Flag {
@@ -103,6 +104,11 @@ final class Index implements Closeable {
       }
     }
     return copies;
+  }
+
+  /** How many copies of blobs have been marked as damaged. */
+  int damagedCopyCount() {
+    return damagedCopyCount;
   }
 
   @Override
@@ -186,6 +192,9 @@ final class Index implements Closeable {
 
     /** Sets a flag of this copy, and of its pack. */
     void mark(Flag flag) {
+      if (flag == Flag.DAMAGED && !is(flag)) {
+        damagedCopyCount++;
+      }
       blobs.set(row, BLOB_FLAGS, blobs.get(row, BLOB_FLAGS) | flag.bit());
       pack().set(flag, true);
     }

@@ -23,21 +23,16 @@ final class Inventory {
 
   /**
    * Lists the packs. Marks those that are missing as damaged, checks those with a wrong size, and
-   * adds the unknown ones to the index. Returns whether any has newly turned out to be missing.
+   * adds the unknown ones to the index.
    */
-  boolean update() throws IOException {
+  void update() throws IOException {
     index.packs().forEach(pack -> pack.set(Index.Flag.LISTED, false));
     repository.storage().list(Repository.PACKS, this::note);
-    boolean hasLostPack = false;
     for (Index.Pack pack : index.packs()) {
-      if (!pack.is(Index.Flag.LISTED) && !pack.is(Index.Flag.DAMAGED)) {
-        hasLostPack = true;
-      }
       if (!pack.is(Index.Flag.LISTED)) {
         markAsMissing(pack);
       }
     }
-    return hasLostPack;
   }
 
   private void note(String path, long size) throws IOException {

@@ -45,7 +45,7 @@ public final class Session implements Closeable {
 
   private void listPacksOnce() throws IOException {
     if (!hasListedPacks) {
-      var _ = inventory.update();
+      inventory.update();
       hasListedPacks = true;
     }
   }
@@ -80,13 +80,15 @@ public final class Session implements Closeable {
   }
 
   /**
-   * Returns when a snapshot may name any blob that was added or found. Fails if a pack has gone
-   * during the session, because its blobs may have been taken for stored.
+   * Returns when a snapshot may name any blob that was added or found. Fails if a pack has gone or
+   * was cut short during the session, because its blobs may have been taken for stored.
    */
   public void commit() throws IOException {
     writer.flush();
-    if (inventory.update()) {
-      throw new IOException("Files of the repository were deleted while it was written to.");
+    int knownDamage = index.damagedCopyCount();
+    inventory.update();
+    if (index.damagedCopyCount() > knownDamage) {
+      throw new IOException("Files of the repository were deleted or damaged during the backup.");
     }
     indexFiles.saveNewPacks();
   }
