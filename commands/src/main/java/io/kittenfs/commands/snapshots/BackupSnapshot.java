@@ -11,6 +11,8 @@ import io.kittenfs.commands.restic.Snapshots.Snapshot;
 import io.kittenfs.text.WireName;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -121,6 +123,11 @@ public record BackupSnapshot(
   /** Whether it was read from a store, and does not just repeat another snapshot. */
   public boolean isBackup() {
     return facts.kind() != Kind.RESTORED;
+  }
+
+  /** The day on which it began, in UTC. */
+  LocalDate day() {
+    return LocalDate.ofInstant(time, ZoneOffset.UTC);
   }
 
   /** The first digits of its id, as restic shows it. */
