@@ -127,6 +127,8 @@ public final class BackupSchedule implements BackupReports {
     try {
       if (isLookDue) {
         look(store);
+        // A run that was killed has left its lock, and perhaps half of a removal.
+        isRemovalDue |= repository().deleteStaleLocks() && history.isOwner(store.id());
       }
       backUpIfDue(store);
       removeIfDue(store);
@@ -248,7 +250,8 @@ public final class BackupSchedule implements BackupReports {
       if (isBackupDue(store)
           && (history.isOwner(store.id()) || history.all().isEmpty() || !lock.isShared())) {
         state = state.withIsRunning(true);
-        Predicate<HashCode> packs = settings.packsToRead(now());
+        Predicate<HashCode> packs =
+            settings.packsToRead(now()).or(repository.packsDamagedAtRemoval()::contains);
         report(
             new SnapshotRun(
                     repository,

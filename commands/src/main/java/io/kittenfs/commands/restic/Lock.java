@@ -82,6 +82,29 @@ public final class Lock implements Closeable {
     }
   }
 
+  /**
+   * Deletes the stale locks, at which restic would stop, and returns whether it has deleted any.
+   *
+   * @param holder as for {@link #take}; must not hold a lock now
+   */
+  public static boolean deleteStale(Repository repository, String holder) throws IOException {
+    List<HashCode> files = repository.list(Repository.LOCKS);
+    if (files.isEmpty()) {
+      return false;
+    }
+    try (Lock judge = new Lock(repository, holder, false)) {
+      boolean hasDeleted = false;
+      for (HashCode id : files) {
+        try {
+          hasDeleted |= judge.hasFile && judge.readUnlessStale(id).isEmpty();
+        } catch (NoSuchFileException e) {
+          // Its holder has refreshed it, or has ended.
+        }
+      }
+      return hasDeleted;
+    }
+  }
+
   private synchronized void writeFile() throws IOException {
     if (hasFile) {
       Json json =

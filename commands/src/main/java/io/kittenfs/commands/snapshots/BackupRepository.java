@@ -8,6 +8,7 @@ import io.kittenfs.commands.restic.Session;
 import io.kittenfs.commands.restic.Snapshots;
 import io.kittenfs.commands.restic.Surroundings;
 import io.kittenfs.commands.restic.Usage;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class BackupRepository {
   private final Snapshots snapshots;
   private final String holder;
   private volatile Optional<Lock> lastLock = Optional.empty();
+  private Set<HashCode> packsDamagedAtRemoval = Set.of();
 
   /**
    * @param holder names this program in its locks; see {@link Lock#take}
@@ -62,6 +64,11 @@ public final class BackupRepository {
     }
   }
 
+  /** Deletes the locks of runs that were killed, and returns whether there was any. */
+  public boolean deleteStaleLocks() throws IOException {
+    return Lock.deleteStale(repository, holder);
+  }
+
   /** Opens a session; see {@link Session#open}. */
   public Session session(boolean readsMany) throws IOException {
     return Session.open(repository, readsMany);
@@ -75,7 +82,10 @@ public final class BackupRepository {
       SnapshotHistory.Observations seen,
       Lock lock)
       throws IOException {
-    List<String> tags = history().tagsOfNext(facts, time, seen);
+    List<String> tags =
+        facts.kind() == BackupSnapshot.Kind.RESTORED
+            ? history().tagsOfRestored(facts, tree)
+            : history().tagsOfNext(facts, time, around().clock().instant(), seen);
     lock.require();
     return BackupSnapshot.of(snapshots.save(time, tree, tags)).orElseThrow();
   }
@@ -98,7 +108,8 @@ public final class BackupRepository {
       List<BackupSnapshot> due = removes ? history.dueFor(store, retention) : List.of();
       Set<HashCode> dueIds = due.stream().map(BackupSnapshot::id).collect(Collectors.toSet());
       Snapshots.Listing listing = listing();
-      try (Session session = session(true)) {
+      try (Session session = session(true);
+          Closeable _ = () -> packsDamagedAtRemoval = Set.copyOf(session.damagedPacks())) {
         session.check(damagedPacks(history)::contains);
         requireWhole(
             listing.damagedPaths(),
@@ -114,6 +125,11 @@ public final class BackupRepository {
         return new Removal(due.size(), session.prune(lock));
       }
     }
+  }
+
+  /** The packs in which the last removal has found damage. The next backup must read them. */
+  public Set<HashCode> packsDamagedAtRemoval() {
+    return packsDamagedAtRemoval;
   }
 
   /** The packs in which the last backup has found damage. */

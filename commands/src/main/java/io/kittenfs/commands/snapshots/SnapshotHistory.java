@@ -6,7 +6,9 @@ import io.kittenfs.commands.snapshots.BackupSnapshot.Facts;
 import io.kittenfs.commands.snapshots.BackupSnapshot.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +23,10 @@ import java.util.stream.Collectors;
  */
 public record SnapshotHistory(List<BackupSnapshot> all) {
   /**
-   * A store's size is compared with this many snapshots, so that a loss in steps is noticed too.
+   * A store's size is compared with the snapshots of this many days, so that a loss in steps is
+   * noticed too.
    */
-  private static final int COMPARED_SNAPSHOTS = 30;
+  private static final int COMPARED_DAYS = 30;
 
   /** By how much the clocks of the machines that make snapshots may differ. */
   public static final Duration CLOCK_TOLERANCE = Duration.ofHours(1);
@@ -82,40 +85,85 @@ public record SnapshotHistory(List<BackupSnapshot> all) {
         .flatMap(last -> last.isOf(store) ? last.stop() : Optional.of(Stop.OTHER_STORE));
   }
 
-  /** The tags of the next snapshot. */
-  List<String> tagsOfNext(Facts facts, Instant time, Observations seen) {
-    long number = all.isEmpty() ? 1 : all.getLast().number() + 1;
-    Optional<Stop> ifIncomplete = Optional.of(Stop.INCOMPLETE).filter(_ -> !facts.isComplete());
-    Optional<BackupSnapshot> last = predecessorFor(facts.store());
-    if (last.isEmpty() || facts.kind() == Kind.RESTORED) {
-      return BackupSnapshot.tagsOf(facts, number, number, ifIncomplete);
+  private long nextNumber() {
+    return all.isEmpty() ? 1 : all.getLast().number() + 1;
+  }
+
+  private static Optional<Stop> ifIncomplete(Facts facts) {
+    return Optional.of(Stop.INCOMPLETE).filter(_ -> !facts.isComplete());
+  }
+
+  /**
+   * The tags of a backup that ends now.
+   *
+   * @param start may be long before the start of a shorter backup that has ended meanwhile
+   */
+  List<String> tagsOfNext(Facts facts, Instant start, Instant now, Observations seen) {
+    long number = nextNumber();
+    BackupSnapshot last = predecessorFor(facts.store()).orElse(null);
+    if (last == null) {
+      return BackupSnapshot.tagsOf(facts, number, number, ifIncomplete(facts));
     }
-    boolean isConfirmed = seen.confirmed().equals(last.map(BackupSnapshot::id));
+    boolean isConfirmed = seen.confirmed().equals(Optional.of(last.id()));
     // After a confirmation, the store is compared with its own confirmed snapshot, if it has one.
-    long since =
-        !isConfirmed
-            ? last.get().since()
-            : last.get().isOf(facts.store()) ? last.get().number() : number;
-    boolean hasJumped = seen.hasClockJumped() || (!isConfirmed && isJump(last.get().time(), time));
+    long since = !isConfirmed ? last.since() : last.isOf(facts.store()) ? last.number() : number;
+    boolean isFarFromLast =
+        now.isBefore(last.time().minus(CLOCK_TOLERANCE))
+            || start.isAfter(last.time().plus(MAX_GAP));
+    boolean hasJumped = seen.hasClockJumped() || (isFarFromLast && !isConfirmed);
+    Optional<Stop> earlier = stopFor(facts.store()).filter(_ -> !isConfirmed);
+    // The clock comes last, or a user who has checked only the clock would confirm a loss.
     Optional<Stop> stop =
-        stopFor(facts.store())
-            .filter(_ -> !isConfirmed)
-            .or(() -> ifIncomplete)
-            .or(() -> Optional.of(Stop.DATA_LOST).filter(_ -> hasLostMuch(facts, since)))
+        earlier
+            .filter(it -> it != Stop.CLOCK_JUMPED)
+            .or(() -> ifIncomplete(facts))
+            .or(() -> ifMuchIsLost(facts, facts.store(), since))
+            .or(() -> earlier)
             .or(() -> Optional.of(Stop.CLOCK_JUMPED).filter(_ -> hasJumped));
     return BackupSnapshot.tagsOf(facts, number, since, stop);
   }
 
-  private static boolean isJump(Instant last, Instant now) {
-    return now.isBefore(last.minus(CLOCK_TOLERANCE)) || now.isAfter(last.plus(MAX_GAP));
+  /**
+   * The tags that make a store an owner, after this tree was restored into it. That ends no other
+   * stop: the restored snapshot may be a bad one, or have far less than the newer ones.
+   */
+  List<String> tagsOfRestored(Facts facts, HashCode tree) {
+    Set<String> owners = owners();
+    Optional<Stop> earlier =
+        last(it -> it.isBackup() && it.tree().equals(tree))
+            .flatMap(BackupSnapshot::stop)
+            .filter(it -> it != Stop.OTHER_STORE);
+    Optional<BackupSnapshot> newest =
+        last(it -> it.isBackup() && owners.contains(it.facts().store()) && !isReplaced(it));
+    Optional<Stop> stop =
+        ifIncomplete(facts)
+            .or(() -> newest.flatMap(it -> ifMuchIsLost(facts, it.facts().store(), it.since())))
+            .or(() -> earlier);
+    return BackupSnapshot.tagsOf(facts, nextNumber(), nextNumber(), stop);
   }
 
-  private boolean hasLostMuch(Facts now, long since) {
-    return all.reversed().stream()
-        .filter(it -> it.isOf(now.store()) && it.number() >= since)
-        .limit(COMPARED_SNAPSHOTS)
-        .map(BackupSnapshot::facts)
-        .anyMatch(then -> 2 * now.objects() < then.objects() || 2 * now.bytes() < then.bytes());
+  /** Compares a snapshot with the last ones of a store, from the number {@code since} on. */
+  private Optional<Stop> ifMuchIsLost(Facts now, String store, long since) {
+    Set<LocalDate> days = new HashSet<>();
+    for (BackupSnapshot other : all.reversed()) {
+      if (other.isOf(store) && other.number() >= since) {
+        days.add(other.day());
+        Facts then = other.facts();
+        if (days.size() <= COMPARED_DAYS
+            && (2 * now.objects() < then.objects() || 2 * now.bytes() < then.bytes())) {
+          return Optional.of(Stop.DATA_LOST);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether it has only what a new store had before the backups were restored into that. */
+  private boolean isReplaced(BackupSnapshot snapshot) {
+    return snapshot.stop().equals(Optional.of(Stop.OTHER_STORE))
+        && last(it -> !it.isBackup() && it.isOf(snapshot.facts().store()))
+            .filter(restored -> restored.number() > snapshot.number())
+            .isPresent();
   }
 
   /** The snapshots that this store may remove now, the oldest first. */
@@ -143,7 +191,8 @@ public record SnapshotHistory(List<BackupSnapshot> all) {
             it.isBackup()
                 && it.facts().isComplete()
                 && owners.contains(it.facts().store())
-                && !it.time().isAfter(until);
+                && !it.time().isAfter(until)
+                && !isReplaced(it);
     return last(isUsable.and(it -> it.isOf(store))).or(() -> last(isUsable));
   }
 }
