@@ -14,7 +14,7 @@ import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.KittenClientException;
 import io.kittenfs.client.Lock;
 import io.kittenfs.client.Watch;
-import io.kittenfs.e2e.client.FaultyRelay.Fault;
+import io.kittenfs.fixture.FaultyRelay.Fault;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.SocketTimeoutException;

@@ -6,6 +6,7 @@ import io.kittenfs.access.http.GuardedRoutes;
 import io.kittenfs.app.TestServer;
 import io.kittenfs.client.ClientBuilder;
 import io.kittenfs.client.KittenClient;
+import io.kittenfs.fixture.FaultyRelay;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.fixture.Nginx;
 import io.kittenfs.http.RawClient;
