@@ -99,7 +99,7 @@ class AccessibleConsoleIT {
                 .path("token")
                 .asText(),
             Keys.ENTER);
-    page.checkAccessible(".empty", width);
+    page.checkAccessible(".page form", width);
     browser.get(page.origin() + "/ui/manual?page=s3.md");
     page.checkAccessible(".manual", width);
   }
