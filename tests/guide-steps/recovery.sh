@@ -2,7 +2,7 @@
 
 # The store is younger than an hour, and nobody types the password.
 kittenfs() {
-  case "$1 $2" in
+  case "$1 ${2:-}" in
     "user passwd") command kittenfs "$@" <<<a-new-password ;;
     *) command kittenfs "${@/an hour ago/${before_the_damage:-}}" ;;
   esac
