@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.ObjectArrays;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.cli.EnvironmentDefaults;
@@ -161,6 +162,16 @@ class FlagsOfServeTest {
         assertThat(messages.toString()).contains(variable);
       }
     }
+  }
+
+  @Test
+  void theWorkersWarnOfNoVariableOfServe() {
+    Map<String, String> all =
+        Maps.toMap(flags().map(EnvironmentDefaults::variable).toList(), _ -> "set");
+    List<String> ofWorker =
+        io.kittenfs.worker.Main.options().stream().map(OptionSpec::longestName).toList();
+
+    assertThat(new EnvironmentDefaults(all, Map.of()).warnings(ofWorker)).isEmpty();
   }
 
   @Test

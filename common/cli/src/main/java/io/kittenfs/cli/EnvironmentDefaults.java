@@ -28,12 +28,18 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
   private static final Set<String> OTHER_VARIABLES =
       Set.of(
           "KITTEN_AUTO_REBALANCE",
+          "KITTEN_BACKUP_EVERY",
+          "KITTEN_BACKUP_KEEP_DAILY",
+          "KITTEN_BACKUP_KEEP_MONTHLY",
           "KITTEN_BACKUP_PASSWORD",
+          "KITTEN_BACKUP_RATE",
+          "KITTEN_BACKUP_TO",
           "KITTEN_BASE_PORT",
           "KITTEN_BUILD_IMAGE",
           "KITTEN_CAPACITY",
           "KITTEN_CLUSTER",
           NodeProtection.SECRET_VARIABLE,
+          "KITTEN_CONSOLE_ADDRESS",
           "KITTEN_DATA_POOL",
           "KITTEN_HOME",
           "KITTEN_IMPORT_DIR",
