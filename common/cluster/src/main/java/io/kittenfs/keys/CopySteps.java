@@ -69,7 +69,7 @@ public final class CopySteps {
         isDamaged
             ? "The object "
                 + key
-                + " is damaged on the disk, so nothing was stored. Store it again, or restore it from a backup."
+                + " is damaged on the disk. Nothing was stored. Store it again, or restore it from a backup."
             : "Reading the key " + key + " failed during the copy. Nothing was stored; try again.",
         cause);
   }
