@@ -31,24 +31,6 @@ public record Problem(
     int status, String detail, Map<String, Object> members, Map<String, String> headers) {
   private static final String CONTENT_TYPE = "application/problem+json";
 
-  private static final String PAGE_FOR_VISITOR =
-      """
-      <!doctype html>
-      <html lang="en">
-      <meta name="viewport" content="width=device-width, initial-scale=1">
-      <title>This link cannot be opened</title>
-      <style>
-      :root { color-scheme: light dark; background: Canvas; }
-      body { font: 18px/1.5 system-ui, sans-serif; max-width: 30em; margin: 14vh auto 0; }
-      main { padding: 1em; overflow-wrap: anywhere; }
-      h1 { font-size: 1.5em; line-height: 1.25; }
-      </style>
-      <main>
-      <h1>This link cannot be opened</h1>
-      <p>%s</p>
-      </main>
-      """;
-
   /** Copies the maps. */
   public Problem {
     members = Map.copyOf(members);
@@ -142,7 +124,7 @@ public record Problem(
     if (isForVisitorOfLink(exchange)) {
       exchange.begin(status, "text/html; charset=utf-8");
       exchange.header("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
-      String page = PAGE_FOR_VISITOR.formatted(HtmlEscapers.htmlEscaper().escape(detail));
+      String page = pageForVisitor();
       exchange.output().write(page.getBytes(StandardCharsets.UTF_8));
       return;
     }
@@ -215,5 +197,25 @@ public record Problem(
     document.putAll(members);
     document.put("request_id", requestId);
     return document;
+  }
+
+  private String pageForVisitor() {
+    return """
+    <!doctype html>
+    <html lang="en">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <title>This link cannot be opened</title>
+    <style>
+    :root { color-scheme: light dark; background: Canvas; }
+    body { font: 18px/1.5 system-ui, sans-serif; max-width: 30em; margin: 14vh auto 0; }
+    main { padding: 1em; overflow-wrap: anywhere; }
+    h1 { font-size: 1.5em; line-height: 1.25; }
+    </style>
+    <main>
+    <h1>This link cannot be opened</h1>
+    <p>%s</p>
+    </main>
+    """
+        .formatted(HtmlEscapers.htmlEscaper().escape(detail));
   }
 }
