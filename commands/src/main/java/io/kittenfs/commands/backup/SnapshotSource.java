@@ -10,6 +10,7 @@ import io.kittenfs.commands.restic.Session;
 import io.kittenfs.commands.restic.Snapshots;
 import io.kittenfs.commands.snapshots.BackupRepository;
 import io.kittenfs.commands.snapshots.BackupSnapshot;
+import io.kittenfs.commands.snapshots.CommandTarget;
 import io.kittenfs.commands.snapshots.SnapshotHistory;
 import io.kittenfs.commands.snapshots.Stop;
 import io.kittenfs.commands.snapshots.TargetConnection;

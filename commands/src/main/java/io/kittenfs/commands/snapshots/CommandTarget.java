@@ -1,4 +1,4 @@
-package io.kittenfs.commands.backup;
+package io.kittenfs.commands.snapshots;
 
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
@@ -7,7 +7,6 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.TempFiles;
 import io.kittenfs.commands.restic.Storage;
 import io.kittenfs.commands.restic.Surroundings;
-import io.kittenfs.commands.snapshots.TargetConnection;
 import io.kittenfs.commands.targets.Target;
 import java.io.Closeable;
 import java.io.IOException;
@@ -20,7 +19,7 @@ import java.util.function.IntConsumer;
  * The target that a command works on. Ctrl-C leaves neither a lock nor temporary files behind. Used
  * by one thread.
  */
-final class CommandTarget implements Closeable {
+public final class CommandTarget implements Closeable {
   private final Closer parts = Closer.create();
   private final Thread shutdownHook = new Thread(this::closeAtShutdown, "shutdown");
   private final TargetConnection connection;
@@ -29,7 +28,7 @@ final class CommandTarget implements Closeable {
    * @param verb says in the command's locks what it does
    * @param progress gets the number of bytes that go to or come from the target
    */
-  CommandTarget(ClientCommand command, String text, String verb, IntConsumer progress)
+  public CommandTarget(ClientCommand command, String text, String verb, IntConsumer progress)
       throws IOException {
     Target target = new Target(text, command.variables(), command.context().files());
     Storage storage = target.open(progress);
@@ -46,7 +45,7 @@ final class CommandTarget implements Closeable {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
-  TargetConnection connection() {
+  public TargetConnection connection() {
     return connection;
   }
 
