@@ -25,17 +25,6 @@ import org.commonmark.renderer.text.TextContentRenderer;
  * version.
  */
 final class Manual {
-  private static final String HTML_HEAD =
-      """
-      <!doctype html>
-      <html lang="en">
-      <meta name="viewport" content="width=device-width, initial-scale=1">
-      <title>%s · KittenFS manual</title>
-      <link rel="icon" href="kitten.svg">
-      <link rel="stylesheet" href="console.css">
-      <main class="manual">
-      <p><a href="./">Console</a> · <a href="manual">Contents</a></p>
-      """;
 
   private Manual() {}
 
@@ -77,11 +66,7 @@ final class Manual {
     exchange.begin(200, "text/html; charset=utf-8");
     exchange.header(
         "Content-Security-Policy", "default-src 'none'; style-src 'self'; img-src 'self'");
-    exchange
-        .output()
-        .write(
-            (HTML_HEAD.formatted(HtmlEscapers.htmlEscaper().escape(title)) + html + "</main>\n")
-                .getBytes(StandardCharsets.UTF_8));
+    exchange.output().write(document(title, html).getBytes(StandardCharsets.UTF_8));
   }
 
   private static Optional<URL> find(String page) {
@@ -99,5 +84,20 @@ final class Manual {
     return target.isAbsolute()
         ? Optional.of(link)
         : find(target.getPath()).map(found -> "?page=" + target);
+  }
+
+  private static String document(String title, String html) {
+    return """
+    <!doctype html>
+    <html lang="en">
+    <meta name="viewport" content="width=device-width, initial-scale=1">
+    <title>%s · KittenFS manual</title>
+    <link rel="icon" href="kitten.svg">
+    <link rel="stylesheet" href="console.css">
+    <main class="manual">
+    <p><a href="./">Console</a> · <a href="manual">Contents</a></p>
+    %s</main>
+    """
+        .formatted(HtmlEscapers.htmlEscaper().escape(title), html);
   }
 }
