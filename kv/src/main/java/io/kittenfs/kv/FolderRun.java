@@ -22,6 +22,7 @@ import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -95,7 +96,12 @@ final class FolderRun {
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Shown(
-      String key, String version, long bytes, String note, Map<String, Object> line) {}
+      String key,
+      String version,
+      long bytes,
+      String note,
+      Instant expiresAt,
+      Map<String, Object> line) {}
 
   /**
    * Changes nothing, and writes the line of the next step, or at the end the totals. Returns
@@ -117,6 +123,7 @@ final class FolderRun {
             step.version(),
             step.bytes(),
             why == Note.NONE ? null : WireName.of(why),
+            step.expiresAt(),
             step.changesKey() ? step.toBatchLine(true) : null));
     return true;
   }

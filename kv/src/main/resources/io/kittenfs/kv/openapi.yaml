@@ -1396,6 +1396,7 @@ components:
         version: {type: string}
         bytes: {type: integer}
         note: {type: string, description: "why the key stays, or may stay"}
+        expires_at: {type: string, format: date-time, description: the expiry that the present value loses by becoming an old version}
         line: {$ref: "#/components/schemas/BatchLine"}
     BatchLine:
       type: object
@@ -1455,6 +1456,7 @@ components:
         key: {type: string}
         to: {type: string}
         bytes: {type: integer}
+        expires_at: {type: string, format: date-time, description: the expiry that the replaced value loses by becoming an old version}
         effects:
           type: array
           items:

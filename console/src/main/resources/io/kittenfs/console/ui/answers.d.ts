@@ -74,6 +74,10 @@ interface FolderStep {
   bytes: number;
   version?: string;
   note?: string;
+  /** Of the object that the step turns into an old version. */
+  expires_at?: string;
+  /** The expiry that the key gets after the step. */
+  regains?: string;
   line?: {
     delete?: string;
     undo?: string;

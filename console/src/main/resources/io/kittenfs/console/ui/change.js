@@ -2,7 +2,8 @@
 
 import { confirm, notice } from './controls.js';
 import { counted, number, reason, visible } from './format.js';
-import { Refusal, send, valueOf } from './api.js';
+import { Refusal, hasStatus, inParallel, send, valueOf } from './api.js';
+import { lookUp } from './folder.js';
 import { changed } from './live.js';
 
 const MAX_LINES = 1000;
@@ -35,6 +36,16 @@ export const restoring = (key, etag, version) => ({
 
 /** @type {(key: string, etag: string, bytes?: number) => FolderStep} deletes a key, unless it has changed */
 export const deleting = (key, etag, bytes = 0) => ({ key, bytes, line: { delete: key, if_match: etag } });
+
+/** @type {(step: FolderStep, etag?: string) => Promise<void>} an old version has no expiry, so an undo sets that again */
+const expireAgain = async ({ key, regains = '', line }, etag) => {
+  const restored = line?.move ? (await lookUp(key))?.etag : etag;
+  const left = Date.parse(regains) - Date.now();
+  if (restored && left > 0)
+    await send('PATCH', valueOf(key, { ttl: `${left}ms` }), { headers: { 'If-Match': restored } }).catch((failure) => {
+      if (!hasStatus(failure, 404) && !hasStatus(failure, 412)) throw failure;
+    });
+};
 
 export class Change {
   #id = crypto.getRandomValues(new Uint32Array(4)).join('-');
@@ -77,6 +88,8 @@ export class Change {
       if (failure) throw failure;
       this.#batches.shift();
     }
+    const expiring = this.done.filter((step) => step.regains && !this.#left.has(step));
+    await inParallel(expiring, (step) => expireAgain(step, this.#done.get(step)));
     return this;
   }
 
@@ -87,10 +100,10 @@ export class Change {
     if (failure && this.#doubtedSince) throw failure;
     this.#inverse ??= new Change(
       await Promise.all(
-        [...this.#done].map(
-          async ([{ key, line, revert }, etag]) =>
-            revert?.(etag) ?? (line?.undo && !line.if_match ? deleting(key, etag) : restoring(key, etag)),
-        ),
+        [...this.#done].map(async ([{ key, line, revert, expires_at: regains }, etag]) => ({
+          ...((await revert?.(etag)) ?? (line?.undo && !line.if_match ? deleting(key, etag) : restoring(key, etag))),
+          regains,
+        })),
       ),
     );
     return this.#inverse.run();

@@ -83,7 +83,9 @@ export async function remove(caller, items) {
   const { hasVersions, kept, isCertain, isPossible } = await undoLimits(keys);
   const mayUndo = keys.every((key) => mayRewrite(caller, key));
   const steps = await planAll(items, async ({ key, value }) =>
-    value ? [deleting(key, value.etag, value.size)] : (await planOf('DELETE', '/kv', { prefix: key })).steps,
+    value
+      ? [{ ...deleting(key, value.etag, value.size), expires_at: value.version && value.expires_at }]
+      : (await planOf('DELETE', '/kv', { prefix: key })).steps,
   );
   /** @type {string[][]} */
   const [going, staying] = [[], []];

@@ -50,7 +50,8 @@ const locked = ({ latest, lock }) => {
  * Shows nothing for a file that has only its present value, without a lock.
  * @type {(value: Value, caller: Caller, close: () => void) => HTMLElement}
  */
-export const history = ({ key, etag }, caller, close) => {
+export const history = (present, caller, close) => {
+  const { key, etag } = present;
   const element = h('div.stack');
   const isAdmin = may(caller, 'admin');
   /** @type {Version[]} */
@@ -59,11 +60,15 @@ export const history = ({ key, etag }, caller, close) => {
   const bringBack = ({ version }) => {
     const name = visible(nameOf(key));
     close();
-    return runAtOnce(`Restore a version of ${name}`, new Change([restoring(key, etag, version)]), {
-      text: () => `Restored a former version of ${name}.`,
-      whyLeft: () => `Not restored: ${name} was changed meanwhile, or that version is no longer kept.`,
-      undone: (done) => (done.length ? `Undid that change of ${name}.` : ''),
-    });
+    return runAtOnce(
+      `Restore a version of ${name}`,
+      new Change([{ ...restoring(key, etag, version), expires_at: present.version && present.expires_at }]),
+      {
+        text: () => `Restored a former version of ${name}.`,
+        whyLeft: () => `Not restored: ${name} was changed meanwhile, or that version is no longer kept.`,
+        undone: (done) => (done.length ? `Undid that change of ${name}.` : ''),
+      },
+    );
   };
   /** @param {Version} entry */
   const row = (entry) => {

@@ -112,7 +112,7 @@ class Move extends Change {
 }
 
 /** @type {(step: FolderStep, mayUndo: boolean) => () => Promise<void>} can be repeated */
-const copier = ({ key, to = '', line = {} }, mayUndo) => {
+const copier = ({ key, to = '', line = {}, expires_at: regains }, mayUndo) => {
   const headers = {
     'Kitten-Copy-From': encodeURIComponent(key),
     'Kitten-Copy-If-Match': line.if_match ?? '',
@@ -121,7 +121,7 @@ const copier = ({ key, to = '', line = {} }, mayUndo) => {
   };
   return async () => {
     const { etag } = await ask('PUT', valueOf(to), undefined, { headers });
-    const back = new Change([(line.replace ? restoring : deleting)(to, etag)]);
+    const back = new Change([{ ...(line.replace ? restoring : deleting)(to, etag), regains }]);
     const undo = async () => {
       await back.run().finally(changed);
       if (back.left.length) showFailure(`Not undone: ${visible(to)} has changed, or its old content is gone.`);

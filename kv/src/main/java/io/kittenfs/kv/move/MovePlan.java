@@ -191,6 +191,10 @@ public final class MovePlan {
             to,
             value.size(),
             dissolves ? List.of() : effects.of(value, to, source.ruled(), replaced),
+            replaced
+                .filter(it -> effects.keepsVersion(to, it))
+                .flatMap(ValueInfo::expires)
+                .orElse(null),
             line);
     summary.add(step);
     keyCount++;

@@ -40,14 +40,16 @@ public record FolderPlans(FolderLists lists) {
             value -> !value.modifiedAt().isBefore(storedSince)),
         value ->
             new FolderStep(
-                value.key(),
-                Action.DELETE,
-                value.etag(),
-                null,
-                Instant.EPOCH,
-                value.size(),
-                Note.NONE,
-                Note.NONE));
+                    value.key(),
+                    Action.DELETE,
+                    value.etag(),
+                    null,
+                    Instant.EPOCH,
+                    value.size(),
+                    Note.NONE,
+                    Note.NONE,
+                    null)
+                .displacing(value));
   }
 
   /**
@@ -131,7 +133,8 @@ public record FolderPlans(FolderLists lists) {
         Instant.EPOCH,
         size(old),
         Note.NONE,
-        ifUnchanged);
+        ifUnchanged,
+        null);
   }
 
   private static long size(VersionEntry entry) {
@@ -192,7 +195,8 @@ public record FolderPlans(FolderLists lists) {
               storedSince,
               bytes,
               hasLock ? Note.LOCKED : Note.NONE,
-              Note.NONE));
+              Note.NONE,
+              null));
     });
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param since entries that were stored before this are not destroyed
  * @param bytes the size of the values that the step concerns
  * @param ifUnchanged the note that is counted if running the step changes nothing
+ * @param expiresAt the expiry that the current value loses by becoming an old version; may be null
  */
 @RecordBuilder
 public record FolderStep(
@@ -26,7 +27,8 @@ public record FolderStep(
     Instant since,
     long bytes,
     Note note,
-    Note ifUnchanged)
+    Note ifUnchanged,
+    Instant expiresAt)
     implements FolderStepBuilder.With {
 
   /** What happens to the key. */
@@ -66,12 +68,13 @@ public record FolderStep(
   }
 
   static FolderStep leavingUnchanged(String key, Note why) {
-    return new FolderStep(key, Action.STAY, null, null, Instant.EPOCH, 0, why, Note.NONE);
+    return new FolderStep(key, Action.STAY, null, null, Instant.EPOCH, 0, why, Note.NONE, null);
   }
 
   /** Deletes a value that did not exist at the time to which its folder is restored. */
   public static FolderStep deletingNewer(ListingEntry value) {
-    return changing(value.key(), Action.DELETE_AND_HOLD, value.etag(), null, value.size());
+    return changing(value.key(), Action.DELETE_AND_HOLD, value.etag(), null, value.size())
+        .displacing(value);
   }
 
   /**
@@ -81,17 +84,24 @@ public record FolderStep(
    */
   public static FolderStep restoring(
       ListingEntry former, String version, Optional<ListingEntry> present) {
-    return changing(
-        former.key(),
-        Action.RESTORE,
-        present.map(ListingEntry::etag).orElse(null),
-        version,
-        former.size());
+    FolderStep step =
+        changing(
+            former.key(),
+            Action.RESTORE,
+            present.map(ListingEntry::etag).orElse(null),
+            version,
+            former.size());
+    return present.map(step::displacing).orElse(step);
   }
 
   static FolderStep changing(String key, Action action, String etag, String version, long bytes) {
     return new FolderStep(
-        key, action, etag, version, Instant.EPOCH, bytes, Note.NONE, Note.OVERTAKEN);
+        key, action, etag, version, Instant.EPOCH, bytes, Note.NONE, Note.OVERTAKEN, null);
+  }
+
+  /** This step for the current value that it deletes or replaces. */
+  FolderStep displacing(ListingEntry present) {
+    return withExpiresAt(present.version() == null ? null : present.expiresAt());
   }
 
   /** Whether this step is meant to change the key. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.text.WireName;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -11,6 +12,7 @@ import java.util.Map;
  * The move of one object, as a line of a plan.
  *
  * @param to empty for the marker of a folder that is dissolved at the top level
+ * @param expiresAt the expiry that the replaced value loses by becoming an old version; may be null
  * @param line the line that runs this step in a batch, unless the source or the target has changed
  */
 public record MoveStep(
@@ -19,6 +21,7 @@ public record MoveStep(
     long bytes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<Effect> effects,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Instant expiresAt,
     Map<String, String> line) {
 
   /**
