@@ -198,13 +198,14 @@ const report = async (change, { text, whyLeft, undone, then }, failure) => {
 
 /**
  * Asks, and runs a change. After a failure the question stays, and its button goes on. Cancel then offers the undo of
- * what is done.
- * @type {(question: Omit<Parameters<typeof confirm>[0], 'action'>, change: Change, outcome: Outcome, failure?: string) => void}
+ * what is done. If others may have changed what the question says, review asks anew and returns true.
+ * @type {(question: Omit<Parameters<typeof confirm>[0], 'action'> & {review?: () => Promise<boolean>}, change: Change, outcome: Outcome, failure?: string) => void}
  */
 export const askAndRun = (question, change, outcome, failure = '') => {
   const box = confirm({
     ...question,
     action: async () => {
+      if (!change.hasBegun && (await question.review?.())) return;
       failure = '';
       const cause = await change.run(() => box.open).then(() => '', reason);
       if (!cause || !box.open) return report(change, outcome, cause);

@@ -132,14 +132,19 @@ const copier = ({ key, to = '', line = {}, expires_at: regains }, mayUndo) => {
   };
 };
 
+/** @type {(verb: 'Copy' | 'Move', pairs: [item: Item, target: string][]) => Promise<{steps: FolderStep[], plan: MoveTotals}>} */
+const planMove = async (verb, pairs) => {
+  const moves = pairs.map(([{ key, value }, to]) => ({ [value ? 'key' : 'prefix']: key, to }));
+  const { steps, totals } = await planOf('POST', '/kv:move', {}, { moves, copy: verb === 'Copy', buckets: true });
+  return { steps, plan: /** @type {MoveTotals} */ (totals) };
+};
+
 /**
  * Asks if more than names would change. Returns once the question is open, or the work has begun.
  * @type {(caller: Caller, verb: 'Copy' | 'Move', pairs: [item: Item, target: string][]) => Promise<void>} a copy is of one file
  */
 export const transfer = async (caller, verb, pairs) => {
-  const moves = pairs.map(([{ key, value }, to]) => ({ [value ? 'key' : 'prefix']: key, to }));
-  const { steps, totals } = await planOf('POST', '/kv:move', {}, { moves, copy: verb === 'Copy', buckets: true });
-  const plan = /** @type {MoveTotals} */ (totals);
+  const { steps, plan } = await planMove(verb, pairs);
   if (plan.obstacle) throw new Error(`${visible(plan.obstacle)} Nothing was changed.`);
   const replaced = steps.flatMap(({ to = '', effects }) =>
     effects?.some(({ kind }) => kind.startsWith('replaced')) ? to : [],
@@ -159,12 +164,20 @@ export const transfer = async (caller, verb, pairs) => {
     word: !isCertain && 'replace',
     label: replaced.length ? 'Replace' : verb,
     isDangerous: true,
+    review: async () => {
+      const { effects, notes } = (await planMove(verb, pairs)).plan;
+      if ([...effects, ...notes].every((text) => sentences.includes(visible(text)))) return false;
+      await transfer(caller, verb, pairs);
+      return true;
+    },
   };
   const restores = mayRestore && isPossible;
   const mayUndo = pairs.every(([, to]) => mayMove(caller, to));
   if (verb === 'Copy') {
     const action = copier(steps[0], replaced.length ? restores : mayUndo);
-    return sentences.length ? void confirm({ ...question, action }) : action();
+    return sentences.length
+      ? void confirm({ ...question, action: async () => (await question.review()) || action() })
+      : action();
   }
   const move = new Move(
     steps.map((step) => withRevert(step, restores)),
