@@ -5,7 +5,7 @@ import { nameList } from './controls.js';
 import { counted, duration, message, size, visible } from './format.js';
 import { ask, inParallel } from './api.js';
 import { Change, askAndRun, deleting, restoring, runAtOnce } from './change.js';
-import { SETTINGS_GO, deleteEmptied, findBucket } from './directory.js';
+import { SETTINGS_GO, deleteEmptied, findBucket, publicOf } from './directory.js';
 import { isBucket, isWholeBucket, nameOf, parentOf } from './folder.js';
 import { whatLocksKeep } from './locks.js';
 import { bytesOf, planOf } from './plan.js';
@@ -28,6 +28,16 @@ const planAll = async (items, plan) => {
 const files = (steps) =>
   counted(steps.filter(({ key, bytes }) => bytes > 0 || !key.endsWith('/')).length || steps.length, 'object');
 
+export const WILL_BE_PUBLIC = 'Will be public, so anybody can read them';
+
+/** @type {(title: string, steps: FolderStep[], outcome: import('./change.js').Outcome) => Promise<void>} asks first if anybody could read them */
+export const bringBack = async (title, steps, outcome) => {
+  const open = await publicOf(steps.map(({ key }) => key));
+  if (open.length === 0) return runAtOnce(title, new Change(steps), outcome);
+  const question = { title, content: nameList(WILL_BE_PUBLIC, open), label: 'Restore', isDangerous: true };
+  return askAndRun(question, new Change(steps), outcome);
+};
+
 /**
  * A folder gets back only what its last deletion took.
  * @param {Item[]} items
@@ -39,7 +49,7 @@ export async function restore(items) {
   if (steps.length === 0) throw new Error('Nothing was restored. These objects exist again, or are no longer kept.');
   const planned = new Set(steps.map(({ key }) => key));
   const earlier = items.flatMap(({ deleted = [] }) => deleted).filter(({ key }) => !planned.has(key)).length;
-  return runAtOnce(`Restore ${namesOf(items)}`, new Change(steps), {
+  return bringBack(`Restore ${namesOf(items)}`, steps, {
     text: (done) =>
       `Restored ${files(done)}.${earlier ? ` Still under Deleted: ${counted(earlier, 'object')} from earlier deletions.` : ''}`,
     whyLeft: (left) => `Not restored: ${files(left)}, which may exist again, or no longer be kept.`,

@@ -33,6 +33,20 @@ export const listBuckets = async (signal, maxPages = Infinity) => {
 /** @type {(bucket: string) => Promise<Bucket | undefined>} */
 export const findBucket = (bucket) => ask('GET', pathOf(bucket)).catch(unlessMissing);
 
+/** @type {(keys: string[]) => Promise<string[]>} those under which anybody may be able to read an object */
+export const publicOf = async (keys) => {
+  /** @type {string[]} */
+  const open = [];
+  await inParallel([...new Set(keys.map((key) => key.split('/', 1)[0]))], async (name) => {
+    const bucket = await findBucket(name).catch((failure) => {
+      if (!hasStatus(failure, 400) && !hasStatus(failure, 403)) throw failure;
+    });
+    const { read = [], patterns = [], by_policy: byPolicy = [] } = bucket?.settings?.public_folders ?? {};
+    open.push(...[...read, ...patterns, ...byPolicy].map((prefix) => prefix.split('*', 1)[0]));
+  });
+  return keys.filter((key) => open.some((prefix) => key.startsWith(prefix)));
+};
+
 /** @type {(bucket: string, settings?: Settings) => Promise<unknown>} fails if it exists */
 export const createBucket = (bucket, settings = {}) => send('POST', url(pathOf(bucket), settings));
 

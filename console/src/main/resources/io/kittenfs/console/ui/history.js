@@ -4,7 +4,8 @@ import { h, show } from './dom.js';
 import { badge, button, dialog, table } from './controls.js';
 import { author, counted, exactTime, reason, size, timeText, visible } from './format.js';
 import { ask, send, url } from './api.js';
-import { Change, restoring, runAtOnce } from './change.js';
+import { restoring } from './change.js';
+import { bringBack } from './deletion.js';
 import { may } from './login.js';
 import { nameOf, timeOf } from './folder.js';
 import { unlockButtons, whatLocksKeep } from './locks.js';
@@ -57,12 +58,12 @@ export const history = (present, caller, close) => {
   /** @type {Version[]} */
   const entries = [];
   /** @param {Version} entry */
-  const bringBack = ({ version }) => {
+  const restore = ({ version }) => {
     const name = visible(nameOf(key));
     close();
-    return runAtOnce(
+    return bringBack(
       `Restore a version of ${name}`,
-      new Change([{ ...restoring(key, etag, version), expires_at: present.version && present.expires_at }]),
+      [{ ...restoring(key, etag, version), expires_at: present.version && present.expires_at }],
       {
         text: () => `Restored a former version of ${name}.`,
         whyLeft: () => `Not restored: ${name} was changed meanwhile, or that version is no longer kept.`,
@@ -81,7 +82,7 @@ export const history = (present, caller, close) => {
         'div.row',
         {},
         isFormer && (isAdmin || entry.kind !== 'undo') && button('Download that version', () => downloadVersion(entry)),
-        isFormer && mayRewrite(caller, key) && button('Restore that version', () => bringBack(entry)),
+        isFormer && mayRewrite(caller, key) && button('Restore that version', () => restore(entry)),
         isFormer && isAdmin && unlockButtons(entry, () => load()),
       ),
     ];

@@ -7,7 +7,8 @@ import { icon } from './icons.js';
 import { ask, url } from './api.js';
 import { address, linkTo } from './address.js';
 import { Change, askAndRun } from './change.js';
-import { MAY_BE_FINAL, undoLimits } from './deletion.js';
+import { MAY_BE_FINAL, WILL_BE_PUBLIC, undoLimits } from './deletion.js';
+import { publicOf } from './directory.js';
 import { kindOf, nameOf } from './folder.js';
 import { downloadVersion } from './history.js';
 import { may } from './login.js';
@@ -65,17 +66,25 @@ const putBack = async (prefix, at) => {
     );
   const { isCertain, isPossible } = await undoLimits([prefix]);
   const name = visible(nameOf(prefix));
+  const open = await publicOf([...returns, ...reverts]);
+  const review = async () => {
+    const known = new Set(open);
+    if ((await publicOf([...returns, ...reverts])).every((key) => known.has(key))) return false;
+    await putBack(prefix, at);
+    return true;
+  };
   const content = [
     h('p', {}, `${visible(prefix)} becomes as it was on `, time(at), '.'),
     nameList('Come back', returns, prefix),
     nameList('Get their earlier content', reverts, prefix),
     nameList('Are deleted, being newer', goes, prefix),
     nameList('Stay, since their past is unknown', stays, prefix),
+    nameList(WILL_BE_PUBLIC, open, prefix),
     incomplete(gaps),
     !isCertain && h('p.warn', {}, MAY_BE_FINAL),
   ];
   return askAndRun(
-    { title: `Put ${name} back`, content, word: !isCertain && 'back', label: 'Put back', isDangerous: true },
+    { title: `Put ${name} back`, content, word: !isCertain && 'back', label: 'Put back', isDangerous: true, review },
     new Change(steps),
     {
       text: (done) => {
