@@ -174,6 +174,13 @@ async function warnOfRule(done) {
   );
 }
 
+/** @type {(revert: () => Promise<Change>, text: (done: FolderStep[]) => string) => () => Promise<void>} the action of Undo */
+export const undoer = (revert, text) => async () => {
+  const { done, left } = await revert().finally(() => changed().catch(() => {}));
+  const trouble = `Not undone for ${counted(left.length, 'object')}, changed meanwhile or no longer kept.`;
+  notice(text(done), undefined, left.length ? trouble : '');
+};
+
 /** @type {(change: Change, outcome: Outcome, failure?: string) => Promise<void>} */
 const report = async (change, { text, whyLeft, undone, then }, failure) => {
   const { done, left } = change;
@@ -181,18 +188,7 @@ const report = async (change, { text, whyLeft, undone, then }, failure) => {
     .filter(Boolean)
     .join(' ');
   await changed().catch(() => {});
-  const undo =
-    undone &&
-    (async () => {
-      const back = await change.undo().finally(() => changed().catch(() => {}));
-      notice(
-        undone(back.done),
-        undefined,
-        back.left.length
-          ? `Not undone for ${counted(back.left.length, 'object')}, changed meanwhile or no longer kept.`
-          : '',
-      );
-    });
+  const undo = undone && undoer(() => change.undo(), undone);
   notice(done.length || !trouble ? text(done) : '', (change.hasBegun && undo) || undefined, trouble);
 };
 

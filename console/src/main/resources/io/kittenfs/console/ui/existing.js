@@ -7,6 +7,7 @@ import { PATIENCE_MS, sha256, toHex, transmit } from './transmit.js';
 
 /**
  * @typedef {object} Existing an object; what cannot be found out about it is undefined
+ * @property {Value} value
  * @property {boolean} [isSame] whether it has the bytes of the file
  * @property {boolean} [isBare] whether it has neither tags nor an expiry
  */
@@ -47,8 +48,8 @@ export const findExisting = async (file, key, transfer) => {
   const value = list.response?.keys?.[0];
   if (value?.key !== key) return undefined;
   const isSame = await hasSameBytes(file, value, transfer);
-  if (isSame) return { isSame };
+  if (isSame) return { value, isSame };
   const head = await transmit('HEAD', valueOf(key), asking);
   const hasTags = ['Kitten-Tags', 'Kitten-Tags-Withheld'].some((name) => head.getResponseHeader(name));
-  return { isSame, isBare: head.status === 200 && !hasTags && !value.expires_at };
+  return { value, isSame, isBare: head.status === 200 && !hasTags && !value.expires_at };
 };

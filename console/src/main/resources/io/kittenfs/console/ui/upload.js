@@ -5,10 +5,12 @@ import { button, notice, showFailure } from './controls.js';
 import { counted, duration, number, reason, size, visible } from './format.js';
 import { icon } from './icons.js';
 import { Refusal, hasStatus, inParallel, valueOf } from './api.js';
+import { Change, deleting, restoring, undoer } from './change.js';
 import { findExisting } from './existing.js';
-import { isBucket } from './folder.js';
+import { isBucket, lookUp } from './folder.js';
 import { fullBucket } from './full.js';
 import { MIN_PART_BYTES, PART_BYTES, UploadInParts } from './parts.js';
+import { mayRewrite } from './rights.js';
 import { persist, sha256, toHex, transmit } from './transmit.js';
 
 /** @import {Transfer} from './transmit.js' */
@@ -18,6 +20,8 @@ import { persist, sha256, toHex, transmit } from './transmit.js';
  * @property {File} file
  * @property {string} key ends with a slash for an empty folder
  * @property {boolean} [replaces]
+ * @property {Value} [replaced] the object that the user has agreed to replace, if it may be listed
+ * @property {string} [etag] of the stored object
  * @property {boolean} [isTwin]
  * @property {string} [id] lets the store recognise a repeated request
  * @property {UploadInParts} [parts]
@@ -70,6 +74,7 @@ const storeWhole = async (upload, transfer) => {
   await persist(NO_ANSWER, transfer.signal, async (patience) => {
     const { status, responseText } = await transmit('PUT', valueOf(key), { ...transfer, headers, body, patience });
     if (status < 200 || status >= 300) throw new Refusal(status, responseText);
+    upload.etag = JSON.parse(responseText || '{}').etag;
   });
 };
 
@@ -85,6 +90,7 @@ const store = async (upload, transfer) => {
     });
   }
   await upload.parts?.store(transfer);
+  if (upload.parts && upload.replaced) upload.etag = (await lookUp(key).catch(() => undefined))?.etag;
 };
 
 /**
@@ -92,10 +98,14 @@ const store = async (upload, transfer) => {
  * @type {(upload: Upload, isTooLarge: boolean, signal: AbortSignal, progress: (bytes: number) => void) => Promise<boolean>}
  */
 const storeUnlessThere = async (upload, isTooLarge, signal, progress) => {
-  const { file, key, replaces } = upload;
+  const { file, key, replaces, replaced } = upload;
   if (upload.isTwin) throw new Error('another file of this upload has the same name');
   /** @type {Transfer} only its condition is safe from other uploads */
-  const transfer = { headers: replaces ? {} : { 'If-None-Match': '*' }, signal, progress };
+  const transfer = {
+    headers: replaces ? { ...(replaced && { 'If-Match': replaced.etag }) } : { 'If-None-Match': '*' },
+    signal,
+    progress,
+  };
   const asksFirst = isTooLarge || (!replaces && !upload.parts && file.size > MAX_UNASKED_BYTES);
   upload.existing = asksFirst ? await findExisting(file, key, transfer) : undefined;
   if (isTooLarge && !upload.existing) throw new Error('not sent, since it would exceed the quota, too');
@@ -105,6 +115,11 @@ const storeUnlessThere = async (upload, isTooLarge, signal, progress) => {
       return true;
     }
   } catch (failure) {
+    if (replaced && hasStatus(failure, 412)) {
+      // Others have changed the object since the question.
+      Object.assign(upload, { replaces: false, replaced: undefined });
+      return storeUnlessThere(upload, isTooLarge, signal, progress);
+    }
     // A full bucket may refuse a file before it checks the condition.
     if (replaces || !(hasStatus(failure, 412) || exceedsQuota(failure))) throw failure;
     upload.existing = await findExisting(file, key, transfer);
@@ -149,6 +164,21 @@ const summary = (added, same) => {
   ]
     .filter(Boolean)
     .join(' ');
+};
+
+/** @type {(caller: Caller, added: Upload[]) => (() => Promise<void>) | undefined} only for an upload that has replaced objects */
+const undoOf = (caller, added) => {
+  if (!added.some(({ replaced }) => replaced) || !added.every(({ key, etag }) => etag && mayRewrite(caller, key)))
+    return undefined;
+  const back = new Change(
+    added.map(({ key, etag = '', replaces, replaced }) =>
+      replaces ? { ...restoring(key, etag), regains: replaced?.version && replaced.expires_at } : deleting(key, etag),
+    ),
+  );
+  return undoer(
+    () => back.run(),
+    (done) => `Undid the upload of ${counted(done.length, 'object')}.`,
+  );
 };
 
 /** @type {(caller: Caller, uploads: Upload[], stored: () => Promise<void>) => Promise<void>} */
@@ -218,7 +248,7 @@ const run = async (caller, uploads, stored) => {
       caller,
       failures.map(({ upload, cause }) => ({
         ...upload,
-        replaces: upload.replaces || (replaces && hasStatus(cause, 412)),
+        ...(replaces && hasStatus(cause, 412) && { replaces, replaced: upload.existing?.value }),
       })),
       stored,
     );
@@ -230,7 +260,7 @@ const run = async (caller, uploads, stored) => {
   const clashes = failures.filter(({ cause }) => hasStatus(cause, 412));
   if (failures.length === 0) {
     place.remove();
-    notice(summary(added, done - added.length));
+    notice(summary(added, done - added.length), undoOf(caller, added));
   } else {
     show(
       place,
