@@ -25,6 +25,7 @@ const endUndoShortcut = () => {
  */
 export function notice(text, undo, trouble) {
   if (text || undo) endUndoShortcut();
+  const failed = h('span.bad');
   /** @type {HTMLElement} */
   const line = h(
     'div.notice',
@@ -35,7 +36,14 @@ export function notice(text, undo, trouble) {
         'Undo',
         () => {
           clearTimeout(timer);
-          return undo().then(() => line.remove());
+          failed.remove();
+          return undo().then(
+            () => line.remove(),
+            (failure) => {
+              show(failed, message(reason(failure)), ' ');
+              line.querySelector('p')?.prepend(failed);
+            },
+          );
         },
         { title: 'Ctrl+Z', 'aria-keyshortcuts': 'Control+Z' },
       ),
