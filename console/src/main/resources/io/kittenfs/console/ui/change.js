@@ -37,12 +37,21 @@ export const restoring = (key, etag, version) => ({
 /** @type {(key: string, etag: string, bytes?: number) => FolderStep} deletes a key, unless it has changed */
 export const deleting = (key, etag, bytes = 0) => ({ key, bytes, line: { delete: key, if_match: etag } });
 
+/** @type {(value?: Value) => Promise<string | undefined>} the expiry that it would lose now, by becoming an old version */
+export const expiryAtStake = async (value) => value?.version && (await lookUp(value.key))?.expires_at;
+
+/** @type {(steps: FolderStep[], fresh: FolderStep[]) => void} others can change an expiry without changing the ETag */
+export const updateExpiries = (steps, fresh) => {
+  const ends = new Map(fresh.map((step) => [step.key, step.expires_at]));
+  for (const step of steps) step.expires_at = ends.get(step.key);
+};
+
 /** @type {(step: FolderStep, etag?: string) => Promise<void>} an old version has no expiry, so an undo sets that again */
 const expireAgain = async ({ key, regains = '', line }, etag) => {
   const restored = line?.move ? (await lookUp(key))?.etag : etag;
-  const left = Date.parse(regains) - Date.now();
-  if (restored && left > 0)
-    await send('PATCH', valueOf(key, { ttl: `${left}ms` }), { headers: { 'If-Match': restored } }).catch((failure) => {
+  const ttl = Math.ceil((Date.parse(regains) - Date.now()) / 1000);
+  if (restored && ttl > 0)
+    await send('PATCH', valueOf(key, { ttl }), { headers: { 'If-Match': restored } }).catch((failure) => {
       if (!hasStatus(failure, 404) && !hasStatus(failure, 412)) throw failure;
     });
 };

@@ -4,7 +4,7 @@ import { h } from './dom.js';
 import { nameList } from './controls.js';
 import { counted, duration, message, size, visible } from './format.js';
 import { ask, inParallel } from './api.js';
-import { Change, askAndRun, deleting, restoring, runAtOnce } from './change.js';
+import { Change, askAndRun, deleting, expiryAtStake, restoring, runAtOnce, updateExpiries } from './change.js';
 import { SETTINGS_GO, deleteEmptied, findBucket, publicOf } from './directory.js';
 import { isBucket, isWholeBucket, nameOf, parentOf } from './folder.js';
 import { whatLocksKeep } from './locks.js';
@@ -92,11 +92,18 @@ export async function remove(caller, items) {
   const keys = items.map(({ key }) => key);
   const { hasVersions, kept, isCertain, isPossible } = await undoLimits(keys);
   const mayUndo = keys.every((key) => mayRewrite(caller, key));
-  const steps = await planAll(items, async ({ key, value }) =>
-    value
-      ? [{ ...deleting(key, value.etag, value.size), expires_at: value.version && value.expires_at }]
-      : (await planOf('DELETE', '/kv', { prefix: key })).steps,
-  );
+  const isFew = items.length <= 100;
+  const plan = () =>
+    planAll(items, async ({ key, value }) => {
+      if (!value) return (await planOf('DELETE', '/kv', { prefix: key })).steps;
+      const expires_at = isFew || value.expires_at ? await expiryAtStake(value) : undefined;
+      return [{ ...deleting(key, value.etag, value.size), expires_at }];
+    });
+  const steps = await plan();
+  const review = async () => {
+    if (hasVersions || steps.some((step) => step.expires_at)) updateExpiries(steps, await plan());
+    return false;
+  };
   /** @type {string[][]} */
   const [going, staying] = [[], []];
   await inParallel(items.filter(isWholeBucket), async ({ key }) => {
@@ -114,7 +121,7 @@ export async function remove(caller, items) {
     undone: mayUndo && isPossible && ((done) => `Restored ${amount(done)}.`),
     then: () => deleteEmptied(going),
   };
-  if (isCertain && mayUndo && items.length <= 100 && items.every((item) => item.value))
+  if (isCertain && mayUndo && isFew && items.every((item) => item.value))
     return runAtOnce(`Delete ${namesOf(items)}`, new Change(steps), outcome);
   const folder = parentOf(keys[0]);
   const limit = hasVersions
@@ -127,7 +134,14 @@ export async function remove(caller, items) {
     staying.map((why) => h('p', {}, message(why))),
   ];
   return askAndRun(
-    { title: `Delete ${amount(steps)}`, content, word: !isCertain && 'delete', label: 'Delete', isDangerous: true },
+    {
+      title: `Delete ${amount(steps)}`,
+      content,
+      word: !isCertain && 'delete',
+      label: 'Delete',
+      isDangerous: true,
+      review,
+    },
     new Change(steps),
     outcome,
   );

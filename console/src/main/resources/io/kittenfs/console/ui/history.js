@@ -4,7 +4,7 @@ import { h, show } from './dom.js';
 import { badge, button, dialog, table } from './controls.js';
 import { author, counted, exactTime, reason, size, timeText, visible } from './format.js';
 import { ask, send, url } from './api.js';
-import { restoring } from './change.js';
+import { expiryAtStake, restoring } from './change.js';
 import { bringBack } from './deletion.js';
 import { may } from './login.js';
 import { nameOf, timeOf } from './folder.js';
@@ -58,12 +58,12 @@ export const history = (present, caller, close) => {
   /** @type {Version[]} */
   const entries = [];
   /** @param {Version} entry */
-  const restore = ({ version }) => {
+  const restore = async ({ version }) => {
     const name = visible(nameOf(key));
     close();
     return bringBack(
       `Restore a version of ${name}`,
-      [{ ...restoring(key, etag, version), expires_at: present.version && present.expires_at }],
+      [{ ...restoring(key, etag, version), expires_at: await expiryAtStake(present) }],
       {
         text: () => `Restored a former version of ${name}.`,
         whyLeft: () => `Not restored: ${name} was changed meanwhile, or that version is no longer kept.`,

@@ -6,7 +6,7 @@ import { counted, number, size, time, visible } from './format.js';
 import { icon } from './icons.js';
 import { ask, url } from './api.js';
 import { address, linkTo } from './address.js';
-import { Change, askAndRun } from './change.js';
+import { Change, askAndRun, updateExpiries } from './change.js';
 import { MAY_BE_FINAL, WILL_BE_PUBLIC, undoLimits } from './deletion.js';
 import { publicOf } from './directory.js';
 import { kindOf, nameOf } from './folder.js';
@@ -64,10 +64,11 @@ const putBack = async (prefix, at) => {
     return notice(
       stays.length + gaps.length ? 'Nothing that is known of that time differs.' : 'This folder is as it was then.',
     );
-  const { isCertain, isPossible } = await undoLimits([prefix]);
+  const { hasVersions, isCertain, isPossible } = await undoLimits([prefix]);
   const name = visible(nameOf(prefix));
   const open = await publicOf([...returns, ...reverts]);
   const review = async () => {
+    if (hasVersions) updateExpiries(steps, (await planOf('POST', '/kv:undo', { prefix, at })).steps);
     const known = new Set(open);
     if ((await publicOf([...returns, ...reverts])).every((key) => known.has(key))) return false;
     await putBack(prefix, at);

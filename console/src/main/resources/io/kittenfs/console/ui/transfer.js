@@ -4,7 +4,7 @@ import { h, byId } from './dom.js';
 import { button, confirm, notice, showFailure } from './controls.js';
 import { counted, reason, size, visible } from './format.js';
 import { ask, hasStatus, valueOf } from './api.js';
-import { Change, askAndRun, deleting, restoring, runAtOnce } from './change.js';
+import { Change, askAndRun, deleting, restoring, runAtOnce, updateExpiries } from './change.js';
 import { MAY_BE_FINAL, undoLimits } from './deletion.js';
 import { createBucket, deleteEmptied, findBucket } from './directory.js';
 import { lookUp, nameOf } from './folder.js';
@@ -20,11 +20,10 @@ const amount = (steps) => {
   return files || !steps.length ? counted(files, 'object') : counted(steps.length, 'folder');
 };
 
-/** @type {(step: FolderStep, restores: boolean) => FolderStep} adds how a step is undone */
-const withRevert = (step, restores) => {
+/** @type {(step: FolderStep, restores: boolean) => void} adds how a step is undone */
+const addRevert = (step, restores) => {
   const { key, to = '', bytes, line } = step;
-  /** @type {FolderStep['revert']} */
-  const revert = async (etag) => ({
+  step.revert = async (etag) => ({
     key: to,
     bytes,
     line: line?.move
@@ -39,7 +38,6 @@ const withRevert = (step, restores) => {
         }
       : { put: key, base64: '', content_type: 'application/x-directory', if_none_match: '*' },
   });
-  return { ...step, revert };
 };
 
 /** A move, with the buckets that it creates and deletes. The tray shows its progress. */
@@ -112,7 +110,8 @@ class Move extends Change {
 }
 
 /** @type {(step: FolderStep, mayUndo: boolean) => () => Promise<void>} can be repeated */
-const copier = ({ key, to = '', line = {}, expires_at: regains }, mayUndo) => {
+const copier = (step, mayUndo) => {
+  const { key, to = '', line = {} } = step;
   const headers = {
     'Kitten-Copy-From': encodeURIComponent(key),
     'Kitten-Copy-If-Match': line.if_match ?? '',
@@ -121,7 +120,7 @@ const copier = ({ key, to = '', line = {}, expires_at: regains }, mayUndo) => {
   };
   return async () => {
     const { etag } = await ask('PUT', valueOf(to), undefined, { headers });
-    const back = new Change([{ ...(line.replace ? restoring : deleting)(to, etag), regains }]);
+    const back = new Change([{ ...(line.replace ? restoring : deleting)(to, etag), regains: step.expires_at }]);
     const undo = async () => {
       await back.run().finally(changed);
       if (back.left.length) showFailure(`Not undone: ${visible(to)} has changed, or its old content is gone.`);
@@ -165,8 +164,9 @@ export const transfer = async (caller, verb, pairs) => {
     label: replaced.length ? 'Replace' : verb,
     isDangerous: true,
     review: async () => {
-      const { effects, notes } = (await planMove(verb, pairs)).plan;
-      if ([...effects, ...notes].every((text) => sentences.includes(visible(text)))) return false;
+      const fresh = await planMove(verb, pairs);
+      updateExpiries(steps, fresh.steps);
+      if ([...fresh.plan.effects, ...fresh.plan.notes].every((text) => sentences.includes(visible(text)))) return false;
       await transfer(caller, verb, pairs);
       return true;
     },
@@ -179,10 +179,8 @@ export const transfer = async (caller, verb, pairs) => {
       ? void confirm({ ...question, action: async () => (await question.review()) || action() })
       : action();
   }
-  const move = new Move(
-    steps.map((step) => withRevert(step, restores)),
-    plan,
-  );
+  steps.forEach((step) => addRevert(step, restores));
+  const move = new Move(steps, plan);
   /** @type {import('./change.js').Outcome} */
   const outcome = {
     text: (done) =>

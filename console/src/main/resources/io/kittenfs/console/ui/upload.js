@@ -5,7 +5,7 @@ import { button, notice, showFailure } from './controls.js';
 import { counted, duration, number, reason, size, visible } from './format.js';
 import { icon } from './icons.js';
 import { Refusal, hasStatus, inParallel, valueOf } from './api.js';
-import { Change, deleting, restoring, undoer } from './change.js';
+import { Change, deleting, expiryAtStake, restoring, undoer } from './change.js';
 import { findExisting } from './existing.js';
 import { isBucket, lookUp } from './folder.js';
 import { fullBucket } from './full.js';
@@ -22,6 +22,7 @@ import { persist, sha256, toHex, transmit } from './transmit.js';
  * @property {boolean} [replaces]
  * @property {Value} [replaced] the object that the user has agreed to replace, if it may be listed
  * @property {string} [etag] of the stored object
+ * @property {string} [regains] the expiry that an undo gives back
  * @property {boolean} [isTwin]
  * @property {string} [id] lets the store recognise a repeated request
  * @property {UploadInParts} [parts]
@@ -109,6 +110,7 @@ const storeUnlessThere = async (upload, isTooLarge, signal, progress) => {
   const asksFirst = isTooLarge || (!replaces && !upload.parts && file.size > MAX_UNASKED_BYTES);
   upload.existing = asksFirst ? await findExisting(file, key, transfer) : undefined;
   if (isTooLarge && !upload.existing) throw new Error('not sent, since it would exceed the quota, too');
+  upload.regains ??= await expiryAtStake(replaced).catch(() => undefined);
   try {
     if (!upload.existing) {
       await store(upload, transfer);
@@ -117,7 +119,7 @@ const storeUnlessThere = async (upload, isTooLarge, signal, progress) => {
   } catch (failure) {
     if (replaced && hasStatus(failure, 412)) {
       // Others have changed the object since the question.
-      Object.assign(upload, { replaces: false, replaced: undefined });
+      Object.assign(upload, { replaces: false, replaced: undefined, regains: undefined });
       return storeUnlessThere(upload, isTooLarge, signal, progress);
     }
     // A full bucket may refuse a file before it checks the condition.
@@ -171,8 +173,8 @@ const undoOf = (caller, added) => {
   if (!added.some(({ replaced }) => replaced) || !added.every(({ key, etag }) => etag && mayRewrite(caller, key)))
     return undefined;
   const back = new Change(
-    added.map(({ key, etag = '', replaces, replaced }) =>
-      replaces ? { ...restoring(key, etag), regains: replaced?.version && replaced.expires_at } : deleting(key, etag),
+    added.map(({ key, etag = '', replaces, regains }) =>
+      replaces ? { ...restoring(key, etag), regains } : deleting(key, etag),
     ),
   );
   return undoer(
