@@ -163,7 +163,7 @@ export class Change {
  * @property {(done: FolderStep[]) => string} text
  * @property {(left: FolderStep[]) => string} whyLeft
  * @property {((done: FolderStep[]) => string) | false} undone the text after an undo; false if there is none
- * @property {() => Promise<unknown>} [then] runs once all steps have run; a text that it returns is a trouble
+ * @property {() => Promise<unknown>} [then] runs once all steps have run, and again after a failure; a text that it returns is a trouble
  */
 
 /**
@@ -190,12 +190,10 @@ export const undoer = (revert, text) => async () => {
   notice(text(done), undefined, left.length ? trouble : '');
 };
 
-/** @type {(change: Change, outcome: Outcome, failure?: string) => Promise<void>} */
-const report = async (change, { text, whyLeft, undone, then }, failure) => {
+/** @type {(change: Change, outcome: Outcome, remark: unknown) => Promise<void>} the remark is a failure, or the result of then */
+const report = async (change, { text, whyLeft, undone }, remark) => {
   const { done, left } = change;
-  const trouble = [failure, left.length && whyLeft(left), !failure && (await then?.()), await warnOfRule(done)]
-    .filter(Boolean)
-    .join(' ');
+  const trouble = [left.length && whyLeft(left), remark, await warnOfRule(done)].filter(Boolean).join(' ');
   await changed().catch(() => {});
   const undo = undone && undoer(() => change.undo(), undone);
   notice(done.length || !trouble ? text(done) : '', (change.hasBegun && undo) || undefined, trouble);
@@ -212,8 +210,12 @@ export const askAndRun = (question, change, outcome, failure = '') => {
     action: async () => {
       if (!change.hasBegun && (await question.review?.())) return;
       failure = '';
-      const cause = await change.run(() => box.open).then(() => '', reason);
-      if (!cause || !box.open) return report(change, outcome, cause);
+      let cause = '';
+      const remark = await change
+        .run(() => box.open)
+        .then(() => outcome.then?.())
+        .catch((thrown) => (cause = reason(thrown)));
+      if (!cause || !box.open) return report(change, outcome, remark);
       failure = cause;
       throw new Error(
         change.hasBegun
@@ -227,15 +229,18 @@ export const askAndRun = (question, change, outcome, failure = '') => {
 
 /** @type {(title: string, change: Change, outcome: Outcome) => Promise<void>} asks only if the change breaks off */
 export const runAtOnce = (title, change, outcome) =>
-  change.run().then(
-    () => report(change, outcome),
-    (failure) => {
-      if (!change.hasBegun) throw failure;
-      askAndRun(
-        { title, content: reason(failure), label: 'Try again', isDangerous: true },
-        change,
-        outcome,
-        reason(failure),
-      );
-    },
-  );
+  change
+    .run()
+    .then(() => outcome.then?.())
+    .then(
+      (remark) => report(change, outcome, remark),
+      (failure) => {
+        if (!change.hasBegun) throw failure;
+        askAndRun(
+          { title, content: reason(failure), label: 'Try again', isDangerous: true },
+          change,
+          outcome,
+          reason(failure),
+        );
+      },
+    );

@@ -58,13 +58,14 @@ export const deleteBucket = (bucket) => send('DELETE', pathOf(bucket)).catch(unl
 
 /**
  * Deletes the buckets whose files were all deleted or moved, so that no later one inherits their settings.
- * @type {(folders: string[]) => Promise<string>} tells which are left, and why; empty if none is
+ * @type {(folders: string[]) => Promise<string>} tells which are left, and why; empty if none is. Fails without an answer
  */
 export const deleteEmptied = async (folders) => {
   /** @type {string[]} */
   const left = [];
   await inParallel(folders, (folder) =>
     deleteBucket(folder).catch((failure) => {
+      if (hasStatus(failure, 0)) throw failure;
       const isCertain = hasStatus(failure, 403) || hasStatus(failure, 409);
       // The server speaks only of this request, not of the files.
       const cause = reason(failure).replace(' Nothing was changed.', '');
