@@ -175,9 +175,13 @@ export const transfer = async (caller, verb, pairs) => {
   const mayUndo = pairs.every(([, to]) => mayMove(caller, to));
   if (verb === 'Copy') {
     const action = copier(steps[0], replaced.length ? restores : mayUndo);
-    return sentences.length
-      ? void confirm({ ...question, action: async () => (await question.review()) || action() })
-      : action();
+    let isSent = false;
+    const copy = async () => {
+      if (!isSent && (await question.review())) return;
+      isSent = true;
+      await action();
+    };
+    return sentences.length ? void confirm({ ...question, action: copy }) : action();
   }
   steps.forEach((step) => addRevert(step, restores));
   const move = new Move(steps, plan);
