@@ -27,6 +27,11 @@ record ConsolePage(Chromium browser, String origin) {
   /** Logs in, in a new window, with the keyboard. */
   void logIn(String token) {
     browser.openNewWindow();
+    logInHere(token);
+  }
+
+  /** The same in the present window. */
+  void logInHere(String token) {
     browser.get(origin);
     press("Use a token");
     type(token, Keys.ENTER);
