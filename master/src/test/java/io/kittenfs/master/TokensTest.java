@@ -81,7 +81,15 @@ class TokensTest {
     listed.fieldNames().forEachRemaining(names::add);
     assertThat(names)
         .containsExactlyInAnyOrder(
-            "id", "name", "rights", "own_rights", "may", "prefixes", "created_at", "expires_at");
+            "id",
+            "name",
+            "kind",
+            "rights",
+            "own_rights",
+            "may",
+            "prefixes",
+            "created_at",
+            "expires_at");
     assertThat(listed.path("rights").toString()).isEqualTo("[\"read\",\"write\"]");
     for (String path : new String[] {"/map", "/workers", "/stats", "/"}) {
       assertThat(send("GET", path).text()).doesNotContain(listed.path("id").asText(), "photos/");

@@ -19,7 +19,6 @@ import io.kittenfs.commands.snapshots.BackupSnapshot.Facts;
 import io.kittenfs.commands.snapshots.BackupSnapshot.Kind;
 import io.kittenfs.commands.snapshots.SnapshotHistory.Observations;
 import io.kittenfs.tasks.VirtualScheduler;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -120,19 +119,37 @@ public final class BackupWorld {
    *
    * @param packsToRead the paths of the packs that are read back first
    */
-  @RecordBuilder
   public record Order(
       Map<String, String> objects,
       String store,
       Kind kind,
       boolean isComplete,
       Observations seen,
-      Set<String> packsToRead)
-      implements BackupWorldOrderBuilder.With {
+      Set<String> packsToRead) {
     /** A complete snapshot by the server of {@link #STORE}. */
     public static Order of(Map<String, String> objects) {
       return new Order(
           Map.copyOf(objects), STORE, Kind.SCHEDULED, true, Observations.NONE, Set.of());
+    }
+
+    public Order withStore(String other) {
+      return new Order(objects, other, kind, isComplete, seen, packsToRead);
+    }
+
+    public Order withKind(Kind other) {
+      return new Order(objects, store, other, isComplete, seen, packsToRead);
+    }
+
+    public Order withIsComplete(boolean other) {
+      return new Order(objects, store, kind, other, seen, packsToRead);
+    }
+
+    public Order withSeen(Observations other) {
+      return new Order(objects, store, kind, isComplete, other, packsToRead);
+    }
+
+    public Order withPacksToRead(Set<String> other) {
+      return new Order(objects, store, kind, isComplete, seen, other);
     }
 
     private boolean reads(HashCode pack) {
