@@ -6,8 +6,8 @@ import io.kittenfs.browser.drawn.StoreState.Stored;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The states that the store had after each change, and what was deleted between them. */
@@ -25,7 +25,7 @@ final class Memory {
 
   private final StateReader reader;
   private final List<Moment> moments = new ArrayList<>();
-  private final SortedMap<String, Deletion> deletions = new TreeMap<>();
+  private final NavigableMap<String, Deletion> deletions = new TreeMap<>();
 
   Memory(StateReader reader) {
     this.reader = reader;
@@ -59,7 +59,7 @@ final class Memory {
   }
 
   /** The deleted objects that the store still keeps, by key. */
-  SortedMap<String, Deletion> deletions() {
+  NavigableMap<String, Deletion> deletions() {
     return new TreeMap<>(deletions);
   }
 

@@ -15,9 +15,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -36,7 +36,7 @@ final class StateReader {
   }
 
   StoreState read() {
-    SortedMap<String, Stored> objects = new TreeMap<>();
+    NavigableMap<String, Stored> objects = new TreeMap<>();
     Settings settings = settings();
     Set<String> readable = new TreeSet<>();
     for (JsonNode entry : admin.json("/kv?limit=10000").path("keys")) {
@@ -60,7 +60,7 @@ final class StateReader {
         linked.add(key);
       }
     }
-    SortedSet<String> buckets = new TreeSet<>();
+    NavigableSet<String> buckets = new TreeSet<>();
     admin.json("/kv:buckets").path("buckets").forEach(it -> buckets.add(it.path("name").asText()));
     return new StoreState(objects, history(), buckets, settings, readable, linked);
   }

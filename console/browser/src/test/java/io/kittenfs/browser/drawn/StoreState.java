@@ -7,10 +7,10 @@ import static io.kittenfs.browser.drawn.Items.isBucket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 
 /**
  * All that a store has at one moment, as its API reports it.
@@ -22,9 +22,9 @@ import java.util.SortedSet;
  * @param linked the keys that a shared link opens
  */
 record StoreState(
-    SortedMap<String, Stored> objects,
+    NavigableMap<String, Stored> objects,
     Map<String, List<Version>> history,
-    SortedSet<String> buckets,
+    NavigableSet<String> buckets,
     Settings settings,
     Set<String> readable,
     Set<String> linked) {
