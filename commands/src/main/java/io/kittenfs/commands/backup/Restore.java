@@ -184,7 +184,8 @@ public final class Restore extends ClientCommand {
         new Chain(List.of(archive), key -> isWanted(key, named)),
         secret.isPresent(),
         failures);
-    boolean isWhole = named.isEmpty() && !selection.excludesAny() && !isWithoutVersions;
+    boolean isWhole =
+        named.isEmpty() && includesSettings() && !selection.excludesAny() && !isWithoutVersions;
     if (isWhole && !isReadOnly() && failures.count() == 0) {
       String id = Strings.nullToEmpty(store.nodeInfo().cluster());
       if (!source.isOf(id)) {
