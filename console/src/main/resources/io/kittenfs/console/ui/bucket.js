@@ -241,7 +241,7 @@ export const showBucket = async (caller, name) => {
         ...(lock && {
           Lock: lock.mode
             ? [
-                `${number(lock.days ?? lock.years ?? 0)} ${lock.days ? 'days' : 'years'} after a new object is ${lock.renews ? 'deleted or replaced' : 'stored'}`,
+                `${counted(lock.days ?? lock.years ?? 0, lock.days ? 'day' : 'year')} after a new object is ${lock.renews ? 'deleted or replaced' : 'stored'}`,
                 may(caller, 'admin') && lockCoverage(bucket, () => box.close()),
               ]
             : 'For objects that ask for one',
