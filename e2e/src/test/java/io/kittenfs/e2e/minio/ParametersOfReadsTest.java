@@ -43,6 +43,8 @@ class ParametersOfReadsTest {
         .flatMap(route -> route.parameters().stream())
         .filter(it -> !it.isHeader())
         .map(Parameter::name)
+        // Every route with a key in its path also takes it as a parameter.
+        .filter(name -> !name.equals("key"))
         .collect(Collectors.toSet());
   }
 
