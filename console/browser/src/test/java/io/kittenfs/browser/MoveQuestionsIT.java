@@ -3,10 +3,13 @@ package io.kittenfs.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** A move that changes more than names asks first, and Cancel changes nothing. */
@@ -100,6 +103,57 @@ class MoveQuestionsIT extends OwnStore {
   }
 
   @Test
+  void renamesAreUndoneFromTheNewestToTheOldest() {
+    put("chain/a");
+    begin("chain/", "Select a", "Move");
+    enter("chain/ /");
+    cancel("A name cannot be only spaces.");
+    page.press("Rename");
+    enter("c");
+    page.awaitText("chain/a is now chain/c.");
+    page.press("Select c");
+    page.press("Rename");
+    enter("d");
+    page.awaitText("chain/c is now chain/d.");
+
+    undo("chain/c is now");
+    page.awaitText("The name is chain/c again.");
+    undo("chain/a is now");
+    page.awaitText("The name is chain/a again.");
+
+    assertThat(keys("chain/")).containsExactly("chain/a");
+  }
+
+  private static void undo(String notice) {
+    page.find("#notices")
+        .findElement(By.xpath("div[contains(., '" + notice + "')]/button[. = 'Undo']"))
+        .click();
+  }
+
+  @Test
+  void aMoveWithoutAWayBackAsks() {
+    put("mine/a", "inbox/other");
+    List<?> grants =
+        List.of(
+            Map.of("prefix", "mine/", "actions", List.of("list", "get", "put", "delete")),
+            Map.of("prefix", "inbox/", "actions", List.of("put")));
+    String token =
+        send("POST", "/tokens", WireJson.text(Map.of("name", "sender", "grants", grants)))
+            .json()
+            .path("token")
+            .asText();
+    try {
+      page.logIn(token);
+      begin("mine/", "Select a", "Move");
+      enter("inbox/");
+      cancel("You cannot undo this");
+      assertThat(keys("mine/")).containsExactly("mine/a");
+    } finally {
+      logIn();
+    }
+  }
+
+  @Test
   void aCopyThatReplacesCanBeUndone() {
     put("copies/a", "copies/b");
     begin("copies/", "a", "Copy");
@@ -107,7 +161,7 @@ class MoveQuestionsIT extends OwnStore {
     page.press("Replace");
     page.awaitText("Copied 1 object.");
     page.press("Undo");
-    page.awaitText("Removed the copy copies/b.");
+    page.awaitText("Brought back the old content of copies/b.");
 
     assertThat(store.master().send("GET", "/kv/copies/b", WithAndWithoutSecret.ADMIN).text())
         .isEqualTo("copies/b");

@@ -84,6 +84,11 @@ export class Change {
     return [...this.#left];
   }
 
+  /** @param {FolderStep} step */
+  etagAfter(step) {
+    return this.#done.get(step);
+  }
+
   /** Whether anything may have changed. */
   get hasBegun() {
     return this.#done.size > 0 || this.#doubtedSince > 0;

@@ -78,6 +78,9 @@ export const askWhereTo = (caller, verb, items) => {
   const action = async () => {
     const path = target.value.split('/').filter(Boolean).join('/');
     if (/(^|\/)\.\.?(\/|$)/.test(path)) throw new Error('Write the whole path, without . and .. in it.');
+    const parts = items[0].key.split('/');
+    if (path && path.split('/').some((name, index) => !name.trim() && name !== parts[index]))
+      throw new Error('A name cannot be only spaces.');
     const folder = path && `${path}/`;
     const isFolder =
       !isOneFile ||

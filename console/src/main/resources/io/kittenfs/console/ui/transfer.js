@@ -20,6 +20,15 @@ const amount = (steps) => {
   return files || !steps.length ? counted(files, 'object') : counted(steps.length, 'folder');
 };
 
+/** @type {Map<string, string | undefined>} the new ETags of objects that have moved back, by former ETag and key */
+const successors = new Map();
+
+/** @type {(key: string, etag: string) => string} */
+const latestEtag = (key, etag) => {
+  const next = successors.get(etag + key);
+  return next && next !== etag ? latestEtag(key, next) : etag;
+};
+
 /** @type {(step: FolderStep, restores: boolean) => void} adds how a step is undone */
 const addRevert = (step, restores) => {
   const { key, to = '', bytes, line } = step;
@@ -30,8 +39,9 @@ const addRevert = (step, restores) => {
       ? {
           move: to,
           to: key,
-          // The store has forgotten the answer to a step that was repeated much later.
-          if_match: etag ?? (await lookUp(to))?.etag ?? line.if_match,
+          // After a later move, the replaced object is no longer the former value, so the undo must fail.
+          // Without an ETag, the store has forgotten the answer to a step that was repeated much later.
+          if_match: (etag && !line.replace ? latestEtag(to, etag) : etag) ?? (await lookUp(to))?.etag ?? line.if_match,
           modified_at: line.modified_at,
           back: true,
           restore: restores && Boolean(line.replace),
@@ -104,6 +114,11 @@ class Move extends Change {
         await createBucket(name, { like: creates.find(({ like }) => like === name)?.name });
     }
     const back = await super.undo();
+    const before = new Map(this.#steps.map(({ key, line }) => [key, `${line?.if_match}${key}`]));
+    for (const step of back.done) {
+      const former = before.get(String(step.line?.to));
+      if (former) successors.set(former, back.etagAfter(step));
+    }
     this.leftover = await deleteEmptied([...this.#tried].map((name) => `${name}/`));
     return back;
   }
@@ -124,10 +139,10 @@ const copier = (step, mayUndo) => {
     const undo = async () => {
       await back.run().finally(changed);
       if (back.left.length) showFailure(`Not undone: ${visible(to)} has changed, or its old content is gone.`);
-      else notice(`Removed the copy ${visible(to)}.`);
+      else notice(`${line.replace ? 'Brought back the old content of' : 'Removed the copy'} ${visible(to)}.`);
     };
     await changed().catch(() => {});
-    notice('Copied 1 object.', mayUndo ? undo : undefined);
+    notice(`Copied 1 object. The copy is ${visible(to)}.`, mayUndo ? undo : undefined);
   };
 };
 
@@ -153,6 +168,9 @@ export const transfer = async (caller, verb, pairs) => {
   const sentences = [...plan.effects, ...plan.notes].map(visible);
   if (replaced.length && !(isCertain && mayRestore))
     sentences.push(isCertain ? 'Only an admin can bring back what is replaced.' : MAY_BE_FINAL);
+  const mayUndo = pairs.every(([, to]) => mayMove(caller, to));
+  if (verb === 'Move' && !mayUndo)
+    sentences.push('You cannot undo this, because you may not move anything out of there.');
   const title = `${verb} ${pairs.length === 1 ? visible(nameOf(pairs[0][0].key)) : counted(pairs.length, 'item')}`;
   const question = {
     title: `${title}?`,
@@ -172,7 +190,6 @@ export const transfer = async (caller, verb, pairs) => {
     },
   };
   const restores = mayRestore && isPossible;
-  const mayUndo = pairs.every(([, to]) => mayMove(caller, to));
   if (verb === 'Copy') {
     const action = copier(steps[0], replaced.length ? restores : mayUndo);
     let isSent = false;
@@ -185,17 +202,20 @@ export const transfer = async (caller, verb, pairs) => {
   }
   steps.forEach((step) => addRevert(step, restores));
   const move = new Move(steps, plan);
+  const [from, to] = [pairs[0][0].key, pairs[0][1]].map(visible);
+  /** @type {(done: FolderStep[], text: string) => string} tells the notices of single items apart */
+  const naming = (done, text) => (pairs.length === 1 && to && done.length === steps.length ? text : '');
   /** @type {import('./change.js').Outcome} */
   const outcome = {
     text: (done) =>
       steps.length
-        ? `Moved ${done.length < steps.length ? 'only ' : ''}${amount(done)}.`
+        ? `Moved ${done.length < steps.length ? 'only ' : ''}${amount(done)}.${naming(done, ` ${from} is now ${to}.`)}`
         : `Created the bucket ${plan.creates[0].name}.`,
     whyLeft: (left) => `Others changed ${amount(left)} meanwhile, or took the new name, so that is not moved.`,
     undone:
       mayUndo &&
       ((done) =>
-        `${steps.length ? `Moved ${amount(done)} back.` : 'Renamed the bucket back.'} ${move.leftover}`.trim()),
+        `${steps.length ? `Moved ${amount(done)} back.${naming(done, ` The name is ${from} again.`)}` : 'Renamed the bucket back.'} ${move.leftover}`.trim()),
     then: () => deleteEmptied(plan.deletes.map((name) => `${name}/`)),
   };
   if (sentences.length) askAndRun(question, move, outcome);
