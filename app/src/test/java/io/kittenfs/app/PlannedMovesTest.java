@@ -55,6 +55,12 @@ class PlannedMovesTest {
     change("POST", "/tokens/links", "{\"key\": \"two/b\", \"method\": \"GET\", \"ttl\": \"1h\"}");
     change(
         "POST", "/tokens/links", "{\"key\": \"one/zip/\", \"method\": \"ZIP\", \"ttl\": \"1h\"}");
+    change(
+        "POST",
+        "/tokens",
+        "{\"name\": \"editor\", \"rights\": [\"read\"], \"prefixes\": [\"site/www/\"]}");
+    change("POST", "/kv:buckets/past?versioning=enabled", "");
+    machine.put("past/a", "a");
     change("POST", "/kv:buckets/ruled", "");
     change(
         "PUT",
@@ -207,7 +213,13 @@ class PlannedMovesTest {
           one/deep/ | deep/ | deep will be a new bucket.
           site/www/ | site/web/ | site/www/a will no longer be public.
           site/www/ | site/web/ | The old name site/www/ will stay public
-          two/b | two/c | Shared links to two/b will no longer work.
+          two/b | two/c | Shared links to two/b will stay on the old name, and show whatever is
+          two/ | new/ | Shared links to two/b will no longer work, even after an undo.
+          one/a | archive/a | archive will be a new bucket.
+          one/deep/ | archive/deep/ | archive will be a new bucket.
+          one/a | .s3/a | "obstacle":"The store keeps its own data
+          site/ | new/ | will lose access, because their rights keep the old name site/: editor.
+          past/ | new/ | An undo will leave the bucket new behind
           one/a | one/zip/a | A shared link that exists already will lead to one/zip/a.
           one/a | ruled/a | A lifecycle rule will delete ruled/a on 20
           one/a | locked/a | locked/a will get the lock of the bucket for 3 days. Nobody can end
@@ -264,6 +276,27 @@ class PlannedMovesTest {
     assertThat(machine.send("GET", "/kv?prefix=late/", "").json().findValuesAsText("key"))
         .containsExactly("late/from/newer", "late/from/taken", "late/to/expiring", "late/to/taken");
     assertThat(machine.get("late/to/taken")).isEqualTo("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tight, '', '', 201, a",
+    "held, &lock_days=30, '', 201, a",
+    "brief, '', ?ttl=1d, 507, b"
+  })
+  void anUndoInABucketWithVersionsStaysWithinTheQuota(
+      String bucket, String lock, String ttl, int status, String name) throws IOException {
+    change("POST", "/kv:buckets/" + bucket + "?versioning=enabled&quota_bytes=1000000" + lock, "");
+    change("PUT", "/kv/" + bucket + "/a" + ttl, "x".repeat(400_000));
+    List<JsonNode> lines =
+        List.of(plan(bucket + "/a", bucket + "/b").steps().getFirst().path("line"));
+    List<JsonNode> back = linesBack(lines, batch(lines, bucket));
+
+    assertThat(batch(back, bucket + "-back").getFirst().path("status").asInt()).isEqualTo(status);
+
+    assertThat(machine.send("GET", "/kv?prefix=" + bucket + "/", "").json().findValuesAsText("key"))
+        .containsExactly(bucket + "/" + name);
+    change("PUT", "/kv/" + bucket + "/more", "x".repeat(100_000));
   }
 
   @Test

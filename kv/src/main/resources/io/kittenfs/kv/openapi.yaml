@@ -445,7 +445,7 @@ paths:
         - {name: to, in: query, description: the target, schema: {type: string}}
         - {name: replace, in: query, description: "the ETag of the target, or * for any; without it, the target must not exist", schema: {type: string}}
         - {name: modified_at, in: query, description: by default that of the source, schema: {type: string, format: date-time}}
-        - {name: back, in: query, description: "reverts a move, and so may exceed the quota as an undo may", schema: {type: boolean}}
+        - {name: back, in: query, description: "reverts a move: restores the version that it left, if any; from another bucket, it may exceed the quota as an undo may", schema: {type: boolean}}
         - {name: restore, in: query, description: the source gets its former value back, schema: {type: boolean}}
         - {name: dry_run, in: query, description: plans the move in the body, schema: {type: boolean}}
         - {name: steps, in: query, description: "with dry_run: a line for each step, and then the totals", schema: {type: boolean}}

@@ -21,6 +21,7 @@ import io.kittenfs.keys.KeyCall;
 import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.PutOptions;
 import io.kittenfs.keys.ReadOptions;
+import io.kittenfs.keys.ReadSource;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.WriteResult;
 import io.kittenfs.kv.request.DeletionId;
@@ -30,6 +31,7 @@ import io.kittenfs.model.IdempotencyKey;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.RepresentationFields;
+import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.event.EventType;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.model.history.Removal;
@@ -155,13 +157,13 @@ public final class KeyMover {
             author,
             EventType.COPY);
     try {
-      return copy(move, change);
+      return copy(move, change, once);
     } catch (KittenException e) {
       return earlierTarget(move, change, once, e);
     }
   }
 
-  private Target copy(KeyMove move, ChangeOptions change) {
+  private Target copy(KeyMove move, ChangeOptions change, Optional<IdempotencyKey> once) {
     ValueInfo source =
         CopySteps.source(
             keys,
@@ -176,10 +178,12 @@ public final class KeyMover {
       return new Target(false, present.get().etag());
     }
     WriteResult written =
-        keys.put(
-            move.to(),
-            options(move, source, present).withChange(change),
-            new CopiedValues(keys).add(move.from(), source));
+        restoreOriginal(move, source, once)
+            .orElseGet(() ->
+                keys.put(
+                    move.to(),
+                    options(move, source, present).withChange(change),
+                    new CopiedValues(keys).add(move.from(), source)));
     // A change of the tags or of the expiry keeps the ETag, so the deletion would not notice it.
     afterCopy(
         move,
@@ -193,7 +197,37 @@ public final class KeyMover {
           }
           return now;
         });
-    return targetOf(written);
+    return new Target(written.isNew() || move.replaced().isEmpty(), written.etag());
+  }
+
+  /** Whether a move is an undo that may find its object among the old versions of its target. */
+  private boolean mayRestoreOriginal(KeyMove move) {
+    return move.isBack()
+        && move.replaced().isEmpty()
+        && upgrade.isOpen()
+        && control.rules().of(move.to().text()).versioning() == Versioning.ENABLED
+        && !holds(move.to())
+        && may(KeyActions.GET, move.to())
+        && may(KeyActions.WRITE, move.to());
+  }
+
+  /** Brings back the version that a move has left behind. Unlike a copy, that takes no room. */
+  private Optional<WriteResult> restoreOriginal(
+      KeyMove move, ValueInfo source, Optional<IdempotencyKey> once) {
+    if (!mayRestoreOriginal(move)) {
+      return Optional.empty();
+    }
+    ChangeOptions change =
+        new ChangeOptions(
+            new Precondition.Absent(), once.map(key -> key.forBatchLine(2)), false, author);
+    return MoveSources.lastDeletedVersion(keys, move.to())
+        .filter(id ->
+            keys.head(
+                    move.to(),
+                    ReadOptions.NONE.withSource(new ReadSource.Version(Optional.of(id), true)))
+                .filter(old -> !old.isDamaged() && isSameObject(old, source))
+                .isPresent())
+        .flatMap(id -> keys.restore(move.to(), change, Optional.of(id)));
   }
 
   /** The target of an earlier attempt at a move whose source is gone. Otherwise throws. */
@@ -202,19 +236,30 @@ public final class KeyMover {
     try {
       return targetOf(CopySteps.earlierResult(keys, move.to(), change, failure));
     } catch (KittenException e) {
-      // That attempt may have found the object at the target, and only deleted the source.
+      // That attempt may have found the object at the target or among its versions, and so
+      // written no copy.
       boolean isDeleted =
-          change.condition() instanceof Precondition.None
+          (change.condition() instanceof Precondition.None || mayRestoreOriginal(move))
               && once.isPresent()
               && (e.code() == ErrorCode.NOT_FOUND || e.code() == ErrorCode.PRECONDITION_FAILED)
               && unchangedSource(move).isEmpty()
-              && KeyOutcome.attempt(() -> keys.run(deletion(move, once)))
-                  instanceof KeyOutcome.Removed;
+              && wasVacated(move, once);
       if (!isDeleted) {
         throw e;
       }
-      return new Target(false, keys.head(move.to()).map(ValueInfo::etag).orElse(null));
+      return new Target(
+          move.replaced().isEmpty(), keys.head(move.to()).map(ValueInfo::etag).orElse(null));
     }
+  }
+
+  /**
+   * Repeats the last step of a move whose source has changed, so only a remembered one succeeds.
+   */
+  private boolean wasVacated(KeyMove move, Optional<IdempotencyKey> once) {
+    KeyCall.Undo restore = new KeyCall.Undo(move.from(), ofSource(move, once, 0), Optional.empty());
+    return (move.restores()
+            && KeyOutcome.attempt(() -> keys.run(restore)) instanceof KeyOutcome.Written)
+        || KeyOutcome.attempt(() -> keys.run(deletion(move, once))) instanceof KeyOutcome.Removed;
   }
 
   private static Target targetOf(WriteResult written) {
@@ -274,16 +319,16 @@ public final class KeyMover {
         : value.modified().isBefore(time);
   }
 
-  /** Whether the deletion of the source will give the room back, or the move is an undo. */
+  /** Whether the deletion of the source will give the room back, or an undo returns to a bucket. */
   private boolean mayOverdraw(KeyMove move, ValueInfo source) {
     if (holds(move.from()) || holds(move.to())) {
       return false;
     }
-    return (move.isBack() && may(KeyActions.WRITE, move.to()))
-        || (BucketName.of(move.from()).equals(BucketName.of(move.to()))
-            && !KeyMove.leavesVersion(
-                control.rules().of(move.from().text()).versioning(),
-                source.version().filter(it -> !it.id().isNull()).isPresent()));
+    return BucketName.of(move.from()).equals(BucketName.of(move.to()))
+        ? !KeyMove.leavesVersion(
+            control.rules().of(move.from().text()).versioning(),
+            source.version().filter(it -> !it.id().isNull()).isPresent())
+        : move.isBack() && may(KeyActions.WRITE, move.to());
   }
 
   private Optional<ValueInfo> unchangedSource(KeyMove move) {

@@ -53,8 +53,14 @@ final class MoveEffects {
    *
    * @param ruled the key whose settings the target will have: the target, or the source if its
    *     bucket is renamed
+   * @param endsBucket whether the bucket of the source is deleted afterwards
    */
-  List<Effect> of(ListingEntry source, String to, String ruled, Optional<ValueInfo> replaced) {
+  List<Effect> of(
+      ListingEntry source,
+      String to,
+      String ruled,
+      Optional<ValueInfo> replaced,
+      boolean endsBucket) {
     List<Effect> effects = new ArrayList<>();
     String from = source.key();
     String bucket = ClusterSettings.firstSegment(to);
@@ -79,18 +85,23 @@ final class MoveEffects {
       lock(control.rules().of(ruled).lock()).ifPresent(effects::add);
     }
     if (!isCopy) {
-      effects.addAll(onSource(source, to, ruled));
+      effects.addAll(onSource(source, to, ruled, endsBucket));
     }
     return effects;
   }
 
-  private List<Effect> onSource(ListingEntry source, String to, String ruled) {
+  private List<Effect> onSource(ListingEntry source, String to, String ruled, boolean endsBucket) {
     List<Effect> effects = new ArrayList<>();
     if (isPublic(source.key()) && !isPublic(ruled)) {
       effects.add(plain(Kind.PRIVATE));
     }
     if (!Sets.difference(linksTo(source.key()), linksTo(to)).isEmpty()) {
-      effects.add(plain(Kind.UNSHARED));
+      effects.add(
+          new Effect(
+              Kind.UNSHARED,
+              endsBucket
+                  ? "no longer work, even after an undo"
+                  : "stay on the old name, and show whatever is stored there later. To end them, withdraw them on the console's page Links"));
     }
     if (keepsVersion(source)) {
       effects.add(plain(Kind.OLD_VERSION));

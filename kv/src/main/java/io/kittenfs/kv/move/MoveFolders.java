@@ -2,6 +2,7 @@ package io.kittenfs.kv.move;
 
 import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
+import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.access.http.SideActions;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.folders.MoveRequest;
@@ -15,21 +16,27 @@ import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Versioning;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Finds what a move does to whole folders and buckets, and to their settings. Not thread-safe. */
 final class MoveFolders {
+  private static final int MAX_NAMES = 5;
+
   final List<String> notes = new ArrayList<>();
   final List<NewBucket> creates = new ArrayList<>();
   final List<String> deletes = new ArrayList<>();
 
   private final MoveRequest request;
   private final BucketDirectory buckets;
+  private final AccessControl control;
   private final Optional<Credential> token;
   private final Consumer<String> obstacles;
+  private final Set<String> checkedBuckets = new HashSet<>();
 
   /**
    * What the steps of a folder need to know.
@@ -42,10 +49,12 @@ final class MoveFolders {
   MoveFolders(
       MoveRequest request,
       BucketDirectory buckets,
+      AccessControl control,
       Optional<Credential> token,
       Consumer<String> obstacles) {
     this.request = request;
     this.buckets = buckets;
+    this.control = control;
     this.token = token;
     this.obstacles = obstacles;
   }
@@ -74,7 +83,56 @@ final class MoveFolders {
     if (!request.copy() && !(source.isPresent() && end(source.get(), isRenamed))) {
       noteSettingsThatStay(pair.from());
     }
+    if (isRenamed) {
+      noteBucketThatUndoLeaves(source.get(), created.get());
+    }
+    if (!request.copy() && isAdmin()) {
+      noteRightsThatStay(pair);
+    }
+    if (target.isEmpty()) {
+      noteBucketAbove(pair);
+    }
     return new Target(hasObjects, isRenamed);
+  }
+
+  /** Names the bucket that begins to exist because the target is stored inside it. */
+  void noteBucketAbove(Pair pair) {
+    String name = ClusterSettings.firstSegment(pair.to());
+    String folder = name + "/";
+    if (request.buckets()
+        && pair.to().startsWith(folder)
+        && !pair.from().startsWith(folder)
+        && BucketName.isValid(name)
+        && checkedBuckets.add(name)
+        && mayList(folder)
+        && !buckets.exists(name)
+        && !buckets.keys().hasAny(ListScope.of(folder))) {
+      noteNewBucket(name);
+    }
+  }
+
+  private void noteNewBucket(String name) {
+    notes.add("%s will be a new bucket.".formatted(name));
+  }
+
+  private void noteBucketThatUndoLeaves(String source, String target) {
+    if (buckets.settings(source).versioning() == Versioning.ENABLED
+        && buckets.keys().hasAny(ListScope.of(source + "/"))) {
+      notes.add("An undo will leave the bucket %s behind, with old versions.".formatted(target));
+    }
+  }
+
+  /** A right names a folder, so it does not move with the objects. */
+  private void noteRightsThatStay(Pair pair) {
+    List<String> names = control.history().namesCutOffByMove(pair.from(), pair.to());
+    if (!names.isEmpty()) {
+      notes.add(
+          "These users and tokens will lose access, because their rights keep the old name %s: %s%s."
+              .formatted(
+                  pair.from(),
+                  names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")),
+                  names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : ""));
+    }
   }
 
   private boolean movesBuckets() {
@@ -98,7 +156,7 @@ final class MoveFolders {
   private void create(String name, Optional<String> like) {
     creates.add(new NewBucket(name, like.orElse(null)));
     if (like.isEmpty()) {
-      notes.add("%s will be a new bucket.".formatted(name));
+      noteNewBucket(name);
     } else if (!buckets.settings(like.get()).equals(BucketSettings.NONE)) {
       notes.add(
           "The new bucket %s will get the settings of %s%s."

@@ -15,6 +15,7 @@ import io.kittenfs.keys.folders.MoveStep;
 import io.kittenfs.keys.folders.MoveSummary;
 import io.kittenfs.keys.folders.MoveTotals;
 import io.kittenfs.model.Key;
+import io.kittenfs.model.PartKey;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Usage;
@@ -86,7 +87,7 @@ public final class MovePlan {
     this.buckets = buckets;
     this.token = token;
     this.effects = new MoveEffects(control, token, isCopy, now);
-    this.folders = new MoveFolders(request, buckets, token, this::addObstacle);
+    this.folders = new MoveFolders(request, buckets, control, token, this::addObstacle);
     request.moves().forEach(it -> (it.key() == null ? folderPairs : keyPairs).put(it.from(), it));
     // What is inside a folder that moves goes with that folder.
     Set<String> moving = Set.copyOf(folderPairs.keySet());
@@ -117,6 +118,8 @@ public final class MovePlan {
         addObstacle(pair.from() + " is there already. Choose another name or folder.");
       } else if (pair.key() == null && pair.to().startsWith(pair.from())) {
         addObstacle("A folder cannot go into itself.");
+      } else if (pair.to().startsWith(PartKey.PREFIX)) {
+        addObstacle("The store keeps its own data in .s3/. Choose another folder.");
       } else if (!targets.add(pair.to())) {
         addObstacle("Two items would be named " + pair.to() + ".");
       }
@@ -130,6 +133,7 @@ public final class MovePlan {
             MoveSources.ofKeys(lists, keyPairs.keySet()),
             value -> {
               Pair pair = keyPairs.get(value.key());
+              folders.noteBucketAbove(pair);
               boolean maySee =
                   effects.may(Action.LIST_BUCKET, pair.to())
                       || effects.may(Action.GET_OBJECT, pair.to());
@@ -190,7 +194,14 @@ public final class MovePlan {
             value.key(),
             to,
             value.size(),
-            dissolves ? List.of() : effects.of(value, to, source.ruled(), replaced),
+            dissolves
+                ? List.of()
+                : effects.of(
+                    value,
+                    to,
+                    source.ruled(),
+                    replaced,
+                    folders.deletes.contains(ClusterSettings.firstSegment(value.key()))),
             replaced
                 .filter(it -> effects.keepsVersion(to, it))
                 .flatMap(ValueInfo::expires)

@@ -7,7 +7,9 @@ import io.kittenfs.api.ListingEntry;
 import io.kittenfs.keys.KeyLists;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.VersionId;
 import io.kittenfs.wire.ListedKey;
+import io.kittenfs.wire.VersionsOfKey;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.NavigableSet;
@@ -16,6 +18,8 @@ import java.util.TreeSet;
 
 /** Lists the objects that a move takes, lazily. */
 final class MoveSources {
+  private static final int VERSIONS_TO_READ = 8;
+
   private MoveSources() {}
 
   /** All objects below a folder. */
@@ -34,6 +38,21 @@ final class MoveSources {
                 .values()
                 .iterator(),
             neighbours -> inOneFolder(lists, neighbours)));
+  }
+
+  /** The version that the last deletion of a key has hidden, also if it was restored since. */
+  static Optional<VersionId> lastDeletedVersion(KeyLists lists, Key key) {
+    ListScope scope =
+        ListScope.of(key.text())
+            .withKind(ListScope.Kind.VERSIONS)
+            .ofKeyBeforeId(key, Long.MAX_VALUE);
+    return lists.list(scope, Optional.empty(), VERSIONS_TO_READ).next().stream()
+        .filter(listed -> listed.key().equals(key))
+        .flatMap(listed -> VersionsOfKey.of(listed).versions().stream())
+        .dropWhile(entry -> entry.value() != null)
+        .filter(entry -> entry.value() != null)
+        .findFirst()
+        .map(entry -> VersionId.of(entry.version()));
   }
 
   private static Iterator<ListingEntry> inOneFolder(KeyLists lists, Collection<String> names) {

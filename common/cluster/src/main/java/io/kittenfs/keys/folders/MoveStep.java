@@ -44,7 +44,7 @@ public record MoveStep(
     LOCK("%2$s will get the lock of the bucket %3$s."),
     OUTSIDE("%2$s will be outside any bucket, where S3 programs find nothing. %3$s."),
     PRIVATE("%1$s will no longer be public."),
-    UNSHARED("Shared links to %1$s will no longer work."),
+    UNSHARED("Shared links to %1$s will %3$s."),
     OLD_VERSION("The versions of %1$s will stay under the old name, and keep taking space.");
 
     /** Its arguments are the sources, the targets and the detail. */

@@ -61,6 +61,23 @@ public final class HistoryAccess {
   }
 
   /**
+   * The users and tokens with a right that names a folder or a part of it, and with none in its new
+   * place. Only an admin may learn them.
+   */
+  public List<String> namesCutOffByMove(String from, String to) {
+    return tokens.get().stream()
+        .filter(token -> !token.is(Credential.Kind.LINK) && !token.isExpired(clock.instant()))
+        .filter(token ->
+            token.prefixesFor(any -> true).stream()
+                .filter(prefix -> prefix.startsWith(from))
+                .anyMatch(prefix -> !token.mayUseAnyKeyUnder(to + prefix.substring(from.length()))))
+        .map(Credential::name)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /**
    * Whether a sender may list and withdraw a link. Admins manage all links, and other tokens those
    * that they or their keys have created.
    *

@@ -16,6 +16,7 @@ final class Journal {
           "Will be public",
           "will no longer be public",
           "will no longer work",
+          "will stay on the old name",
           "will get the lock",
           "will get the settings",
           "will be removed for good",

@@ -105,7 +105,7 @@ record Move(List<String> items, String target, boolean renames) implements Actio
         Maps.filterKeys(moved, key -> wasPublic.test(key) && !isPublic.test(key)).keySet());
     Texts.assertNames(
         outcome,
-        "links to @ will no longer work",
+        "links to @ will (?:no longer work|stay on the old name)",
         Maps.filterKeys(moved, before.linked()::contains).keySet());
     Texts.assertNames(
         outcome, "will lead to @\\.", Maps.filterValues(moved, after.linked()::contains).values());
