@@ -20,6 +20,14 @@ class DuTest {
   }
 
   @Test
+  void duLeavesInternalKeysOut() {
+    owner.run("bucket create marked");
+    owner.machine.put("marked/a", "meow");
+    assertThat(owner.run("du kv:.s3/")).contains("kv:.s3/");
+    assertThat(owner.run("du")).contains("kv:marked/").doesNotContain(".s3");
+  }
+
+  @Test
   void duCountsOldVersionsInTheirFolders() {
     owner.run("bucket create used --versions");
     List.of("a/gone", "b/kept", "c/back", "top", "z/gone")

@@ -17,17 +17,23 @@ import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.keys.folders.MoveRequest;
 import io.kittenfs.keys.folders.MoveStep;
+import io.kittenfs.keys.folders.Readers;
 import io.kittenfs.kv.move.KeyMove;
 import io.kittenfs.kv.move.KeyMover;
+import io.kittenfs.kv.move.KeyReaders;
 import io.kittenfs.kv.move.MovePlan;
 import io.kittenfs.kv.request.ListStream;
 import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UpgradeGate;
+import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -136,12 +142,14 @@ record KvMove(
 
   private void plan(Exchange exchange) throws IOException {
     Conditions.requireNoConditions(exchange);
+    byte[] body = JsonBodies.body(exchange, MAX_BODY_BYTES, FORMAT);
+    if (WireJson.parse(body, Map.class, FORMAT).containsKey("readers")) {
+      tellReaders(exchange, body);
+      return;
+    }
     MoveRequest request =
         JsonBodies.parseStrictly(
-            JsonBodies.body(exchange, MAX_BODY_BYTES, FORMAT),
-            MoveRequest.class,
-            Set.of("moves", "copy", "buckets"),
-            FORMAT);
+            body, MoveRequest.class, Set.of("moves", "copy", "buckets"), FORMAT);
     if (request.moves().isEmpty() || !request.moves().stream().allMatch(KvMove::isValid)) {
       throw invalid(FORMAT);
     }
@@ -178,6 +186,19 @@ record KvMove(
             return isStep;
           };
         });
+  }
+
+  private void tellReaders(Exchange exchange, byte[] body) throws IOException {
+    String hint = "Send keys such as {\"readers\": [\"a\", \"b\"]}, without ?steps=.";
+    List<String> names =
+        JsonBodies.parseStrictly(body, Readers.Request.class, Set.of("readers"), hint).readers();
+    if (names.stream().anyMatch(Objects::isNull)
+        || exchange.query().flag(PrefixOperations.STEPS_PARAMETER)) {
+      throw invalid(hint);
+    }
+    List<Key> keys = names.stream().map(Key::of).toList();
+    Json.write(
+        exchange, 200, KeyReaders.of(keys, control, control.tokenOf(exchange), clock.instant()));
   }
 
   private static boolean isValid(MoveRequest.Pair pair) {

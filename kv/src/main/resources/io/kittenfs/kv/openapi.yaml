@@ -457,7 +457,7 @@ paths:
         "200":
           description: the target was replaced; or the plan
           content:
-            application/json: {schema: {anyOf: [{$ref: "#/components/schemas/BatchAnswer"}, {$ref: "#/components/schemas/MoveTotals"}]}}
+            application/json: {schema: {anyOf: [{$ref: "#/components/schemas/BatchAnswer"}, {$ref: "#/components/schemas/MoveTotals"}, {$ref: "#/components/schemas/Readers"}]}}
             application/x-ndjson: {schema: {anyOf: [{$ref: "#/components/schemas/MoveStep"}, {$ref: "#/components/schemas/MoveTotals"}]}}
         "201":
           description: the target is new
@@ -1437,9 +1437,10 @@ components:
         detail: {type: string}
     ToMove:
       type: object
-      required: [moves]
       additionalProperties: false
+      description: has moves, or only readers
       properties:
+        readers: {type: array, description: asks who else can read what is put under these keys, items: {type: string}}
         moves:
           type: array
           items:
@@ -1449,6 +1450,12 @@ components:
             properties: {key: {type: string}, prefix: {type: string}, to: {type: string}}
         copy: {type: boolean, description: the sources stay}
         buckets: {type: boolean, description: the client creates and deletes the buckets that the totals name}
+    Readers:
+      type: object
+      required: [open, shared]
+      properties:
+        open: {type: array, description: the keys that anybody can read, items: {type: string}}
+        shared: {type: array, description: "the keys that a link opens, of the links that the sender manages", items: {type: string}}
     MoveStep:
       type: object
       required: [key, to, bytes, line]

@@ -2,6 +2,7 @@ package io.kittenfs.commands.changes;
 
 import com.google.common.collect.Comparators;
 import io.kittenfs.client.internal.Call;
+import io.kittenfs.client.internal.Transport;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
@@ -18,9 +19,11 @@ import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.keys.folders.FolderPlans;
 import io.kittenfs.keys.folders.FolderStep.Note;
 import io.kittenfs.keys.folders.LastDeletion;
+import io.kittenfs.keys.folders.Readers;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
+import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -221,6 +224,7 @@ public final class Undo extends ClientCommand {
             : restoreInOneRequest(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages().printf("Restored %s.%n", Display.count(totals.restored(), "object"));
+      reportReaders(keys, folder);
     }
     last.ifPresent(deletion -> reportEarlier(deletion, folder));
     if (totals.notOlder() > 0) {
@@ -260,6 +264,24 @@ public final class Undo extends ClientCommand {
           CommandFailure.NOT_FOUND);
     }
     return ExitCode.OK;
+  }
+
+  private void reportReaders(RemoteKeys keys, String folder) throws IOException {
+    String name = printable("kv:" + folder);
+    try {
+      Readers readers =
+          keys.askWithRetries(
+              Transport.post(KvProtocol.MOVE_ROUTE, new Readers.Request(List.of(folder)))
+                  .with("dry_run", true),
+              Readers.class);
+      if (!readers.open().isEmpty()) {
+        messages().printf("%s is public, so anybody can read what was restored.%n", name);
+      } else if (!readers.shared().isEmpty()) {
+        messages().printf("Whoever has the link to %s can read what was restored.%n", name);
+      }
+    } catch (CommandFailure e) {
+      messages().printf("It is unknown who else can read %s. %s%n", name, e.getMessage());
+    }
   }
 
   /** Empty if the options say what to bring back, or if one deletion took all deleted keys. */

@@ -7,6 +7,7 @@ import io.kittenfs.commands.HumanSizes;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.Sources;
+import io.kittenfs.model.PartKey;
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -78,6 +79,9 @@ public final class Du extends ClientCommand {
     LongSummaryStatistics old = total.old();
     ObjLongConsumer<String> addVersion =
         (key, size) -> {
+          if (isInternal(key, top)) {
+            return;
+          }
           enter(subfolderOf(key, top));
           currentFolderSizes.old().accept(size);
           old.accept(size);
@@ -89,6 +93,9 @@ public final class Du extends ClientCommand {
     keys.walk(
         top,
         entry -> {
+          if (isInternal(entry.key(), top)) {
+            return;
+          }
           versions.readUpTo(Optional.of(entry.key()), addVersion);
           enter(subfolderOf(entry.key(), top));
           currentFolderSizes.present().accept(entry.size());
@@ -112,6 +119,11 @@ public final class Du extends ClientCommand {
               printable(quoted("kv:" + RemoteKeys.folder(top))));
     }
     return ExitCode.OK;
+  }
+
+  /** The store's own keys count only if the user names their folder. */
+  private static boolean isInternal(String key, String top) {
+    return top.isEmpty() && key.startsWith(PartKey.PREFIX);
   }
 
   /** The folder directly below the top that has a key; empty text for a key in no such folder. */

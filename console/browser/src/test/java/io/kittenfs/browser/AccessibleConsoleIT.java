@@ -38,7 +38,7 @@ class AccessibleConsoleIT {
     page.checkAccessible(".qr", width);
     page.press("Close");
     page.press("Delete");
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
     page.press("Select b");
     page.checkAccessible("table", width);
     page.press("Move");

@@ -111,7 +111,7 @@ class ConsoleIT {
     page.press("Select all");
     page.find("input[type=search]").sendKeys("OSL");
     page.press("Delete");
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
     page.open("deleted/trips/");
     page.press("Select oslo");
     page.press("Restore");

@@ -14,7 +14,7 @@ class KeyboardIT extends WithAndWithoutSecret {
   void arrowsDeleteUndoAndRename() {
     openWith("a", "b", "c.txt");
     page.type(Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.DELETE);
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
     page.awaitNames("a", "c.txt");
     assertThat(page.texts(":focus")).containsExactly("c.txt");
     new Actions(browser).keyDown(Keys.CONTROL).sendKeys("z").keyUp(Keys.CONTROL).perform();

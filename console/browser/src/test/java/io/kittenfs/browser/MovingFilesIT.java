@@ -88,7 +88,7 @@ class MovingFilesIT extends WithAndWithoutSecret {
     openWith("gone");
     page.press("gone");
     page.press("Delete");
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
     page.press("Deleted");
     page.awaitText(folder + "gone");
     page.press("Undo");

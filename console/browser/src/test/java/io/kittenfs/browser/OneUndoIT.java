@@ -169,7 +169,7 @@ class OneUndoIT extends OwnStore {
     page.open("keys/" + bucket + "/");
     page.press("Select elsewhere");
     page.press("Delete");
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
 
     page.browser()
         .executeScript("location.hash = arguments[0]", "#/past/" + bucket + "/dir/?at=" + then);
@@ -206,6 +206,82 @@ class OneUndoIT extends OwnStore {
     page.press("Undo");
     page.awaitText("Deleted 2 objects again.");
     assertThat(keys("office/")).isEmpty();
+  }
+
+  @Test
+  void whatComesBackNamesItsReadersFirst() {
+    send("PUT", "/kv/readers/later/pay", "first");
+    send("PUT", "/kv/readers/later/stays", "meow");
+    page.open("keys/readers/later/");
+    page.press("Select pay");
+    page.press("Delete");
+    page.awaitText("Deleted 1 object: pay");
+    send("PUT", "/kv:public?prefix=readers/later/", "");
+    page.press("Undo");
+    page.awaitText("Will be public, so anybody can read them: 1");
+    page.press("Cancel");
+    page.awaitText("The undo is cancelled.");
+    assertThat(keys("readers/")).containsExactly("readers/later/stays");
+    page.press("Undo");
+    page.find("dialog[open]");
+    page.press("Undo");
+    page.awaitText("Restored 1 object.");
+    askToDelete("readers", "later");
+    page.awaitText("These names stay public, for whatever is stored there later: 1");
+    page.press("Cancel");
+
+    send("DELETE", "/kv/readers/later/pay", "");
+    String grant =
+        """
+        {"name": "in", "grants": [{"prefix": "readers/later/", "actions": ["list", "get", "put", "delete"]}]}
+        """;
+    page.logIn(send("POST", "/tokens", grant).json().path("token").asText());
+    try {
+      page.open("deleted/readers/later/");
+      page.press("Select pay");
+      page.press("Restore");
+      page.awaitText("Will be public, so anybody can read them: 1");
+      send("PUT", "/kv/readers/later/pay", "second");
+      send("DELETE", "/kv/readers/later/pay", "");
+      page.press("Restore");
+      page.awaitText("Not restored: 1 object that others changed meanwhile.");
+      assertThat(keys("readers/")).containsExactly("readers/later/stays");
+    } finally {
+      logIn();
+    }
+  }
+
+  @Test
+  void puttingBackIntoASharedFolderSaysSo() {
+    List.of("a", "b").forEach(name -> send("PUT", "/kv/linked/dir/" + name, name));
+    Instant then = aMomentInThePast();
+    send("DELETE", "/kv/linked/dir/a", "");
+    send(
+        "POST",
+        "/tokens/links",
+        WireJson.text(Map.of("key", "linked/dir/", "method", "ZIP", "ttl", "1h")));
+    page.open("keys/linked/");
+    page.browser().executeScript("location.hash = arguments[0]", "#/past/linked/dir/?at=" + then);
+    page.press("Put back");
+    page.awaitText("Will be shared, so whoever has the link can read them: 1");
+    page.press("Put back");
+    page.awaitText("Restored 1 object.");
+  }
+
+  @Test
+  void aDeletionWithoutAnAnswerIsAFailure() {
+    send("PUT", "/kv/offline/a", "meow");
+    page.open("keys/offline/");
+    page.press("Select a");
+    page.browser()
+        .executeScript("window.real = fetch; window.fetch = () => Promise.reject(new TypeError())");
+    try {
+      page.press("Delete");
+      await().until(() -> page.texts(".notice .bad").toString().contains("does not answer"));
+      assertThat(page.texts("dialog")).isEmpty();
+    } finally {
+      logIn();
+    }
   }
 
   @Test

@@ -119,7 +119,7 @@ class SameAsCommandsIT {
     RESTORE("files.deletedFiles, deletion.restore POST, deletion.bringBack"),
     FREE_DELETED("deleted.destroy, deleted.planDestruction DELETE"),
     TAG("properties.properties PUT, locks.unlockButtons PUT"),
-    RESTORE_VERSION("history.history"),
+    RESTORE_VERSION("history.history, readers.readersOf POST, change.undoer"),
     PUT_BACK("past.past, past.putBack POST POST"),
     EXPIRE("details.expire PATCH, change.expireAgain PATCH"),
     FREE_SPACE("versions.freeSpace DELETE DELETE, full.fullBucket"),
@@ -213,8 +213,7 @@ class SameAsCommandsIT {
     page.awaitText("Delete 2 objects");
     List.of("b", "c").forEach(name -> send("PUT", "/kv/counted/dir/" + name, "later"));
 
-    finish(
-        "Delete", "Others changed 1 object meanwhile, so that is not deleted. Deleted 1 object.");
+    finish("Delete", "Others changed 1 object meanwhile, so that is not deleted. Deleted 1 object");
 
     assertThat(get("/kv?prefix=counted/").findValuesAsText("key"))
         .containsExactly("counted/dir/b", "counted/dir/c");
@@ -351,7 +350,7 @@ class SameAsCommandsIT {
       }
       case DELETE -> {
         open(dir, "a");
-        finish("Delete", "Deleted 1 object.");
+        finish("Delete", "Deleted 1 object");
       }
       case DELETE_FOLDER -> {
         open(top, "Select dir", "Delete");

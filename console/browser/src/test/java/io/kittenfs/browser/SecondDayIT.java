@@ -135,7 +135,7 @@ class SecondDayIT extends OwnStore {
     page.open("keys/" + name + "/");
     page.press("Select old");
     page.press("Delete");
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
     page.find("#files")
         .sendKeys(Files.write(directory.resolve("new"), new byte[1_200_000]).toString());
     page.press("Free space");

@@ -105,7 +105,7 @@ class TagsAndLocksIT extends OwnStore {
     page.press("Hold");
     page.awaitText("Release");
     page.press("Delete");
-    page.awaitText("Deleted 1 object.");
+    page.awaitText("Deleted 1 object");
 
     page.open("keys/");
     page.press("Select cases");

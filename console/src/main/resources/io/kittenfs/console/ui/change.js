@@ -5,6 +5,7 @@ import { counted, number, reason, visible } from './format.js';
 import { Refusal, hasStatus, inParallel, send, valueOf } from './api.js';
 import { lookUp } from './folder.js';
 import { changed } from './live.js';
+import { NOBODY, hasMoreReaders, readerLists, readersOf } from './readers.js';
 
 const MAX_LINES = 1000;
 
@@ -72,6 +73,10 @@ export class Change {
   /** @param {FolderStep[]} steps */
   constructor(steps) {
     this.#batches = [...batches(steps.filter((step) => step.line))];
+    /** The keys under which an undo puts objects. */
+    this.returning = steps.flatMap(({ key, to, line }) =>
+      !line || (line.undo && !line.if_match) ? [] : to && line.replace ? [key, to] : key,
+    );
   }
 
   /** The steps that are done. */
@@ -188,19 +193,36 @@ async function warnOfRule(done) {
   );
 }
 
-/** @type {(revert: () => Promise<Change>, text: (done: FolderStep[]) => string) => () => Promise<void>} the action of Undo */
-export const undoer = (revert, text) => async () => {
-  const { done, left } = await revert().finally(() => changed().catch(() => {}));
-  const trouble = `Not undone for ${counted(left.length, 'object')}, changed meanwhile or no longer kept.`;
-  notice(text(done), undefined, left.length ? trouble : '');
+/**
+ * The action of Undo. It asks first if the keys that get objects have more readers than they have at this call.
+ * @type {(revert: () => Promise<Change>, text: (done: FolderStep[]) => string, keys: string[]) => () => Promise<void>}
+ */
+export const undoer = (revert, text, keys) => {
+  const before = readersOf(keys).catch(() => NOBODY);
+  /** @type {(known: import('./readers.js').Readers) => Promise<void>} */
+  const run = async (known) => {
+    const readers = await readersOf(keys);
+    if (hasMoreReaders(readers, known)) {
+      let isAnswered = false;
+      const action = () => run(readers).then(() => (isAnswered = true));
+      const box = confirm({ title: 'Undo?', content: readerLists(readers), label: 'Undo', isDangerous: true, action });
+      box.addEventListener('close', () => isAnswered || notice('The undo is cancelled.', undo));
+      return;
+    }
+    const { done, left } = await revert().finally(() => changed().catch(() => {}));
+    const trouble = `Not undone for ${counted(left.length, 'object')}, changed meanwhile or no longer kept.`;
+    notice(text(done), undefined, left.length ? trouble : '');
+  };
+  const undo = async () => run(await before);
+  return undo;
 };
 
 /** @type {(change: Change, outcome: Outcome, remark: unknown) => Promise<void>} the remark is a failure, or the result of then */
 const report = async (change, { text, whyLeft, undone }, remark) => {
   const { done, left } = change;
+  const undo = undone && undoer(() => change.undo(), undone, change.returning);
   const trouble = [left.length && whyLeft(left), remark, await warnOfRule(done)].filter(Boolean).join(' ');
   await changed().catch(() => {});
-  const undo = undone && undoer(() => change.undo(), undone);
   notice(done.length || !trouble ? text(done) : '', (change.hasBegun && undo) || undefined, trouble);
 };
 

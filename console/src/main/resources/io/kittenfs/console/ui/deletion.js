@@ -1,14 +1,15 @@
 // Deletes files and folders, and brings them back.
 
 import { h } from './dom.js';
-import { nameList } from './controls.js';
+import { nameList, showFailure } from './controls.js';
 import { counted, duration, message, size, visible } from './format.js';
-import { ask, inParallel } from './api.js';
+import { ask, inParallel, url } from './api.js';
 import { Change, askAndRun, deleting, expiryAtStake, restoring, runAtOnce, updateExpiries } from './change.js';
-import { SETTINGS_GO, deleteEmptied, findBucket, publicOf } from './directory.js';
+import { SETTINGS_GO, deleteEmptied, findBucket, publicNamesIn, unlessHidden } from './directory.js';
 import { isBucket, isWholeBucket, nameOf, parentOf } from './folder.js';
 import { whatLocksKeep } from './locks.js';
 import { bytesOf, planOf } from './plan.js';
+import { NOBODY, hasMoreReaders, readerLists, readersOf } from './readers.js';
 import { mayRewrite } from './rights.js';
 
 /** @import {Item} from './folder.js' */
@@ -28,13 +29,40 @@ const planAll = async (items, plan) => {
 const files = (steps) =>
   counted(steps.filter(({ key, bytes }) => bytes > 0 || !key.endsWith('/')).length || steps.length, 'object');
 
-export const WILL_BE_PUBLIC = 'Will be public, so anybody can read them';
+/** @type {(items: Item[]) => Promise<Map<string, string>>} for each deleted key, a text that tells its contents apart */
+const deletedContents = async (items) => {
+  const contents = new Map();
+  await inParallel(items, async ({ key: prefix, value }) => {
+    /** @type {KeyPage | undefined} */
+    let page;
+    do {
+      page = await ask('GET', url('/kv', { prefix, deleted: true, after: page?.next, limit: value ? 1 : 1000 }));
+      for (const { key, digest, modified_at: time } of page?.keys ?? []) contents.set(key, `${digest} ${time}`);
+    } while (!value && page?.next);
+  });
+  return contents;
+};
 
-/** @type {(title: string, steps: FolderStep[], outcome: import('./change.js').Outcome) => Promise<void>} asks first if anybody could read them */
-export const bringBack = async (title, steps, outcome) => {
-  const open = await publicOf(steps.map(({ key }) => key));
-  if (open.length === 0) return runAtOnce(title, new Change(steps), outcome);
-  const question = { title, content: nameList(WILL_BE_PUBLIC, open), label: 'Restore', isDangerous: true };
+/**
+ * Asks first if others could read them. The answer holds only for those readers, and for the contents of that moment.
+ * @type {(title: string, steps: FolderStep[], outcome: import('./change.js').Outcome, deleted?: Item[]) => Promise<void>}
+ *     with the deleted items, if the steps name no versions
+ */
+export const bringBack = async (title, steps, outcome, deleted = []) => {
+  const keys = steps.map(({ key }) => key);
+  const readers = await readersOf(keys);
+  if (!hasMoreReaders(readers, NOBODY)) return runAtOnce(title, new Change(steps), outcome);
+  const contents = await deletedContents(deleted);
+  const review = async () => {
+    const now = await deletedContents(deleted);
+    const same = steps.filter(({ key }) => !now.has(key) || now.get(key) === contents.get(key));
+    const others = steps.length - same.length;
+    if (!others && !hasMoreReaders(await readersOf(keys), readers)) return false;
+    if (others) showFailure(`Not restored: ${counted(others, 'object')} that others changed meanwhile.`);
+    if (same.length) await bringBack(title, same, outcome, deleted);
+    return true;
+  };
+  const question = { title, content: readerLists(readers), label: 'Restore', isDangerous: true, review };
   return askAndRun(question, new Change(steps), outcome);
 };
 
@@ -49,12 +77,17 @@ export async function restore(items) {
   if (steps.length === 0) throw new Error('Nothing was restored. These objects exist again, or are no longer kept.');
   const planned = new Set(steps.map(({ key }) => key));
   const earlier = items.flatMap(({ deleted = [] }) => deleted).filter(({ key }) => !planned.has(key)).length;
-  return bringBack(`Restore ${namesOf(items)}`, steps, {
-    text: (done) =>
-      `Restored ${files(done)}.${earlier ? ` Still under Deleted: ${counted(earlier, 'object')} from earlier deletions.` : ''}`,
-    whyLeft: (left) => `Not restored: ${files(left)}, which may exist again, or no longer be kept.`,
-    undone: (done) => `Deleted ${counted(done.length, 'object')} again.`,
-  });
+  return bringBack(
+    `Restore ${namesOf(items)}`,
+    steps,
+    {
+      text: (done) =>
+        `Restored ${files(done)}.${earlier ? ` Still under Deleted: ${counted(earlier, 'object')} from earlier deletions.` : ''}`,
+      whyLeft: (left) => `Not restored: ${files(left)}, which may exist again, or no longer be kept.`,
+      undone: (done) => `Deleted ${counted(done.length, 'object')} again.`,
+    },
+    items,
+  );
 }
 
 /**
@@ -63,11 +96,11 @@ export async function restore(items) {
  */
 export const undoLimits = async (keys) => {
   /** @type {ClusterStatus} */
-  const { keep_deleted_seconds: kept = 0, problems } = await ask('GET', '/').catch(() => ({ problems: [] }));
+  const { keep_deleted_seconds: kept = 0, problems } = (await ask('GET', '/').catch(unlessHidden)) ?? { problems: [] };
   let hasVersions = true;
   for (const folder of new Set(keys.map((key) => key.slice(0, key.indexOf('/') + 1)))) {
     hasVersions &&=
-      isBucket(folder) && (await findBucket(folder).catch(() => undefined))?.settings?.versioning === 'enabled';
+      isBucket(folder) && (await findBucket(folder).catch(unlessHidden))?.settings?.versioning === 'enabled';
   }
   const hasRoom = !problems.some((problem) => problem.type === 'disk-nearly-full');
   return { hasVersions, kept, isCertain: hasVersions || (kept > 0 && hasRoom), isPossible: hasVersions || kept > 0 };
@@ -77,7 +110,7 @@ export const MAY_BE_FINAL = 'It may be for good: undo is off, or a disk is nearl
 
 /** @type {(folder: string, steps: FolderStep[]) => Promise<string>} why a bucket outlasts its objects; empty if it goes */
 const whyBucketStays = async (folder, steps) => {
-  const { settings, usage } = (await findBucket(folder).catch(() => undefined)) ?? {};
+  const { settings, usage } = (await findBucket(folder).catch(unlessHidden)) ?? {};
   if (!settings?.versioning || !(usage?.versions || steps.some(({ key }) => key.startsWith(folder)))) return '';
   const locks = (await whatLocksKeep({ prefix: folder })).text;
   return `The bucket ${nameOf(folder)} stays with its settings while it has old versions. ${locks || (settings.object_lock?.mode ? 'Its lock keeps what you delete.' : 'Free space in its settings removes them.')}`;
@@ -116,7 +149,8 @@ export async function remove(caller, items) {
     steps.length === 0 && going.length ? counted(going.length, 'empty bucket') : counted(length, 'object');
   /** @type {import('./change.js').Outcome} */
   const outcome = {
-    text: (done) => `Deleted ${amount(done)}.`,
+    text: (done) =>
+      `Deleted ${amount(done)}${items.length === 1 && items[0].value && done.length ? `: ${namesOf(items)}` : '.'}`,
     whyLeft: (left) => `Others changed ${amount(left)} meanwhile, so that is not deleted.`,
     undone: mayUndo && isPossible && ((done) => `Restored ${amount(done)}.`),
     then: () => deleteEmptied(going),
@@ -124,12 +158,15 @@ export async function remove(caller, items) {
   if (isCertain && mayUndo && isFew && items.every((item) => item.value))
     return runAtOnce(`Delete ${namesOf(items)}`, new Change(steps), outcome);
   const folder = parentOf(keys[0]);
+  const gone = new Set(going);
+  const open = await publicNamesIn(items.flatMap(({ key, value }) => (value || gone.has(key) ? [] : key)));
   const limit = hasVersions
     ? 'The bucket keeps them as old versions, so they can be put back, and still take space.'
     : `${mayUndo ? 'You' : 'An admin'} can undo it for ${duration(kept)}.`;
   const content = [
     nameList('Selected', keys, keys.every((key) => key.startsWith(folder)) ? folder : ''),
     steps.length > 0 && h('p', {}, `That is ${size(bytesOf(steps))}. `, isCertain ? limit : MAY_BE_FINAL),
+    nameList('These names stay public, for whatever is stored there later', open),
     going.length > 0 && h('p', {}, SETTINGS_GO),
     staying.map((why) => h('p', {}, message(why))),
   ];

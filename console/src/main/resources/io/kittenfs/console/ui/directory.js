@@ -33,18 +33,20 @@ export const listBuckets = async (signal, maxPages = Infinity) => {
 /** @type {(bucket: string) => Promise<Bucket | undefined>} */
 export const findBucket = (bucket) => ask('GET', pathOf(bucket)).catch(unlessMissing);
 
-/** @type {(keys: string[]) => Promise<string[]>} those under which anybody may be able to read an object */
-export const publicOf = async (keys) => {
+/** @type {(failure: unknown) => undefined} for a fact that is not for this caller. No answer stays a failure */
+export const unlessHidden = (failure) => {
+  if (![400, 403, 404].some((status) => hasStatus(failure, status))) throw failure;
+};
+
+/** @type {(folders: string[]) => Promise<string[]>} the public prefixes in them, which outlast their objects */
+export const publicNamesIn = async (folders) => {
   /** @type {string[]} */
   const open = [];
-  await inParallel([...new Set(keys.map((key) => key.split('/', 1)[0]))], async (name) => {
-    const bucket = await findBucket(name).catch((failure) => {
-      if (!hasStatus(failure, 400) && !hasStatus(failure, 403)) throw failure;
-    });
-    const { read = [], patterns = [], by_policy: byPolicy = [] } = bucket?.settings?.public_folders ?? {};
-    open.push(...[...read, ...patterns, ...byPolicy].map((prefix) => prefix.split('*', 1)[0]));
+  await inParallel([...new Set(folders.map((key) => key.split('/', 1)[0]))], async (name) => {
+    const { read = [], patterns = [] } = (await findBucket(name).catch(unlessHidden))?.settings?.public_folders ?? {};
+    open.push(...read, ...patterns);
   });
-  return keys.filter((key) => open.some((prefix) => key.startsWith(prefix)));
+  return open.filter((prefix) => folders.some((folder) => prefix.startsWith(folder)));
 };
 
 /** @type {(bucket: string, settings?: Settings) => Promise<unknown>} fails if it exists */

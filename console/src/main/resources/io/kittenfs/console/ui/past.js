@@ -7,12 +7,12 @@ import { icon } from './icons.js';
 import { ask, url } from './api.js';
 import { address, linkTo } from './address.js';
 import { Change, askAndRun, updateExpiries } from './change.js';
-import { MAY_BE_FINAL, WILL_BE_PUBLIC, undoLimits } from './deletion.js';
-import { publicOf } from './directory.js';
+import { MAY_BE_FINAL, undoLimits } from './deletion.js';
 import { kindOf, nameOf } from './folder.js';
 import { downloadVersion } from './history.js';
 import { may } from './login.js';
 import { planOf } from './plan.js';
+import { hasMoreReaders, readerLists, readersOf } from './readers.js';
 import { mayRewrite } from './rights.js';
 import { typed } from './typed.js';
 
@@ -66,11 +66,10 @@ const putBack = async (prefix, at) => {
     );
   const { hasVersions, isCertain, isPossible } = await undoLimits([prefix]);
   const name = visible(nameOf(prefix));
-  const open = await publicOf([...returns, ...reverts]);
+  const readers = await readersOf([...returns, ...reverts]);
   const review = async () => {
     if (hasVersions) updateExpiries(steps, (await planOf('POST', '/kv:undo', { prefix, at })).steps);
-    const known = new Set(open);
-    if ((await publicOf([...returns, ...reverts])).every((key) => known.has(key))) return false;
+    if (!hasMoreReaders(await readersOf([...returns, ...reverts]), readers)) return false;
     await putBack(prefix, at);
     return true;
   };
@@ -80,7 +79,7 @@ const putBack = async (prefix, at) => {
     nameList('Get their earlier content', reverts, prefix),
     nameList('Are deleted, being newer', goes, prefix),
     nameList('Stay, since their past is unknown', stays, prefix),
-    nameList(WILL_BE_PUBLIC, open, prefix),
+    readerLists(readers, prefix),
     incomplete(gaps),
     !isCertain && h('p.warn', {}, MAY_BE_FINAL),
   ];

@@ -180,6 +180,7 @@ const undoOf = (caller, added) => {
   return undoer(
     () => back.run(),
     (done) => `Undid the upload of ${counted(done.length, 'object')}.`,
+    added.flatMap(({ key, replaces }) => (replaces ? key : [])),
   );
 };
 

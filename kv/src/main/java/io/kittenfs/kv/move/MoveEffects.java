@@ -130,11 +130,11 @@ final class MoveEffects {
     return new Effect(kind, "");
   }
 
-  private boolean isPublic(String key) {
+  boolean isPublic(String key) {
     return control.publicAccess().allows(Action.GET_OBJECT, key);
   }
 
-  private Set<String> linksTo(String key) {
+  Set<String> linksTo(String key) {
     return linked.isEmpty()
         ? Set.of()
         : Stream.concat(Stream.of(key), MovePlan.foldersAbove(key))

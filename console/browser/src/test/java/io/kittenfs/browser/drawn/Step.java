@@ -141,6 +141,10 @@ final class Step {
     tab.cancel();
     if (tab.offers("Undo")) {
       tab.pressInTray("Undo");
+      // During the outage, the console could not learn who was able to read them before.
+      if (tab.question().startsWith("Undo?")) {
+        tab.agree();
+      }
     }
     journal.event("Cancel and Undo after a cut", tab.tray());
     oracle.checkGivenUp(before, memory.update(), String.join("\n", asked.values()));
@@ -199,6 +203,10 @@ final class Step {
       prepareCut(action.requests(before));
     }
     tab.pressInTray("Undo");
+    if (tab.question().startsWith("Undo?")) {
+      assertThat(tab.question()).containsAnyOf("Will be public", "Will be shared");
+      tab.agree();
+    }
     if (mendCut()) {
       if (tab.question().isEmpty()) {
         tab.pressInTray("Undo");
