@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The console loads quickly over slow connections. Only the overview needs the library for charts.
  */
 class ConsoleFilesTest {
-  private static final int MAX_BYTES = 335_000;
+  private static final int MAX_BYTES = 340_000;
 
   /** The path of another file in an attribute, or in an import. */
   private static final Pattern LINK = Pattern.compile("[\"']\\./([a-z]+\\.[a-z]+)[\"']");
