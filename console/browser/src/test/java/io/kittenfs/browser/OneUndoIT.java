@@ -285,6 +285,49 @@ class OneUndoIT extends OwnStore {
   }
 
   @Test
+  void cancelIsRefusedWhileARenameIsPlanned() {
+    send("PUT", "/kv/slow/a", "meow");
+    page.open("keys/slow/");
+    page.press("Select a");
+    page.press("Rename");
+    page.browser()
+        .executeScript(
+            """
+            const real = fetch;
+            const gate = new Promise((open) => (window.openGate = open));
+            window.fetch = async (address, options) => {
+              if (address.includes('/kv:move')) await gate;
+              return real(address, options);
+            };
+            """);
+    page.fill("New name", "b" + Keys.ENTER);
+    page.find("dialog form[aria-busy=true]");
+
+    page.type(Keys.ESCAPE, Keys.ESCAPE);
+    page.press("Cancel");
+
+    assertThat(page.texts("dialog[open] h2")).containsExactly("Rename");
+    page.browser().executeScript("openGate()");
+    await().untilAsserted(() -> assertThat(keys("slow/")).containsExactly("slow/b"));
+    await().until(() -> page.texts("dialog[open]").isEmpty());
+  }
+
+  @Test
+  void enterAloneLocksNoBucket() {
+    send("POST", "/kv:buckets/final?versioning=enabled", "");
+    page.open("buckets");
+    page.press("Settings of final");
+    page.press("Versions and lock");
+    page.fill("Lock for", "1y" + Keys.ENTER);
+
+    assertThat(page.texts("dialog[open] label:has(:invalid)"))
+        .containsExactly("Type lock to continue");
+    assertThat(get("/kv:buckets/final").at("/settings/object_lock").isMissingNode()).isTrue();
+    page.fill("Type lock to continue", "lock" + Keys.ENTER);
+    page.awaitText("Changed the versions of final");
+  }
+
+  @Test
   void turningVersionsOffNamesWhatThatEndangers() {
     send("PUT", "/kv/late/early", "first");
     send("PUT", "/kv:buckets/late/versions?versioning=enabled", "");

@@ -234,8 +234,9 @@ const report = async (change, { text, whyLeft, undone }, remark) => {
 export const askAndRun = (question, change, outcome, failure = '') => {
   const box = confirm({
     ...question,
-    action: async () => {
+    action: async (allowCancel) => {
       if (!change.hasBegun && (await question.review?.())) return;
+      allowCancel();
       failure = '';
       let cause = '';
       const remark = await change

@@ -115,10 +115,21 @@ export const select = (options, value) =>
     Object.entries(options).map(([key, label]) => h('option', { value: key }, label)),
   );
 
+/** @type {(box: HTMLDialogElement, mayClose: boolean) => void} also for Escape */
+const setClosable = (box, mayClose) => box.setAttribute('closedby', mayClose ? 'closerequest' : 'none');
+
+/** @param {HTMLDialogElement} box */
+const isClosable = (box) => box.getAttribute('closedby') !== 'none';
+
+/** @param {HTMLDialogElement} box */
+const closeIfAllowed = (box) => isClosable(box) && box.close();
+
 /** @type {(title: string, ...content: Children) => HTMLDialogElement} */
 export const dialog = (title, ...content) => {
   const box = h('dialog', { 'aria-label': title });
   box.addEventListener('close', () => box.remove());
+  // Not every browser knows the attribute.
+  box.addEventListener('cancel', (event) => isClosable(box) || event.preventDefault());
   show(
     box,
     h(
@@ -128,7 +139,7 @@ export const dialog = (title, ...content) => {
         'div.row.apart.top',
         {},
         h('h2', {}, title),
-        iconButton('close', 'Close', () => box.close()),
+        iconButton('close', 'Close', () => closeIfAllowed(box)),
       ),
       content,
       h('p.bad', { role: 'alert' }),
@@ -186,12 +197,13 @@ const ignoreStrayInput = (box, first) => {
 /**
  * Asks in a dialog, which stays open if the action fails. The default of a dangerous question is Cancel, and its title
  * or content names what it is about.
- * @param {{title: string, content: Child, label: string, isDangerous?: boolean, word?: string | false, action: () => unknown}} question
- *     with a word to type, if the action cannot be undone; then the content says so
+ * @param {{title: string, content: Child, label: string, isDangerous?: boolean, word?: string | false, action: (allowCancel: () => void) => unknown}} question
+ *     with a word to type, if the action cannot be undone; then the content says so. While the action runs, the dialog
+ *     cannot be cancelled, because the action would go on. An action that then stops calls allowCancel
  */
 export function confirm({ title, content, label, isDangerous, word, action }) {
   const go = h(isDangerous ? 'button.danger' : 'button.primary', {}, label);
-  const cancel = button('Cancel', () => box.close());
+  const cancel = button('Cancel', () => closeIfAllowed(box));
   /** @type {HTMLDialogElement} */
   const box = dialog(
     title,
@@ -203,7 +215,12 @@ export function confirm({ title, content, label, isDangerous, word, action }) {
       [cancel, go],
       async () => {
         endUndoShortcut();
-        await action();
+        setClosable(box, false);
+        try {
+          await action(() => setClosable(box, true));
+        } finally {
+          setClosable(box, true);
+        }
         box.close();
       },
     ),
