@@ -121,7 +121,8 @@ class FirstDayIT {
 
   private void changeRules() throws IOException {
     change("Versions and lock");
-    page.fill("Lock for", "1y" + Keys.ENTER);
+    page.fill("Lock for", "1y");
+    page.fill("Type lock to continue", "lock" + Keys.ENTER);
     page.awaitText("Changed the versions");
     change("Events");
     page.fill("Names end with", "<&>");

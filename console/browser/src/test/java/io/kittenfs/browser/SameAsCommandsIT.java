@@ -409,7 +409,8 @@ class SameAsCommandsIT {
       }
       case LOCK -> {
         openVersions();
-        page.fill("Lock for", "40d" + Keys.ENTER);
+        page.fill("Lock for", "40d");
+        page.fill("Type lock to continue", "lock" + Keys.ENTER);
         page.awaitText("Locked 3 objects.");
       }
       case ADD_RULE -> {

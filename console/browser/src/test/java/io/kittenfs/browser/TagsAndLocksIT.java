@@ -41,8 +41,8 @@ class TagsAndLocksIT extends OwnStore {
     page.find(".tag button").click();
     page.press("Save");
     await()
-        .untilAsserted(
-            () -> assertThat(page.texts("dd > span")).containsExactly("<b>a+b=\u00e4 & c"));
+        .untilAsserted(() ->
+            assertThat(page.texts("dd > span")).containsExactly("Never", "<b>a+b=\u00e4 & c"));
   }
 
   @Test

@@ -191,6 +191,8 @@ addEventListener('unauthenticated', () => {
   if (main.querySelector('.login')) return;
   leaving.abort();
   document.querySelectorAll('dialog').forEach((box) => box.close());
+  // An undo is only for the user who has made the change.
+  document.querySelectorAll('.notice:has(button:not(.plain))').forEach((line) => line.remove());
   show(byId('frame'));
   show(main, login(open));
   main.querySelector('input')?.focus();

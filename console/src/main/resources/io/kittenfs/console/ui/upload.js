@@ -261,9 +261,10 @@ const run = async (caller, uploads, stored) => {
     failures.forEach(({ upload }) => upload.parts?.discard());
   };
   const clashes = failures.filter(({ cause }) => hasStatus(cause, 412));
+  // What is stored has its message and its undo, even if other files have failed.
+  if (added.length > 0 || failures.length === 0) notice(summary(added, done - added.length), undoOf(caller, added));
   if (failures.length === 0) {
     place.remove();
-    notice(summary(added, done - added.length), undoOf(caller, added));
   } else {
     show(
       place,

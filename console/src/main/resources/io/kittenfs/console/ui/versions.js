@@ -1,7 +1,7 @@
 // Asks for the versions and the lock of a bucket, and frees the space of old versions.
 
 import { h } from './dom.js';
-import { checkbox, confirm, nameList, notice } from './controls.js';
+import { checkbox, confirm, field, nameList, notice } from './controls.js';
 import { counted, size } from './format.js';
 import { changeFolder, url } from './api.js';
 import { Change } from './change.js';
@@ -30,6 +30,16 @@ export const versionFields = (settings) => {
   const alsoExisting = h('input', { type: 'checkbox', defaultChecked: !lock?.days && !lock?.years });
   // A new period is for all objects, unless the user has set the box herself.
   locked.field.addEventListener('input', () => alsoExisting.toggleAttribute('checked', true));
+  // Enter in a field saves, so a lock on a bucket that may have objects needs a word, as every final step does.
+  const word = h('input', { autocomplete: 'off', required: true, pattern: 'lock', disabled: true });
+  const consent = field('Type lock to continue', word);
+  consent.hidden = true;
+  const period = locked.field.querySelector('input');
+  const askForWord = () => {
+    const locksMore = period?.value !== period?.defaultValue || (alsoExisting.checked && !alsoExisting.defaultChecked);
+    consent.hidden = word.disabled = !(isKept.checked && period?.value.trim() && locksMore);
+  };
+  for (const control of [locked.field, alsoExisting, isKept]) control.addEventListener('input', askForWord);
   const details = h(
     'div.stack',
     { hidden: !isKept.checked },
@@ -41,6 +51,7 @@ export const versionFields = (settings) => {
       {},
       'A lock keeps each object for so long after it is deleted or replaced. That is final: nobody can end it early, not even you, and versions then stay on.',
     ),
+    settings && consent,
   );
   isKept.addEventListener('change', () => details.toggleAttribute('hidden', !isKept.checked));
   return [
