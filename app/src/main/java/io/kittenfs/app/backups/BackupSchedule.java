@@ -65,6 +65,9 @@ public final class BackupSchedule implements BackupReports {
   private Duration retryPause = Duration.ZERO;
   private boolean isRemovalDue;
 
+  /** Whether a backup was put off until the next look, since each attempt costs requests. */
+  private boolean waitsForRestore;
+
   /** Null until it is needed, and after a failure, since a client that has given up stays so. */
   private RemoteKeys keys;
 
@@ -121,11 +124,12 @@ public final class BackupSchedule implements BackupReports {
   /** Does what is due, which is mostly nothing. A failure becomes a problem. */
   public void step(Store store) {
     boolean isLookDue = uptime().compareTo(nextLook) >= 0;
-    if (!isLookDue && !(retryPause.isZero() && isBackupDue(store))) {
+    if (!isLookDue && (waitsForRestore || !retryPause.isZero() || !isBackupDue(store))) {
       return;
     }
     try {
       if (isLookDue) {
+        waitsForRestore = false;
         look(store);
         // A run that was killed has left its lock, and perhaps half of a removal.
         isRemovalDue |= repository().deleteStaleLocks() && history.isOwner(store.id());
@@ -247,8 +251,8 @@ public final class BackupSchedule implements BackupReports {
     try (Lock lock = repository.lock(false)) {
       look(store);
       // A new store must not save what a restore has brought so far.
-      if (isBackupDue(store)
-          && (history.isOwner(store.id()) || history.all().isEmpty() || !lock.isShared())) {
+      waitsForRestore = !history.isOwner(store.id()) && !history.all().isEmpty() && lock.isShared();
+      if (isBackupDue(store) && !waitsForRestore) {
         state = state.withIsRunning(true);
         Predicate<HashCode> packs =
             settings.packsToRead(now()).or(repository.packsDamagedAtRemoval()::contains);
