@@ -345,7 +345,9 @@ class SameAsCommandsIT {
       }
       case RENAME_BUCKET -> {
         selectBucket("Rename");
-        move(clicked + "2", "Moved 3 objects.");
+        enter(clicked + "2", "will get the settings");
+        page.find("dialog[open] button.danger").click();
+        page.awaitText("Moved 3 objects.");
         assertThat(page.texts(".notice .bad")).isEmpty();
       }
       case DELETE -> {
