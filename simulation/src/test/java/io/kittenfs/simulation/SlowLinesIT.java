@@ -72,7 +72,7 @@ class SlowLinesIT {
         count + " files on " + worker,
         () ->
             FilesBelow.blobs(worker.disk().data()).stream()
-                    .filter(file -> !file.toString().contains("staging"))
+                    .filter(file -> !file.toString().contains("staging") && !file.endsWith("index"))
                     .count()
                 == count);
   }
