@@ -23,7 +23,6 @@ import io.kittenfs.commands.targets.Target;
 import io.kittenfs.fixture.Choices;
 import io.kittenfs.fixture.Seeds;
 import io.kittenfs.http.Reply;
-import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +42,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The real restic accepts every repository that KittenFS leaves, and restores each object from it.
