@@ -27,7 +27,7 @@ case " $* " in
     # Only transfers gain from the second compiler, which uses the processor's instructions for AES and SHA.
     # The other commands end before it pays to compile what the cache's profiles name.
     case $command in
-      cp | mv | cat | mirror | backup | restore) ;;
+      cp | mv | cat | mirror | backup | restore | import | diff) ;;
       *) compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining" ;;
     esac
     ;;

@@ -70,6 +70,7 @@ class LayersTest {
               commands commands.legacy commands.cluster commands.selection commands.objects
                 commands.changes commands.buckets commands.accounts commands.cp commands.restic
                 commands.targets commands.snapshots commands.backup commands.mirror
+                commands.foreign
               app.home app.background app.disks app.minio.drives app.minio app.legacy
                 app.backups app.serve app
               junit

@@ -9,6 +9,7 @@ import okhttp3.HttpUrl;
 /**
  * A place on an S3 server, written as restic writes it: {@code s3:https://HOST/BUCKET/FOLDER}.
  *
+ * @param bucket is empty for the whole server
  * @param folder ends in a slash, or is empty
  */
 public record S3Address(HttpUrl endpoint, String bucket, String folder) {
@@ -19,8 +20,17 @@ public record S3Address(HttpUrl endpoint, String bucket, String folder) {
     return text.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
   }
 
-  /** Reads an address. Without {@code http://}, it uses HTTPS. */
+  /** Reads an address that names a bucket. Without {@code http://}, it uses HTTPS. */
   public static S3Address parse(String text) throws CommandFailure {
+    S3Address address = parseWithOptionalBucket(text);
+    if (address.bucket.isEmpty()) {
+      throw malformed();
+    }
+    return address;
+  }
+
+  /** As {@link #parse}, but the address may name only a server. */
+  public static S3Address parseWithOptionalBucket(String text) throws CommandFailure {
     String rest = text.substring(SCHEME.length());
     HttpUrl url =
         rest.startsWith("/")
@@ -31,19 +41,20 @@ public record S3Address(HttpUrl endpoint, String bucket, String folder) {
           "The address of an S3 server takes no keys. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.",
           CommandFailure.USAGE);
     }
-    List<String> names =
-        url == null || url.query() != null || url.fragment() != null
-            ? List.of()
-            : url.pathSegments().stream().filter(name -> !name.isEmpty()).toList();
-    if (names.isEmpty()) {
-      throw new CommandFailure(
-          "Name the S3 server and a bucket, as in s3:https://s3.example.net/BUCKET/FOLDER.",
-          CommandFailure.USAGE);
+    if (url == null || url.query() != null || url.fragment() != null) {
+      throw malformed();
     }
+    List<String> names = url.pathSegments().stream().filter(name -> !name.isEmpty()).toList();
     return new S3Address(
         url.newBuilder().encodedPath("/").build(),
-        names.getFirst(),
+        names.isEmpty() ? "" : names.getFirst(),
         names.stream().skip(1).map(name -> name + "/").collect(Collectors.joining()));
+  }
+
+  private static CommandFailure malformed() {
+    return new CommandFailure(
+        "Name the S3 server and a bucket, as in s3:https://s3.example.net/BUCKET/FOLDER.",
+        CommandFailure.USAGE);
   }
 
   @Override

@@ -1,17 +1,24 @@
 package io.kittenfs.commands.targets;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Strings;
+import com.google.common.base.Throwables;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManager;
 import okhttp3.HttpUrl;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -22,6 +29,8 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
@@ -29,6 +38,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Makes clients of other S3 servers. Keys, region and authority come from AWS's usual variables
@@ -36,7 +46,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  *
  * @param pace holds the bodies of requests to a rate; see {@link PacedStream}
  */
-record S3Clients(Map<String, String> environment, IntConsumer pace) {
+public record S3Clients(Map<String, String> environment, IntConsumer pace) {
   private static final int MAX_ATTEMPTS = 6;
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(2);
@@ -49,6 +59,12 @@ record S3Clients(Map<String, String> environment, IntConsumer pace) {
       Pattern.compile("s3[.-]([a-z]{2}-[a-z-]+-?[0-9]+)\\..+");
 
   S3Client connect(HttpUrl endpoint) throws CommandFailure {
+    return connect(endpoint, List.of());
+  }
+
+  /** A client whose requests and answers pass through these interceptors. */
+  public S3Client connect(HttpUrl endpoint, List<ExecutionInterceptor> interceptors)
+      throws CommandFailure {
     return S3Client.builder()
         .endpointOverride(endpoint.uri())
         .forcePathStyle(true)
@@ -61,13 +77,53 @@ record S3Clients(Map<String, String> environment, IntConsumer pace) {
         .serviceConfiguration(it -> it.chunkedEncodingEnabled(false))
         .overrideConfiguration(it ->
             it.defaultProfileFile(ProfileFile.aggregator().build())
+                .executionInterceptors(interceptors)
                 .apiCallAttemptTimeout(ATTEMPT_TIMEOUT)
                 .retryStrategy(
                     AwsRetryStrategy.standardRetryStrategy().toBuilder()
                         .maxAttempts(MAX_ATTEMPTS)
+                        // Otherwise a server that throttles many parallel requests ends all retries.
+                        .circuitBreakerEnabled(false)
                         .build()))
         .httpClient(new PacedClient(http(), pace))
         .build();
+  }
+
+  /** Words the failure of a request, with its remedy. */
+  public static IOException failure(S3Address address, SdkException cause) {
+    if (!(cause instanceof S3Exception refusal) || refusal.awsErrorDetails() == null) {
+      boolean isUntrusted =
+          Throwables.getCausalChain(cause).stream()
+              .anyMatch(SSLHandshakeException.class::isInstance);
+      return new IOException(
+          "No answer from %s (%s).%s"
+              .formatted(
+                  address,
+                  Throwables.getRootCause(cause),
+                  isUntrusted ? " If it has its own authority, name that in AWS_CA_BUNDLE." : ""),
+          cause);
+    }
+    String code = Strings.nullToEmpty(refusal.awsErrorDetails().errorCode());
+    String answer =
+        "%d %s: %s"
+            .formatted(
+                refusal.statusCode(),
+                code,
+                CharMatcher.is('.')
+                    .trimTrailingFrom(
+                        Strings.nullToEmpty(refusal.awsErrorDetails().errorMessage())));
+    if (code.equals("AccessDenied")) {
+      return new AccessDeniedException(address.toString(), null, answer);
+    }
+    String hint =
+        switch (code) {
+          case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
+              " Name the bucket's region in AWS_REGION, and its own endpoint in the address.";
+          case "InvalidAccessKeyId", "SignatureDoesNotMatch" ->
+              " Check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.";
+          default -> "";
+        };
+    return new IOException("%s answers %s.%s".formatted(address, answer, hint), cause);
   }
 
   private Optional<String> variable(String name) {

@@ -1,8 +1,5 @@
 package io.kittenfs.commands.targets;
 
-import com.google.common.base.CharMatcher;
-import com.google.common.base.Strings;
-import com.google.common.base.Throwables;
 import com.google.common.collect.Range;
 import com.google.common.io.ByteSink;
 import com.google.common.io.ByteSource;
@@ -13,13 +10,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
-import javax.net.ssl.SSLHandshakeException;
 import org.apache.commons.codec.digest.DigestUtils;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -58,7 +53,7 @@ final class S3Storage implements Storage {
         client.createBucket(it -> it.bucket(address.bucket()));
       }
     } catch (SdkException e) {
-      throw failure(e);
+      throw S3Clients.failure(address, e);
     }
   }
 
@@ -73,7 +68,7 @@ final class S3Storage implements Storage {
         visitor.visit(object.key().substring(address.folder().length()), object.size());
       }
     } catch (SdkException e) {
-      throw failure(e);
+      throw S3Clients.failure(address, e);
     }
   }
 
@@ -100,10 +95,10 @@ final class S3Storage implements Storage {
     } catch (NoSuchKeyException e) {
       throw new NoSuchFileException(path);
     } catch (NoSuchBucketException e) {
-      throw path.equals(CONFIG) ? new NoSuchFileException(path) : failure(e);
+      throw path.equals(CONFIG) ? new NoSuchFileException(path) : S3Clients.failure(address, e);
     } catch (SdkException e) {
       if (!(e instanceof S3Exception refusal && refusal.statusCode() == RANGE_NOT_SATISFIABLE)) {
-        throw failure(e);
+        throw S3Clients.failure(address, e);
       }
       sink.write(new byte[0]);
     }
@@ -123,7 +118,7 @@ final class S3Storage implements Storage {
           RequestBody.fromContentProvider(
               () -> streams.register(open(content)), content.size(), "application/octet-stream"));
     } catch (SdkException e) {
-      throw failure(e);
+      throw S3Clients.failure(address, e);
     }
   }
 
@@ -142,44 +137,8 @@ final class S3Storage implements Storage {
     } catch (NoSuchKeyException e) {
       // Some servers report what others accept.
     } catch (SdkException e) {
-      throw failure(e);
+      throw S3Clients.failure(address, e);
     }
-  }
-
-  private IOException failure(SdkException cause) {
-    if (!(cause instanceof S3Exception refusal) || refusal.awsErrorDetails() == null) {
-      boolean isUntrusted =
-          Throwables.getCausalChain(cause).stream()
-              .anyMatch(SSLHandshakeException.class::isInstance);
-      return new IOException(
-          "No answer from %s (%s).%s"
-              .formatted(
-                  address,
-                  Throwables.getRootCause(cause),
-                  isUntrusted ? " If it has its own authority, name that in AWS_CA_BUNDLE." : ""),
-          cause);
-    }
-    String code = Strings.nullToEmpty(refusal.awsErrorDetails().errorCode());
-    String answer =
-        "%d %s: %s"
-            .formatted(
-                refusal.statusCode(),
-                code,
-                CharMatcher.is('.')
-                    .trimTrailingFrom(
-                        Strings.nullToEmpty(refusal.awsErrorDetails().errorMessage())));
-    if (code.equals("AccessDenied")) {
-      return new AccessDeniedException(address.toString(), null, answer);
-    }
-    String hint =
-        switch (code) {
-          case "AuthorizationHeaderMalformed", "PermanentRedirect" ->
-              " Name the bucket's region in AWS_REGION, and its own endpoint in the address.";
-          case "InvalidAccessKeyId", "SignatureDoesNotMatch" ->
-              " Check AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.";
-          default -> "";
-        };
-    return new IOException("%s answers %s.%s".formatted(address, answer, hint), cause);
   }
 
   @Override

@@ -1,0 +1,2 @@
+/** Reads another S3 server, and never writes to it. */
+package io.kittenfs.commands.foreign;
