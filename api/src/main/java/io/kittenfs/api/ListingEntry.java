@@ -24,6 +24,8 @@ import java.time.Instant;
  * @param nullVersion true if S3 calls that version {@code null}; otherwise null
  * @param deletion the same text for all keys that one deletion took; null if the key was deleted by
  *     itself, or through S3. Only a list of deleted keys has it
+ * @param damaged whether the store has found damage in the value; not written when false. Only a
+ *     list of present keys has it
  */
 public record ListingEntry(
     String key,
@@ -39,4 +41,6 @@ public record ListingEntry(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean held,
     @JsonInclude(JsonInclude.Include.NON_NULL) String version,
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean nullVersion,
-    @JsonInclude(JsonInclude.Include.NON_NULL) String deletion) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) String deletion,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean damaged) {}

@@ -1,7 +1,6 @@
 package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.fixture.BitRot;
 import io.kittenfs.fixture.FilesBelow;
@@ -30,7 +29,9 @@ class CopyOverDamageTest {
 
       assertThat(shell.run("cp kv:box/bad kv:box/other")).isOne();
       assertThat(shell.messages()).contains("box/bad is damaged").doesNotContain("try again");
-      await().until(() -> machine.send("GET", "/problems", "").text().contains("values-damaged"));
+      assertThat(machine.send("GET", "/kv?prefix=box/", "").json().path("keys"))
+          .map(entry -> entry.has("damaged"))
+          .containsExactly(true, false);
 
       assertThat(shell.run(line)).as(shell::messages).isZero();
       assertThat(machine.get("box/bad").equals(VALUE)).isTrue();

@@ -1288,6 +1288,7 @@ components:
         modified_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
         deleted_at: {type: string, format: date-time}
+        damaged: {type: boolean, description: "in a list of present keys, if the store has found damage in the value"}
         deletion: {type: string, description: the same for all keys that one deletion took}
         held: {type: boolean, description: whether a token with safe_write deleted or replaced this value}
         version: {type: string, description: in a bucket with versions}

@@ -22,11 +22,10 @@ import java.util.Map;
 /**
  * The upload of one file.
  *
- * @param there what the cluster had under the key before; null for nothing
+ * @param there what the cluster had under the key before; null for nothing, or a damaged value
  */
 record Upload(
     RemoteKeys keys,
-    DamagedObjects damaged,
     Path file,
     String key,
     long size,
@@ -52,8 +51,7 @@ record Upload(
   private boolean exists(HashCode digest) throws IOException {
     return there != null
         && there.times().expires().isEmpty()
-        && there.digest().equals(digest.toString())
-        && !damaged.contains(key);
+        && there.digest().equals(digest.toString());
   }
 
   @Override

@@ -50,7 +50,7 @@ final class UploadPlan implements Closeable {
 
   /**
    * @param source its position among the sources
-   * @param there what the cluster has under the key; null for nothing
+   * @param there what the cluster has under the key; null for nothing, or a damaged value
    */
   private record FileToUpload(String key, int source, long size, RemoteKeys.JsonEntry there) {}
 
@@ -153,15 +153,14 @@ final class UploadPlan implements Closeable {
           lookups
               .getUnchecked(prefix)
               .findIfAllowed(file.key())
+              .filter(it -> !it.damaged())
               .map(it -> RemoteKeys.entry(it).toJsonEntry());
       plannedFiles.add(
           new FileToUpload(file.key(), file.source(), file.size(), there.orElse(null)));
     });
-    DamagedObjects damaged = new DamagedObjects(keys);
     return plannedFiles.map(file ->
         new Upload(
             keys,
-            damaged,
             path(file),
             file.key(),
             file.size(),

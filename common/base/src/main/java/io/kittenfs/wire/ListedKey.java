@@ -91,16 +91,16 @@ public final class ListedKey {
 
   /** A key with its present value. */
   public static ListedKey of(Metadata metadata) {
-    return of(metadata, false);
+    return of(metadata, false, false);
   }
 
   /**
    * A key with its present value. If its bucket has versions, the entry has an id even for the
    * version {@code null}.
    */
-  public static ListedKey of(Metadata metadata, boolean hasVersions) {
+  public static ListedKey of(Metadata metadata, boolean hasVersions, boolean isDamaged) {
     return new ListedKey(
-        metadata.key(), false, null, entryOf(metadata, null, hasVersions || metadata.hasId()));
+        metadata.key(), false, null, entryOf(metadata, null, hasVersions || metadata.hasId(), isDamaged));
   }
 
   /** A value under another key, without its place in a history and its expiry. */
@@ -123,17 +123,18 @@ public final class ListedKey {
             null,
             null,
             null,
-            null));
+            null,
+            false));
   }
 
   /** A key with the value that undo would bring back. */
   public static ListedKey ofFormer(Metadata metadata, boolean isHeld) {
-    return new ListedKey(metadata.key(), false, null, entryOf(metadata, isHeld, false));
+    return new ListedKey(metadata.key(), false, null, entryOf(metadata, isHeld, false, false));
   }
 
   /** Describes a value, without its place in the history. */
   public static ListingEntry entryOf(Metadata metadata) {
-    return entryOf(metadata, null, false);
+    return entryOf(metadata, null, false, false);
   }
 
   /** Describes the lock of a value; null if it has none. */
@@ -173,7 +174,7 @@ public final class ListedKey {
   /**
    * @param isHeld null for a present value
    */
-  private static ListingEntry entryOf(Metadata metadata, Boolean isHeld, boolean withVersion) {
+  private static ListingEntry entryOf(Metadata metadata, Boolean isHeld, boolean withVersion, boolean isDamaged) {
     boolean isFormer = isHeld != null;
     long deletion = metadata.origin().deletion();
     return new ListingEntry(
@@ -190,7 +191,8 @@ public final class ListedKey {
         isHeld,
         withVersion ? new VersionId(metadata.historyId()).text() : null,
         (withVersion && !metadata.hasId()) ? true : null,
-        isFormer && deletion != 0 ? HexFormat.of().toHexDigits(deletion) : null);
+        isFormer && deletion != 0 ? HexFormat.of().toHexDigits(deletion) : null,
+        isDamaged);
   }
 
   /** A prefix that stands for all keys that begin with it. */

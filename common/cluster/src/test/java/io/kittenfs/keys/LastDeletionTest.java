@@ -68,6 +68,6 @@ class LastDeletionTest {
 
   private static ListingEntry deleted(String key, Instant time, String id) {
     return new ListingEntry(
-        key, 1, null, "a/b", "", null, null, Instant.EPOCH, null, time, false, null, null, id);
+        key, 1, null, "a/b", "", null, null, Instant.EPOCH, null, time, false, null, null, id, false);
   }
 }
