@@ -14,6 +14,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.NodeCheck;
 import io.kittenfs.client.internal.Transport;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.keys.ValueHeaders;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.wire.BucketInfo;
@@ -410,6 +411,11 @@ public final class RemoteKeys {
   /** Sends any request. The caller closes the answer. */
   public Value send(Call call) throws IOException {
     return runTranslatingFailure(() -> nodeTransport.open(call));
+  }
+
+  /** Whether the answer to a HEAD reports damage. Such an object is no copy of anything. */
+  public static boolean isDamaged(Value head) {
+    return head.header(ValueHeaders.DAMAGED_HEADER).isPresent();
   }
 
   /** Copies a value, and compares its digest at the end. */

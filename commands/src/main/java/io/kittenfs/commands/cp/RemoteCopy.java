@@ -47,7 +47,7 @@ record RemoteCopy(RemoteKeys keys, RemoteKeys.Entry source, String target)
     try (Value head = keys.send("HEAD", target)) {
       return source.hasDigest(head.header(ValueHeaders.DIGEST).orElse(""))
               && head.expiresAt().isEmpty()
-              && head.header(ValueHeaders.DAMAGED_HEADER).isEmpty()
+              && !RemoteKeys.isDamaged(head)
           ? Optional.of(StoredFields.of(head))
           : Optional.empty();
     } catch (CommandFailure e) {

@@ -81,6 +81,7 @@ final class ClusterTarget implements MirrorTarget {
     boolean withModified = maySetModifiedTime();
     Optional<Value> present = head(key);
     if (present
+        .filter(it -> !RemoteKeys.isDamaged(it))
         .filter(it -> entry.hasDigest(it.header(ValueHeaders.DIGEST).orElse("")))
         .isPresent()) {
       try (Value wanted = source.send("HEAD", entry.key())) {
@@ -97,6 +98,7 @@ final class ClusterTarget implements MirrorTarget {
     boolean withModified = maySetModifiedTime();
     return (entry, name) ->
         onTargetCluster(() -> copies.find(prefix + name))
+            .filter(copy -> !copy.damaged())
             .map(RemoteKeys::entry)
             .filter(copy -> copy.digest().equals(entry.digest()))
             .filter(copy ->
