@@ -9,7 +9,6 @@ import io.kittenfs.api.SignedUrl;
 import io.kittenfs.api.Token;
 import io.kittenfs.api.VersionEntry;
 import io.kittenfs.api.internal.KeyPage;
-import io.kittenfs.api.internal.NodeInfo;
 import io.kittenfs.api.internal.VersionPage;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.client.internal.RequestFailure;
@@ -20,7 +19,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -358,20 +356,7 @@ public final class KittenClient implements AutoCloseable {
 
   /** The state of the cluster, and what is wrong in it. */
   public ClusterStatus status() {
-    Call root = Call.of("GET", "/");
-    NodeInfo node = transport.ask(root, NodeInfo.class);
-    if (!"master".equals(node.node())) {
-      throw new KittenClientException(
-          "%s is %s, which does not know the state of the store. Set %s to %s."
-              .formatted(
-                  transport.url("/"),
-                  "worker".equals(node.node()) ? "the port of one disk" : "another program",
-                  transport.names().url(),
-                  Objects.requireNonNullElse(node.master(), "the address of the store")),
-          404,
-          false);
-    }
-    return transport.ask(root, ClusterStatus.class);
+    return transport.askForStatus(ClusterStatus.class);
   }
 
   /** Closes all connections. Running requests and open values fail, and watches end. */

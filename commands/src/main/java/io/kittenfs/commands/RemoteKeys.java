@@ -462,6 +462,11 @@ public final class RemoteKeys {
     return ask("/", NodeInfo.class);
   }
 
+  /** As {@link Transport#askForStatus}. */
+  public <T> T status(Class<T> type) throws IOException {
+    return runTranslatingFailure(() -> nodeTransport.askForStatus(type));
+  }
+
   /** The id of the store; empty text if it is unknown, since a proxy may block {@code GET /}. */
   public String storeId() {
     try {

@@ -2,8 +2,11 @@ package io.kittenfs.client.internal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kittenfs.api.internal.ApiJson;
+import io.kittenfs.api.internal.NodeInfo;
 import io.kittenfs.client.Body;
+import io.kittenfs.client.KittenClientException;
 import io.kittenfs.client.Value;
 import io.kittenfs.client.internal.RequestFailure.Kind;
 import java.io.IOException;
@@ -15,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -86,10 +90,6 @@ public final class Transport implements AutoCloseable {
     };
   }
 
-  public SettingNames names() {
-    return names;
-  }
-
   /** The URL of a percent-encoded path, with or without a query, on the node that answered last. */
   public String url(String target) {
     return HttpUrl.get(nodes.get(firstNodeIndex.get()) + target.substring(1)).toString();
@@ -118,6 +118,29 @@ public final class Transport implements AutoCloseable {
    */
   public <T> T ask(Call call, Class<T> type) {
     return send(call, NO_RETRIES, answer -> parse(call, answer, type));
+  }
+
+  /** Reads a master's answer to {@code GET /}, like {@link #ask}. Fails for any other node. */
+  public <T> T askForStatus(Class<T> type) {
+    Call root = Call.of("GET", "/");
+    ObjectNode answer = ask(root, ObjectNode.class);
+    try {
+      NodeInfo node = JSON.treeToValue(answer, NodeInfo.class);
+      if (!"master".equals(node.node())) {
+        throw new KittenClientException(
+            "%s is %s, which does not know the state of the store. Set %s to %s."
+                .formatted(
+                    url("/"),
+                    "worker".equals(node.node()) ? "the port of one disk" : "another program",
+                    names.url(),
+                    Objects.requireNonNullElse(node.master(), "the address of the store")),
+            404,
+            false);
+      }
+      return JSON.treeToValue(answer, type);
+    } catch (JsonProcessingException e) {
+      throw foreignAnswerFailure(root).causedBy(e);
+    }
   }
 
   /**

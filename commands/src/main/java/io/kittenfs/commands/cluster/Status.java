@@ -3,8 +3,6 @@ package io.kittenfs.commands.cluster;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.api.ClusterProblem;
-import io.kittenfs.api.ClusterStatus;
-import io.kittenfs.client.KittenClient;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
@@ -134,11 +132,18 @@ public final class Status extends ClientCommand {
       UUID cluster,
       BackupStatus backups) {}
 
-  /** The part of {@code GET /} that the Java client leaves out. */
-  private record Backups(BackupStatus backups) {}
+  /** The part of {@code GET /} that a report needs. A member is null if it is unknown. */
+  private record State(
+      Integer replicas,
+      Map<String, String> masters,
+      Boolean takeover,
+      Long usableBytes,
+      Integer fillsFirst,
+      UUID cluster,
+      BackupStatus backups) {}
 
   private static Report read(RemoteKeys keys) throws IOException {
-    ClusterStatus status = keys.withClient(KittenClient::status);
+    State status = keys.status(State.class);
     Map<Boolean, List<ClusterProblem>> isWarning =
         Stream.of(
                 keys.ask(
@@ -155,7 +160,7 @@ public final class Status extends ClientCommand {
         status.usableBytes(),
         status.fillsFirst(),
         status.cluster(),
-        keys.ask("/", Backups.class).backups());
+        status.backups());
   }
 
   /** Whether all keys can be read and written. */
