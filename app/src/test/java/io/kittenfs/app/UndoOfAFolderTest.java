@@ -2,17 +2,20 @@ package io.kittenfs.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The undo of a deleted folder leaves out what was deleted before, on purpose. */
 class UndoOfAFolderTest {
@@ -58,6 +61,39 @@ class UndoOfAFolderTest {
     assertThat(advice.find()).isTrue();
     run(advice.group(1).replace("'", ""));
     assertThat(keys(bucket)).contains(bucket + "/dir/salaries", bucket + "/dir/secret/1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 1_002})
+  void theLastDeletionMayBeLongerThanAPage(int count) {
+    String bucket = "long" + count;
+    List<String> lines =
+        IntStream.range(0, count)
+            .mapToObj(number -> "{\"put\": \"%s/%d\", \"value\": \"\"}".formatted(bucket, number))
+            .toList();
+    Lists.partition(lines, 500)
+        .forEach(part -> machine.send("POST", "/kv:batch", String.join("\n", part)));
+    run("rm kv:" + bucket + "/0");
+    run("rm --yes kv:" + bucket + "/");
+
+    run("undo kv:" + bucket + "/");
+    assertThat(shell.messages())
+        .contains("Restored %,d objects.".formatted(count - 1), "1 object that was deleted earlier");
+  }
+
+  @Test
+  void aServerThatRefusesTheParameterGetsTheKeys() {
+    List.of("a", "b").forEach(name -> machine.put("old/" + name, name));
+    run("rm kv:old/a");
+    run("rm --yes kv:old/");
+    shell.connectThrough(chain -> {
+      String url = chain.request().url().toString().replace("last=", "unknown=");
+      return chain.proceed(chain.request().newBuilder().url(url).build());
+    });
+
+    run("undo kv:old/");
+    assertThat(keys("old")).containsExactly("old/b");
+    assertThat(shell.messages()).contains("1 object that was deleted earlier");
   }
 
   @Test

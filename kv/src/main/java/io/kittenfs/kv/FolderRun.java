@@ -48,6 +48,7 @@ final class FolderRun {
   private final Kind kind;
   private final Iterator<FolderStep> plan;
   private final Supplier<List<Gap>> gaps;
+  private final Optional<FolderTotals.Earlier> earlier;
   private final Multiset<Note> notes = EnumMultiset.create(Note.class);
   private final Multiset<Kind> changes = EnumMultiset.create(Kind.class);
   private long keysToChange;
@@ -56,15 +57,17 @@ final class FolderRun {
   /**
    * @param gaps supplies the gaps in the history; called again for each line of totals, since
    *     entries may be removed meanwhile
+   * @param earlier the deleted keys that the plan leaves out
    */
-  FolderRun(Kind kind, Iterator<FolderStep> plan, Supplier<List<Gap>> gaps) {
+  FolderRun(Kind kind, Iterator<FolderStep> plan, Supplier<List<Gap>> gaps, Optional<FolderTotals.Earlier> earlier) {
     this.kind = kind;
     this.plan = plan;
     this.gaps = gaps;
+    this.earlier = earlier;
   }
 
   FolderRun(Kind kind, Iterator<FolderStep> plan) {
-    this(kind, plan, List::of);
+    this(kind, plan, List::of, Optional.empty());
   }
 
   private List<FolderStep> nextBatch() {
@@ -145,6 +148,7 @@ final class FolderRun {
         notes.count(Note.NOT_KEPT),
         notes.count(Note.OLDER_HELD),
         gaps.get(),
+        earlier.orElse(null),
         changedCountByKind.apply(Kind.DELETED),
         changedCountByKind.apply(Kind.RESTORED),
         changedCountByKind.apply(Kind.LOCKED));

@@ -174,16 +174,25 @@ final class PrefixOperations {
         exchange,
         scope,
         plans ->
-            new FolderRun(
-                FolderRun.Kind.RESTORED,
-                at.isPresent()
-                    ? plans.restoreTo(at.get(), isInAnyGap(gaps.get()))
-                    : (isOnlyLast ? ofLastDeletion(plans.lists()) : plans).undo(undo),
-                gaps));
+            isOnlyLast
+                ? undoOfLastDeletion(plans.lists(), undo, gaps)
+                : new FolderRun(
+                    FolderRun.Kind.RESTORED,
+                    at.isPresent()
+                        ? plans.restoreTo(at.get(), isInAnyGap(gaps.get()))
+                        : plans.undo(undo),
+                    gaps,
+                    Optional.empty()));
   }
 
-  private static FolderPlans ofLastDeletion(FolderLists lists) {
-    return new FolderPlans(LastDeletion.in(lists).restrict(lists));
+  private static FolderRun undoOfLastDeletion(
+      FolderLists lists, FolderUndo undo, Supplier<List<Gap>> gaps) {
+    LastDeletion last = LastDeletion.in(lists);
+    return new FolderRun(
+        FolderRun.Kind.RESTORED,
+        new FolderPlans(last.restrict(lists)).undo(undo),
+        gaps,
+        last.others());
   }
 
   /** The folders with values that were deleted since a time, and then erased to make room. */

@@ -1387,6 +1387,13 @@ components:
         deleted: {type: integer, description: "with at: the keys that did not exist then"}
         lost: {type: integer, description: "the keys that stay, because their state of that time is no longer kept"}
         gaps: {$ref: "#/components/schemas/Gaps"}
+        earlier:
+          type: object
+          description: "with last: the keys that stay deleted, and when the first of them was deleted"
+          required: [keys, since]
+          properties:
+            keys: {type: integer}
+            since: {type: string, format: date-time}
         older_held: {type: integer, description: the keys that hold an older value than the one that came back}
         overtaken: {type: integer, description: "the keys that stay, because they have changed meanwhile"}
     Step:

@@ -16,6 +16,7 @@ import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.folders.FolderPlans;
 import io.kittenfs.keys.folders.FolderStep.Note;
 import io.kittenfs.keys.folders.LastDeletion;
@@ -104,9 +105,10 @@ public final class Undo extends ClientCommand {
    * @param lost the keys that stay, because their value from before that time is no longer kept
    * @param notOlder the keys that stay, because their kept value is not the older one
    * @param olderHeld the keys that also have a held value that is older than the restored one
+   * @param earlier the keys that stay deleted, because the last deletion did not take them
    */
   private record Totals(
-      long restored, long notOlder, long lost, long olderHeld, long overtaken, List<Gap> gaps) {}
+      long restored, long notOlder, long lost, long olderHeld, long overtaken, List<Gap> gaps, Optional<FolderTotals.Earlier> earlier) {}
 
   public Undo(CommandContext context) {
     super(context);
@@ -217,16 +219,15 @@ public final class Undo extends ClientCommand {
   }
 
   private int restoreFolder(RemoteKeys keys, String folder) throws IOException {
-    Optional<LastDeletion> last = lastOfSeveralDeletions(keys, folder);
     Totals totals =
-        selection.needsKeyListing() || last.isPresent()
-            ? restoreKeyByKey(keys, folder, last)
+        selection.needsKeyListing()
+            ? restoreKeyByKey(keys, folder)
             : restoreInOneRequest(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages().printf("Restored %s.%n", Display.count(totals.restored(), "object"));
       reportReaders(keys, folder);
     }
-    last.ifPresent(deletion -> reportEarlier(deletion, folder));
+    totals.earlier().ifPresent(earlier -> reportEarlier(earlier, folder));
     if (totals.notOlder() > 0) {
       messages()
           .printf(
@@ -284,26 +285,25 @@ public final class Undo extends ClientCommand {
     }
   }
 
-  /** Empty if the options say what to bring back, or if one deletion took all deleted keys. */
-  private Optional<LastDeletion> lastOfSeveralDeletions(RemoteKeys keys, String folder)
-      throws IOException {
-    if (since != null || includesReplacedVersions) {
-      return Optional.empty();
-    }
+  /** False if the options say what to bring back. */
+  private boolean isOnlyLastDeletion() {
+    return since == null && !includesReplacedVersions;
+  }
+
+  private Optional<LastDeletion> lastDeletion(RemoteLists lists) throws IOException {
     try {
-      return Optional.of(LastDeletion.in(new RemoteLists(keys, folder)))
-          .filter(last -> last.earlier() > 0);
+      return isOnlyLastDeletion() ? Optional.of(LastDeletion.in(lists)) : Optional.empty();
     } catch (UncheckedIOException e) {
       throw CommandFailure.of(e);
     }
   }
 
-  private void reportEarlier(LastDeletion last, String folder) {
+  private void reportEarlier(FolderTotals.Earlier earlier, String folder) {
     messages()
         .printf(
             "Not restored: %s deleted earlier. To restore all, run `kittenfs undo --since %s %s`.%n",
-            Display.count(last.earlier(), "object that was", "objects that were"),
-            last.oldest().truncatedTo(ChronoUnit.SECONDS),
+            Display.count(earlier.keys(), "object that was", "objects that were"),
+            earlier.since().truncatedTo(ChronoUnit.SECONDS),
             printable(quoted("kv:" + folder)));
   }
 
@@ -341,23 +341,35 @@ public final class Undo extends ClientCommand {
   }
 
   private Totals restoreInOneRequest(RemoteKeys keys, String folder) throws IOException {
-    FolderTotals totals = keys.changeMany(request(folder));
+    FolderTotals totals;
+    try {
+      totals =
+          keys.changeMany(
+              isOnlyLastDeletion() ? request(folder).with("last", true) : request(folder));
+    } catch (CommandFailure e) {
+      // A server of 1.3.0 refuses ?last=.
+      if (isOnlyLastDeletion() && e.hasStatusOf(ErrorCode.INVALID_REQUEST)) {
+        return restoreKeyByKey(keys, folder);
+      }
+      throw e;
+    }
     return new Totals(
         totals.restored(),
         totals.notOlder(),
         totals.lost(),
         totals.olderHeld(),
         totals.overtaken(),
-        totals.gaps());
+        totals.gaps(),
+        Optional.ofNullable(totals.earlier()));
   }
 
-  private Totals restoreKeyByKey(RemoteKeys keys, String folder, Optional<LastDeletion> last)
-      throws IOException {
+  private Totals restoreKeyByKey(RemoteKeys keys, String folder) throws IOException {
     FolderUndo undo =
         new FolderUndo(
             Optional.ofNullable(since).map(it -> it.time(context().clock())),
             includesReplacedVersions);
     RemoteLists lists = new RemoteLists(keys, folder);
+    Optional<LastDeletion> last = lastDeletion(lists);
     try (FolderWork work = new FolderWork(this, selection, folder)) {
       work.addAll(new FolderPlans(last.map(it -> it.restrict(lists)).orElse(lists)).undo(undo));
       FolderWork.Result done = work.run(keys, false);
@@ -370,7 +382,8 @@ public final class Undo extends ClientCommand {
           undo.time().isPresent()
               ? lists.gaps(selection)
               : keys.askWithRetries(request(folder).with("dry_run", true), FolderTotals.class)
-                  .gaps());
+                  .gaps(),
+          last.flatMap(LastDeletion::others));
     }
   }
 }

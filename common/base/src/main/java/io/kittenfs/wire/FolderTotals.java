@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.kittenfs.model.history.Gap;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -20,6 +21,7 @@ import java.util.List;
  * @param gaps the gaps of the history at the time that was asked for, in which further keys may
  *     have existed. For an undo without such a time, the folders whose kept values were erased to
  *     make room, with their times of deletion
+ * @param earlier null unless an undo of the last deletion leaves other keys deleted
  * @param deleted null unless keys are deleted
  * @param restored null unless keys are restored
  * @param newlyLocked null unless keys are locked
@@ -36,6 +38,15 @@ public record FolderTotals(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         long olderHeld,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Gap> gaps,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Earlier earlier,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long deleted,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long restored,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Long newlyLocked) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long newlyLocked) {
+
+  /**
+   * The keys that were deleted before the last deletion.
+   *
+   * @param since when the first of them was deleted
+   */
+  public record Earlier(long keys, Instant since) {}
+}
