@@ -27,12 +27,10 @@ import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UpgradeGate;
-import io.kittenfs.wire.WireJson;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,6 +51,21 @@ record KvMove(
   private static final Pattern ETAG = Pattern.compile("\"[0-9a-f]{1,31}\"");
   private static final String FORMAT =
       "Send at most 4 MiB such as {\"moves\": [{\"key\": \"a\", \"to\": \"b\"}, {\"prefix\": \"c/\", \"to\": \"d/\"}]}. Nothing was changed.";
+
+  /** The body of a dry run: a {@link MoveRequest} or a {@link Readers.Request}. */
+  private record Question(
+      List<MoveRequest.Pair> moves, Boolean copy, Boolean buckets, List<String> readers) {
+    boolean hasMove() {
+      return moves != null || copy != null || buckets != null;
+    }
+
+    MoveRequest toMoveRequest() {
+      return new MoveRequest(
+          Objects.requireNonNullElse(moves, List.of()),
+          Objects.requireNonNullElse(copy, false),
+          Objects.requireNonNullElse(buckets, false));
+    }
+  }
 
   void addTo(Routes routes) {
     routes
@@ -142,14 +155,17 @@ record KvMove(
 
   private void plan(Exchange exchange) throws IOException {
     Conditions.requireNoConditions(exchange);
-    byte[] body = JsonBodies.body(exchange, MAX_BODY_BYTES, FORMAT);
-    if (WireJson.parse(body, Map.class, FORMAT).containsKey("readers")) {
-      tellReaders(exchange, body);
+    Question question =
+        JsonBodies.parseStrictly(
+            JsonBodies.body(exchange, MAX_BODY_BYTES, FORMAT),
+            Question.class,
+            Set.of("moves", "copy", "buckets", "readers"),
+            FORMAT);
+    if (question.readers() != null) {
+      tellReaders(exchange, question);
       return;
     }
-    MoveRequest request =
-        JsonBodies.parseStrictly(
-            body, MoveRequest.class, Set.of("moves", "copy", "buckets"), FORMAT);
+    MoveRequest request = question.toMoveRequest();
     if (request.moves().isEmpty() || !request.moves().stream().allMatch(KvMove::isValid)) {
       throw invalid(FORMAT);
     }
@@ -188,13 +204,12 @@ record KvMove(
         });
   }
 
-  private void tellReaders(Exchange exchange, byte[] body) throws IOException {
-    String hint = "Send keys such as {\"readers\": [\"a\", \"b\"]}, without ?steps=.";
-    List<String> names =
-        JsonBodies.parseStrictly(body, Readers.Request.class, Set.of("readers"), hint).readers();
-    if (names.stream().anyMatch(Objects::isNull)
+  private void tellReaders(Exchange exchange, Question question) throws IOException {
+    List<String> names = question.readers();
+    if (question.hasMove()
+        || names.stream().anyMatch(Objects::isNull)
         || exchange.query().flag(PrefixOperations.STEPS_PARAMETER)) {
-      throw invalid(hint);
+      throw invalid("Send only keys such as {\"readers\": [\"a\", \"b\"]}, without ?steps=.");
     }
     List<Key> keys = names.stream().map(Key::of).toList();
     Json.write(
