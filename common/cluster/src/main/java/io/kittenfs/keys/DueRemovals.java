@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds the objects, versions and delete markers that a lifecycle rule removes at a given time. A
@@ -154,10 +155,20 @@ public record DueRemovals(
    */
   public static Optional<LifecycleRule> firstRuleToDelete(
       ClusterSettings settings, Key key, Instant arrival, RepresentationFields fields, long size) {
-    return settings.of(key.text()).lifecycleRules().stream()
-        .filter(
-            rule -> rule.isActive() && rule.deletesKeys() && key.text().startsWith(rule.prefix()))
-        .filter(rule -> hasTags(rule, fields.tags()))
+    return firstRuleToDelete(
+        settings, key.text(), arrival, rule -> hasTags(rule, fields.tags()), size);
+  }
+
+  /** The same among the rules whose tags pass a test, for a value whose tags are unknown. */
+  public static Optional<LifecycleRule> firstRuleToDelete(
+      ClusterSettings settings,
+      String key,
+      Instant arrival,
+      Predicate<LifecycleRule> matchesTags,
+      long size) {
+    return settings.of(key).lifecycleRules().stream()
+        .filter(rule -> rule.isActive() && rule.deletesKeys() && key.startsWith(rule.prefix()))
+        .filter(matchesTags)
         .filter(rule -> size < 0 || rule.appliesToSize(size))
         .min(Comparator.comparing(rule -> rule.expiryOfValue(arrival)))
         .filter(rule -> size >= 0 || !rule.filtersBySize());

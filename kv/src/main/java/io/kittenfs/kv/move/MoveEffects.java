@@ -5,19 +5,18 @@ import io.kittenfs.access.Action;
 import io.kittenfs.access.Credential;
 import io.kittenfs.access.http.AccessControl;
 import io.kittenfs.api.ListingEntry;
+import io.kittenfs.keys.DueRemovals;
 import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.keys.folders.MoveStep.Effect;
 import io.kittenfs.keys.folders.MoveStep.Kind;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.bucket.ClusterSettings;
-import io.kittenfs.model.bucket.LifecycleRule;
 import io.kittenfs.model.bucket.LockRule;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -160,12 +159,9 @@ final class MoveEffects {
   }
 
   private Instant deletion(String key, long size, boolean needsTags) {
-    return control.rules().of(key).lifecycleRules().stream()
-        .filter(LifecycleRule::isActive)
-        .filter(rule -> rule.deletesKeys() && rule.tags().isEmpty() != needsTags)
-        .filter(rule -> key.startsWith(rule.prefix()) && rule.appliesToSize(size))
+    return DueRemovals.firstRuleToDelete(
+            control.rules(), key, now, rule -> rule.tags().isEmpty() != needsTags, size)
         .map(rule -> rule.expiryOfValue(now))
-        .min(Comparator.naturalOrder())
         .orElse(Instant.MAX);
   }
 
