@@ -5,15 +5,14 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyLookup;
+import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.wire.HistoryPage;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
@@ -23,32 +22,28 @@ import java.util.function.ObjLongConsumer;
  * There are none if the token may not list them. Not thread-safe.
  */
 final class OldVersionSizes {
-  private final RemoteKeys keys;
-  private final Call firstPage;
+  private final KeyVersions.Pages pages;
   private final Deque<VersionEntry> page = new ArrayDeque<>();
   private final Set<List<Object>> contentsOfKey = new HashSet<>();
-  private Optional<Map<String, String>> nextPage = Optional.of(Map.of());
+  private boolean isRefused;
   private String currentKey = "";
 
   OldVersionSizes(RemoteKeys keys, Call firstPage) {
-    this.keys = keys;
-    this.firstPage = firstPage;
+    this.pages = new KeyVersions.Pages(keys, firstPage);
   }
 
   /** Reads a page unless one is left, and returns whether there are further entries. */
   boolean hasNext() throws IOException {
-    while (page.isEmpty() && nextPage.isPresent()) {
+    while (page.isEmpty() && !isRefused && pages.hasNext()) {
       try {
-        HistoryPage read = keys.askForPage(firstPage.withAll(nextPage.get()), HistoryPage.class);
-        page.addAll(read.versions());
-        nextPage = read.nextPageParameters();
+        page.addAll(pages.next().versions());
       } catch (CommandFailure e) {
         // The past of a bucket refuses the list as an invalid request.
         if (!currentKey.isEmpty()
             || !(e.hasStatusOf(ErrorCode.FORBIDDEN) || e.hasStatusOf(ErrorCode.INVALID_REQUEST))) {
           throw e;
         }
-        nextPage = Optional.empty();
+        isRefused = true;
       }
     }
     return !page.isEmpty();

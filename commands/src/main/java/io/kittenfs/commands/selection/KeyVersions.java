@@ -47,13 +47,32 @@ public record KeyVersions(RemoteKeys keys) {
 
   private Sequence<HistoryPage> pages(Call firstPageCall) {
     return visitor -> {
-      Optional<Map<String, String>> place = Optional.of(Map.of());
-      while (place.isPresent()) {
-        HistoryPage page = read(firstPageCall.withAll(place.get()));
-        visitor.visit(page);
-        place = page.nextPageParameters();
+      for (Pages pages = new Pages(keys, firstPageCall); pages.hasNext(); ) {
+        visitor.visit(pages.next());
       }
     };
+  }
+
+  /** Reads a list of histories, one page at a time. Not thread-safe. */
+  public static final class Pages {
+    private final RemoteKeys keys;
+    private final Call firstPage;
+    private Optional<Map<String, String>> place = Optional.of(Map.of());
+
+    public Pages(RemoteKeys keys, Call firstPage) {
+      this.keys = keys;
+      this.firstPage = firstPage;
+    }
+
+    public boolean hasNext() {
+      return place.isPresent();
+    }
+
+    public HistoryPage next() throws IOException {
+      HistoryPage page = keys.askForPage(firstPage.withAll(place.orElseThrow()), HistoryPage.class);
+      place = page.nextPageParameters();
+      return page;
+    }
   }
 
   /** The entries of the histories of all keys with a prefix. */
@@ -104,13 +123,10 @@ public record KeyVersions(RemoteKeys keys) {
 
   /** Whether an entry below a prefix meets a condition. Lists only up to the first that does. */
   public boolean hasAny(String prefix, Predicate<VersionEntry> condition) throws IOException {
-    Optional<Map<String, String>> place = Optional.of(Map.of());
-    while (place.isPresent()) {
-      HistoryPage page = read(firstCall(prefix, place.get()));
-      if (page.versions().stream().anyMatch(condition)) {
+    for (Pages pages = new Pages(keys, firstCall(prefix, Map.of())); pages.hasNext(); ) {
+      if (pages.next().versions().stream().anyMatch(condition)) {
         return true;
       }
-      place = page.nextPageParameters();
     }
     return false;
   }
