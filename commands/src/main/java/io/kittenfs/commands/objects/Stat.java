@@ -1,6 +1,5 @@
 package io.kittenfs.commands.objects;
 
-import com.google.common.base.Splitter;
 import io.kittenfs.api.ListingEntry;
 import io.kittenfs.client.Value;
 import io.kittenfs.commands.ClientCommand;
@@ -11,15 +10,13 @@ import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.http.Query;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -89,10 +86,10 @@ public final class Stat extends ClientCommand {
   }
 
   private static String describeRuleExpiry(String header) {
-    Map<String, String> parts = Splitter.on('&').withKeyValueSeparator('=').split(header);
-    return Display.timeInSeconds(Instant.parse(parts.get("at")))
+    Query parts = new Query(header);
+    return Display.timeInSeconds(Instant.parse(parts.get("at").orElseThrow()))
         + ", by the lifecycle rule "
-        + URLDecoder.decode(parts.get("rule"), StandardCharsets.UTF_8);
+        + parts.get("rule").orElseThrow();
   }
 
   private void print(String name, String value) {
