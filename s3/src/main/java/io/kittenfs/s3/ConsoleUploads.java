@@ -8,6 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkhead;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.server.Routes;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.PartKey;
 import io.kittenfs.s3.protocol.S3Error;
@@ -86,7 +87,7 @@ record ConsoleUploads(
   }
 
   private static void requireAllowedKeyAndHeaders(Exchange exchange, Key key) {
-    if (key.text().startsWith(PartKey.PREFIX)) {
+    if (InternalKeys.isInReservedFolder(key.text())) {
       throw KittenException.invalid(
           "The folder " + PartKey.PREFIX + " belongs to the store. Choose another one.");
     }

@@ -4,7 +4,7 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
-import io.kittenfs.model.PartKey;
+import io.kittenfs.model.InternalKeys;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,7 +33,7 @@ final class Exclusions {
 
   private Stream<Matches> matching(String key) {
     return matches.stream()
-        .filter(_ -> !key.startsWith(PartKey.PREFIX))
+        .filter(_ -> !InternalKeys.isInReservedFolder(key))
         .filter(it -> it.pattern.matches(key.substring(folder.length())));
   }
 

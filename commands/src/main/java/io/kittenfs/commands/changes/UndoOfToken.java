@@ -154,7 +154,7 @@ final class UndoOfToken {
               planStepForTracedKey(folder, steps);
               trace = new TokenTrace(entry.key(), this::isAuthorThisToken, since);
             }
-            if (entry.nullVersion() && !entry.key().startsWith(PartKey.PREFIX)) {
+            if (entry.nullVersion() && !InternalKeys.isInReservedFolder(entry.key())) {
               oldestUnversionedAt =
                   Comparators.min(oldestUnversionedAt, page.details().get(i).storedAt(entry));
             }

@@ -10,7 +10,7 @@ import io.kittenfs.commands.StandardOutput;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.files.TextFile;
-import io.kittenfs.model.PartKey;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.event.WebhookTarget;
 import io.kittenfs.transport.HttpWebhook;
 import io.kittenfs.transport.Webhook;
@@ -91,7 +91,7 @@ public final class Watch extends ClientCommand {
       }
       page.delayed().ifPresent(messages()::println);
       for (Change change : page.changes()) {
-        if (Feed.isUploadKey(change.key()) && !feed.prefix().startsWith(PartKey.PREFIX)) {
+        if (Feed.isUploadKey(change.key()) && !InternalKeys.isInReservedFolder(feed.prefix())) {
           continue;
         }
         receiver.ifPresent(it -> deliver(it, change, retries));

@@ -7,7 +7,7 @@ import io.kittenfs.commands.HumanSizes;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.Sources;
-import io.kittenfs.model.PartKey;
+import io.kittenfs.model.InternalKeys;
 import java.io.IOException;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -123,7 +123,7 @@ public final class Du extends ClientCommand {
 
   /** The store's own keys count only if the user names their folder. */
   private static boolean isInternal(String key, String top) {
-    return top.isEmpty() && key.startsWith(PartKey.PREFIX);
+    return top.isEmpty() && InternalKeys.isInReservedFolder(key);
   }
 
   /** The folder directly below the top that has a key; empty text for a key in no such folder. */

@@ -17,7 +17,7 @@ import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.Sources;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.http.RequestNotes;
-import io.kittenfs.model.PartKey;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.history.GivenTimes;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.WireJson;
@@ -254,7 +254,7 @@ public final class Ls extends ClientCommand {
    * whole store is listed, except with {@code --json}.
    */
   private boolean isHidden(String key) {
-    return !isJson && key(prefixArgument).isEmpty() && key.startsWith(PartKey.PREFIX);
+    return !isJson && key(prefixArgument).isEmpty() && InternalKeys.isInReservedFolder(key);
   }
 
   private void printFolder(String prefix) {

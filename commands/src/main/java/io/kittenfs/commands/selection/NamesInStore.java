@@ -3,7 +3,7 @@ package io.kittenfs.commands.selection;
 import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.RemoteKeys;
-import io.kittenfs.model.PartKey;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.wire.BucketInfo;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public record NamesInStore(RemoteKeys keys) {
       names.addAll(page.prefixes());
       page.keys().forEach(entry -> names.add(entry.key()));
       if (start.isEmpty()) {
-        names.removeIf(name -> name.startsWith(PartKey.PREFIX));
+        names.removeIf(InternalKeys::isInReservedFolder);
       }
       if (page.next() != null) {
         names.add(start);

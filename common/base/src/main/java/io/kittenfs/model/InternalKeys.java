@@ -15,12 +15,17 @@ public final class InternalKeys {
 
   private InternalKeys() {}
 
+  /** Whether a key or a prefix is in {@code .s3/}, where the store keeps its own data. */
+  public static boolean isInReservedFolder(String keyOrPrefix) {
+    return keyOrPrefix.startsWith(PartKey.PREFIX);
+  }
+
   /**
    * Whether this is an internal key that holds the description, a part or the result of a multipart
    * upload, or a master's note about a webhook.
    */
   public static boolean isUploadOrWebhookKey(Key key) {
-    return key.text().startsWith(PartKey.PREFIX) && !key.text().startsWith(BUCKET_MARKER_PREFIX);
+    return isInReservedFolder(key.text()) && !key.text().startsWith(BUCKET_MARKER_PREFIX);
   }
 
   /** Whether this key holds the state of a mirror, which the mirror rewrites with each step. */

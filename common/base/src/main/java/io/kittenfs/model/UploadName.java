@@ -70,7 +70,7 @@ public record UploadName(String head, boolean isCut, String id) {
    * target.
    */
   public static Optional<String> uploadIdIn(Key key) {
-    return key.text().startsWith(PartKey.PREFIX)
+    return InternalKeys.isInReservedFolder(key.text())
             && DESCRIPTION_KEY_PATTERN.matcher(key.text()).matches()
         ? Optional.of(key.text().substring(PartKey.PREFIX.length()))
         : Optional.empty();

@@ -14,8 +14,8 @@ import io.kittenfs.keys.folders.MoveRequest.Pair;
 import io.kittenfs.keys.folders.MoveStep;
 import io.kittenfs.keys.folders.MoveSummary;
 import io.kittenfs.keys.folders.MoveTotals;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PartKey;
 import io.kittenfs.model.bucket.ClusterSettings;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Usage;
@@ -118,7 +118,7 @@ public final class MovePlan {
         addObstacle(pair.from() + " is there already. Choose another name or folder.");
       } else if (pair.key() == null && pair.to().startsWith(pair.from())) {
         addObstacle("A folder cannot go into itself.");
-      } else if (pair.to().startsWith(PartKey.PREFIX)) {
+      } else if (InternalKeys.isInReservedFolder(pair.to())) {
         addObstacle("The store keeps its own data in .s3/. Choose another folder.");
       } else if (!targets.add(pair.to())) {
         addObstacle("Two items would be named " + pair.to() + ".");

@@ -7,9 +7,9 @@ import io.kittenfs.keys.KeyOutcome;
 import io.kittenfs.keys.ReadOptions;
 import io.kittenfs.keys.Value;
 import io.kittenfs.kv.request.ListStream;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
-import io.kittenfs.model.PartKey;
 import io.kittenfs.wire.ListedKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -159,7 +159,7 @@ final class SelectedValues {
     }
     Optional<ListedKey> next = listing.next();
     while (folder.isEmpty()
-        && next.filter(it -> it.key().text().startsWith(PartKey.PREFIX)).isPresent()) {
+        && next.filter(it -> InternalKeys.isInReservedFolder(it.key().text())).isPresent()) {
       next = listing.next();
     }
     return next;

@@ -3,7 +3,6 @@ package io.kittenfs.store.command;
 import io.kittenfs.log.Transaction;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
-import io.kittenfs.model.PartKey;
 import io.kittenfs.model.Span;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.store.record.GapRows;
@@ -153,7 +152,7 @@ final class GapRecorder {
   }
 
   private static boolean hasHistory(Key key) {
-    return !key.text().startsWith(PartKey.PREFIX) && !InternalKeys.isMirrorState(key);
+    return !InternalKeys.isInReservedFolder(key.text()) && !InternalKeys.isMirrorState(key);
   }
 
   /** Adds a gap. Before {@link GapsCommand.Begin}, the whole past counts as one. */

@@ -1,6 +1,7 @@
 package io.kittenfs.store.record;
 
 import io.kittenfs.model.BucketName;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.Origin;
@@ -28,7 +29,7 @@ public record BucketShare(String bucket, Usage usage, Optional<String> upload) {
    */
   public static BucketShare of(Key key, RepresentationFields fields, long size) {
     Optional<String> ofPart =
-        key.text().startsWith(PartKey.PREFIX)
+        InternalKeys.isInReservedFolder(key.text())
             ? fields.contentType().flatMap(PartKey::bucketIn)
             : Optional.empty();
     Optional<String> upload = ofPart.flatMap(bucket -> PartKey.of(key)).map(PartKey::upload);

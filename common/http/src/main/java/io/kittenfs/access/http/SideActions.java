@@ -97,7 +97,7 @@ public final class SideActions {
   }
 
   private static boolean reachesInternalKeys(Action action, String keyOrPrefix, boolean isKey) {
-    if (!keyOrPrefix.startsWith(PartKey.PREFIX)
+    if (!InternalKeys.isInReservedFolder(keyOrPrefix)
         && (isKey || !PartKey.PREFIX.startsWith(keyOrPrefix))) {
       return false;
     }
