@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code cp} and {@code mv} within the cluster lose no value. */
 class MoveAndCopyTest {
@@ -67,7 +68,10 @@ class MoveAndCopyTest {
     "cp kv:a/ kv:a/old/, 2",
     "mv kv:c kv:a, 2",
     "cp kv:c kv:a, 2",
-    "mv kv:c kv:a2 kv:x, 2"
+    "mv kv:c kv:a2 kv:x, 2",
+    "mv -y kv:c kv:.s3/c, 2",
+    "mv kv:a/ kv:.s3, 2",
+    "cp kv:c kv:.s3/, 2"
   })
   void theseChangeNothing(String command, int exitCode) {
     List<String> before = keys();
@@ -157,5 +161,21 @@ class MoveAndCopyTest {
         .isInstanceOf(CommandFailure.class);
     assertThatThrownBy(() -> cluster.delete(listed.get(0))).isInstanceOf(CommandFailure.class);
     assertThat(machine.get("c")).isEqualTo("newer");
+  }
+
+  @Test
+  void aSubfolderDoesNotBecomeTheReservedOne() {
+    machine.put("a/.s3/x", "meow");
+    assertThat(machine.run("mv", "--yes", "kv:a/", "kv:")).isEqualTo(2);
+    assertThat(keys()).contains("a/.s3/x", "a/b/2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {" ", "x/ ", "x/ /c", "x//c"})
+  void aBlankNameNeedsYes(String target) {
+    assertThat(machine.run("mv", "kv:c", "kv:" + target)).isEqualTo(2);
+    assertThat(machine.messages()).contains("blank name");
+    assertThat(machine.run("mv", "--yes", "kv:c", "kv:" + target)).isZero();
+    assertThat(machine.get(target)).isEqualTo("c");
   }
 }

@@ -60,6 +60,9 @@ public abstract class ClientCommand implements Callable<Integer> {
   private static final Pattern S3_ADDRESS_PATTERN =
       Pattern.compile("(?is)(?:--[a-z-]+=)?(s3a?://([^/@:]*(?:/.*)?))");
 
+  /** The first part of a path that is only spaces, or is a folder without a name. */
+  private static final Pattern BLANK_NAME = Pattern.compile("(?U)(^|/)(\\s*/|\\s+\\z)");
+
   private static final String NO_WILDCARD =
       "A star is no wildcard here. Name each object, or a folder. cp, mv and rm take --exclude for what they should leave out.";
 
@@ -245,16 +248,16 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /**
-   * Refuses a target with an empty folder name, such as {@code a//b}, unless the store already has
-   * keys in that folder. Such a name usually comes from an unset shell variable.
+   * Refuses a target with an empty or blank name, such as {@code a//b}, unless the store already has
+   * keys that begin so. Such a name usually comes from an unset shell variable.
    */
-  public final void requireNoEmptyFolderName(RemoteKeys keys, String target) throws IOException {
-    int end = ("/" + target).indexOf("//") + 1;
+  public final void requireNoBlankName(RemoteKeys keys, String target) throws IOException {
+    Matcher blank = BLANK_NAME.matcher(target);
     try {
-      if (end > 0 && keys.isEmpty(target.substring(0, end))) {
+      if (blank.find() && keys.isEmpty(target.substring(0, blank.end()))) {
         throw usageError(
-            printable("kv:" + target)
-                + " has a folder without a name; is a variable empty? If you mean it, add --yes.");
+            printable(quoted("kv:" + target))
+                + " has a blank name in it; is a variable empty? If you mean it, add --yes.");
       }
     } catch (CommandFailure e) {
       // A write-only token cannot list the folder, so the check is skipped for it.

@@ -114,6 +114,7 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
             }
             if (!isLeftOut(entry.key(), from)) {
               String to = target(entry.key(), from, target.to(), sources.size() > 1);
+              target.requireNotReserved(to);
               plan.add(new PlannedCopy(entry.toJsonEntry(), to));
             }
           });

@@ -9,6 +9,7 @@ import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
+import io.kittenfs.model.InternalKeys;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,9 +36,17 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
       throw command.usageError("Write kv:KEY without //. For keys that do begin so, add --yes.");
     }
     if (!skipsConfirmation) {
-      command.requireNoEmptyFolderName(keys, to);
+      command.requireNoBlankName(keys, to);
     }
-    return new TargetKeys(command, keys, to, skipsConfirmation);
+    TargetKeys target = new TargetKeys(command, keys, to, skipsConfirmation);
+    target.requireNotReserved(RemoteKeys.folder(to));
+    return target;
+  }
+
+  void requireNotReserved(String keyOrFolder) {
+    if (InternalKeys.isInReservedFolder(keyOrFolder)) {
+      throw command.usageError(InternalKeys.RESERVED_FOLDER_MESSAGE);
+    }
   }
 
   /**

@@ -139,7 +139,7 @@ public final class Mirror extends ClientCommand {
       throw e.withTargetVariableNames();
     }
     if (!skipsConfirmation) {
-      requireNoEmptyFolderName(second, prefix);
+      requireNoBlankName(second, prefix);
     }
     if ((prefix.startsWith(source.prefix()) || source.prefix().startsWith(prefix))
         && Objects.equals(id, source.keys().nodeInfo().cluster())) {

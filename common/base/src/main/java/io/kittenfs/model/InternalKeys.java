@@ -13,6 +13,10 @@ public final class InternalKeys {
    */
   public static final String MIRROR_STATE_NAME = ".kittenfs-mirror";
 
+  /** The refusal of a target that is {@linkplain #isInReservedFolder reserved}. */
+  public static final String RESERVED_FOLDER_MESSAGE =
+      "The store keeps its own data in .s3/. Choose another folder.";
+
   private InternalKeys() {}
 
   /** Whether a key or a prefix is in {@code .s3/}, where the store keeps its own data. */

@@ -119,7 +119,7 @@ public final class MovePlan {
       } else if (pair.key() == null && pair.to().startsWith(pair.from())) {
         addObstacle("A folder cannot go into itself.");
       } else if (InternalKeys.isInReservedFolder(pair.to())) {
-        addObstacle("The store keeps its own data in .s3/. Choose another folder.");
+        addObstacle(InternalKeys.RESERVED_FOLDER_MESSAGE);
       } else if (!targets.add(pair.to())) {
         addObstacle("Two items would be named " + pair.to() + ".");
       }
