@@ -3,6 +3,7 @@ package io.kittenfs.commands;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.kittenfs.client.internal.CheckedStream;
+import io.kittenfs.client.internal.ValueChangedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -87,7 +88,7 @@ final class ValueCopy {
         count += more;
       }
       return count;
-    } catch (CheckedStream.DamagedException e) {
+    } catch (CheckedStream.DamagedException | ValueChangedException e) {
       throw CommandFailure.of(e);
     } catch (IOException e) {
       throw new CommandFailure(

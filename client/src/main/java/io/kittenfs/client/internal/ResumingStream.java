@@ -1,5 +1,8 @@
 package io.kittenfs.client.internal;
 
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_PRECON_FAILED;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
@@ -71,7 +74,9 @@ final class ResumingStream extends InputStream {
           sendAgain.apply(Map.of("Range", "bytes=" + position + "-" + (end - 1), "If-Match", etag));
     } catch (RequestFailure e) {
       failure.addSuppressed(e);
-      throw failure;
+      throw e.code() == HTTP_PRECON_FAILED || e.code() == HTTP_NOT_FOUND
+          ? new ValueChangedException(failure)
+          : failure;
     }
     // A proxy may ignore the range or the condition.
     if (!etag.equals(rest.header("ETag"))
