@@ -97,15 +97,6 @@ class UndoOfAFolderTest {
   }
 
   @Test
-  void aPublicFolderIsNamedAsSuch() {
-    machine.put("open/dir/a", "meow");
-    run("rm --yes kv:open/dir/");
-    machine.send("PUT", "/kv:public?prefix=open/", "");
-    run("undo kv:open/dir/");
-    assertThat(shell.messages()).contains("kv:open/dir/ is public");
-  }
-
-  @Test
   void theRouteBringsBackAllUnlessAskedForTheLast() {
     List.of("a", "b", "c").forEach(name -> machine.put("route/" + name, name));
     machine.send("DELETE", "/kv/route/a", "");

@@ -315,6 +315,16 @@ public abstract class ClientCommand implements Callable<Integer> {
     return isConfirmed(question, messages(), userInput);
   }
 
+  /**
+   * Asks whether to continue after a warning, and fails unless the answer is yes. Without a
+   * terminal, the command continues.
+   */
+  public final void confirmAtTerminal() throws IOException {
+    if (context.isAtTerminal().getAsBoolean() && !isConfirmed("Continue?")) {
+      throw new CommandFailure("Nothing was changed.");
+    }
+  }
+
   /** Asks a question on these streams. */
   public static boolean isConfirmed(String question, PrintWriter messages, BufferedReader answers)
       throws IOException {

@@ -10,6 +10,7 @@ import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TimeOption;
+import io.kittenfs.commands.legacy.OldMoves;
 import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
@@ -94,7 +95,7 @@ public final class Undo extends ClientCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "With --at or --by: do not ask before objects are deleted.")
+      description = "Do not ask before objects come back in a public or shared place, or before --at or --by delete objects.")
   private boolean isSure;
 
   @Mixin private Selection selection;
@@ -133,6 +134,9 @@ public final class Undo extends ClientCommand {
     if (version != null && key.endsWith("/")) {
       throw usageError("--version-id is for one object. For a folder, use --at.");
     }
+    if (since != null && !key.endsWith("/")) {
+      throw usageError("--since is for folders, which end in a slash.");
+    }
     try {
       return undo(keys, key);
     } catch (CommandFailure e) {
@@ -143,14 +147,12 @@ public final class Undo extends ClientCommand {
   }
 
   private int undo(RemoteKeys keys, String key) throws IOException {
+    announceReaders(keys, key);
     if (restoreTime != null) {
       return new UndoToTime(this, keys, selection, restoreTime).run(key, isSure);
     }
     if (key.endsWith("/")) {
       return restoreFolder(keys, key);
-    }
-    if (since != null) {
-      throw usageError("--since is for folders, which end in a slash.");
     }
     if (!selection.excludes(key, key)) {
       restoreKey(keys, key);
@@ -225,7 +227,6 @@ public final class Undo extends ClientCommand {
             : restoreInOneRequest(keys, folder);
     if (totals.restored() > 0 && !selection.isDryRun()) {
       messages().printf("Restored %s.%n", Display.count(totals.restored(), "object"));
-      reportReaders(keys, folder);
     }
     totals.earlier().ifPresent(earlier -> reportEarlier(earlier, folder));
     if (totals.notOlder() > 0) {
@@ -267,21 +268,31 @@ public final class Undo extends ClientCommand {
     return ExitCode.OK;
   }
 
-  private void reportReaders(RemoteKeys keys, String folder) throws IOException {
-    String name = printable("kv:" + folder);
+  /** Warns before the first change if others can read the key or the whole folder. */
+  private void announceReaders(RemoteKeys keys, String keyOrFolder) throws IOException {
+    Readers readers;
     try {
-      Readers readers =
+      readers =
           keys.askWithRetries(
-              Transport.post(KvProtocol.MOVE_ROUTE, new Readers.Request(List.of(folder)))
+              Transport.post(KvProtocol.MOVE_ROUTE, new Readers.Request(List.of(keyOrFolder)))
                   .with("dry_run", true),
               Readers.class);
-      if (!readers.open().isEmpty()) {
-        messages().printf("%s is public, so anybody can read what was restored.%n", name);
-      } else if (!readers.shared().isEmpty()) {
-        messages().printf("Whoever has the link to %s can read what was restored.%n", name);
-      }
     } catch (CommandFailure e) {
-      messages().printf("It is unknown who else can read %s. %s%n", name, e.getMessage());
+      if (OldMoves.lacksRoute(e)) {
+        return;
+      }
+      throw e;
+    }
+    String name = printable("kv:" + keyOrFolder);
+    if (!readers.open().isEmpty()) {
+      messages().printf("%s is public, so anybody can read what comes back.%n", name);
+    } else if (!readers.shared().isEmpty()) {
+      messages().printf("Anybody with the link to %s can read what comes back.%n", name);
+    } else {
+      return;
+    }
+    if (!isSure && !selection.isDryRun()) {
+      confirmAtTerminal();
     }
   }
 

@@ -77,6 +77,10 @@ final class MovePlans implements RemoteKeys.Walker {
     return Stream.concat(notes.stream(), summary.sentences().stream()).toList();
   }
 
+  boolean addsReaders() {
+    return summary.addsReaders();
+  }
+
   RemoteMove move(RemoteKeys.Entry source, String target) {
     return new RemoteMove(keys, source, target, hasPlan);
   }

@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Moves an object or folder within the store: kittenfs mv kv:dump.part kv:dump",
       "First names what else changes, such as objects that are replaced or become public.",
+      "At a terminal, it asks before objects become public or shared, unless you add --yes.",
       "Then copies each object, and deletes the original unless it has changed meanwhile.",
       "An object keeps its timestamps, unless it replaces a newer object or your token has the safe_write right."
     })

@@ -82,6 +82,9 @@ record RemoteCopies(ClientCommand command, RemoteKeys keys, CopyFlags flags, boo
         target.requireNoFolderOfThatName();
       }
       moves.sentences().forEach(it -> command.messages().println(ClientCommand.printable(it)));
+      if (moves.addsReaders() && !flags.isSure() && !flags.selection().isDryRun()) {
+        command.confirmAtTerminal();
+      }
       return flags.selection().isDryRun()
           ? Transfers.dryRun(command, isMove ? "move" : "copy", copies, failures)
           : run(target.confirmOverwrites(copies, KeyTransfer::target, failures), failures);

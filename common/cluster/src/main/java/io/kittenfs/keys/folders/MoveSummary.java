@@ -22,6 +22,12 @@ public final class MoveSummary {
     }
   }
 
+  /** Whether an object becomes public, or an existing link will lead to it. */
+  public boolean addsReaders() {
+    return firstSteps.keySet().stream()
+        .anyMatch(it -> it.kind() == MoveStep.Kind.PUBLIC || it.kind() == MoveStep.Kind.SHARED);
+  }
+
   /** The sentences, with the gravest effects first. */
   public List<String> sentences() {
     return firstSteps.entrySet().stream().map(it -> describe(it.getKey(), it.getValue())).toList();
