@@ -35,7 +35,8 @@ class CopyOverDamageTest {
   }
 
   @Test
-  void aMirrorThatComparesRepairsIt(@TempDir Path data, @TempDir Path sourceData) throws IOException {
+  void aMirrorThatComparesRepairsIt(@TempDir Path data, @TempDir Path sourceData)
+      throws IOException {
     try (OneMachine target = new OneMachine(data);
         OneMachine source = new OneMachine(sourceData);
         Shell atTarget = new Shell(target);

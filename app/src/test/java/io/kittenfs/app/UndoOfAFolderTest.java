@@ -78,7 +78,8 @@ class UndoOfAFolderTest {
 
     run("undo kv:" + bucket + "/");
     assertThat(shell.messages())
-        .contains("Restored %,d objects.".formatted(count - 1), "1 object that was deleted earlier");
+        .contains(
+            "Restored %,d objects.".formatted(count - 1), "1 object that was deleted earlier");
   }
 
   @Test

@@ -248,8 +248,8 @@ public abstract class ClientCommand implements Callable<Integer> {
   }
 
   /**
-   * Refuses a target with an empty or blank name, such as {@code a//b}, unless the store already has
-   * keys that begin so. Such a name usually comes from an unset shell variable.
+   * Refuses a target with an empty or blank name, such as {@code a//b}, unless the store already
+   * has keys that begin so. Such a name usually comes from an unset shell variable.
    */
   public final void requireNoBlankName(RemoteKeys keys, String target) throws IOException {
     Matcher blank = BLANK_NAME.matcher(target);

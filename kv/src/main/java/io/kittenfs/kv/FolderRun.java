@@ -59,7 +59,11 @@ final class FolderRun {
    *     entries may be removed meanwhile
    * @param earlier the deleted keys that the plan leaves out
    */
-  FolderRun(Kind kind, Iterator<FolderStep> plan, Supplier<List<Gap>> gaps, Optional<FolderTotals.Earlier> earlier) {
+  FolderRun(
+      Kind kind,
+      Iterator<FolderStep> plan,
+      Supplier<List<Gap>> gaps,
+      Optional<FolderTotals.Earlier> earlier) {
     this.kind = kind;
     this.plan = plan;
     this.gaps = gaps;

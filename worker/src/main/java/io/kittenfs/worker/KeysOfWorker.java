@@ -208,7 +208,8 @@ record KeysOfWorker(
                 .map(found ->
                     listsDeletedKeys
                         ? ListedKey.ofFormer(found, listing.held().contains(found.key()))
-                        : ListedKey.of(found, store.hasVersions(found.key()), store.isDamaged(found))),
+                        : ListedKey.of(
+                            found, store.hasVersions(found.key()), store.isDamaged(found))),
             listing.unread().stream().map(ListedKey::withoutEntry));
     return listing.prefixes().isEmpty()
         ? keys.toList()

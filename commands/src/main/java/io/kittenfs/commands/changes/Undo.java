@@ -95,7 +95,8 @@ public final class Undo extends ClientCommand {
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask before objects come back in a public or shared place, or before --at or --by delete objects.")
+      description =
+          "Do not ask before objects come back in a public or shared place, or before --at or --by delete objects.")
   private boolean isSure;
 
   @Mixin private Selection selection;
@@ -109,7 +110,13 @@ public final class Undo extends ClientCommand {
    * @param earlier the keys that stay deleted, because the last deletion did not take them
    */
   private record Totals(
-      long restored, long notOlder, long lost, long olderHeld, long overtaken, List<Gap> gaps, Optional<FolderTotals.Earlier> earlier) {}
+      long restored,
+      long notOlder,
+      long lost,
+      long olderHeld,
+      long overtaken,
+      List<Gap> gaps,
+      Optional<FolderTotals.Earlier> earlier) {}
 
   public Undo(CommandContext context) {
     super(context);

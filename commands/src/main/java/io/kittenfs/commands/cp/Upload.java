@@ -24,12 +24,7 @@ import java.util.Map;
  *
  * @param there what the cluster had under the key before; null for nothing, or a damaged value
  */
-record Upload(
-    RemoteKeys keys,
-    Path file,
-    String key,
-    long size,
-    RemoteKeys.Entry there)
+record Upload(RemoteKeys keys, Path file, String key, long size, RemoteKeys.Entry there)
     implements Transfers.Transfer {
 
   @Override

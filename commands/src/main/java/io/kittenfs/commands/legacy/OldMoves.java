@@ -64,7 +64,8 @@ public final class OldMoves {
     }
     try (Value first = keys.send(one.call("HEAD"));
         Value second = keys.send(other.call("HEAD"))) {
-      return !RemoteKeys.isDamaged(second) && StoredFields.of(first).equals(StoredFields.of(second));
+      return !RemoteKeys.isDamaged(second)
+          && StoredFields.of(first).equals(StoredFields.of(second));
     }
   }
 

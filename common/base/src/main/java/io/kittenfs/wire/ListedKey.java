@@ -100,7 +100,10 @@ public final class ListedKey {
    */
   public static ListedKey of(Metadata metadata, boolean hasVersions, boolean isDamaged) {
     return new ListedKey(
-        metadata.key(), false, null, entryOf(metadata, null, hasVersions || metadata.hasId(), isDamaged));
+        metadata.key(),
+        false,
+        null,
+        entryOf(metadata, null, hasVersions || metadata.hasId(), isDamaged));
   }
 
   /** A value under another key, without its place in a history and its expiry. */
@@ -174,7 +177,8 @@ public final class ListedKey {
   /**
    * @param isHeld null for a present value
    */
-  private static ListingEntry entryOf(Metadata metadata, Boolean isHeld, boolean withVersion, boolean isDamaged) {
+  private static ListingEntry entryOf(
+      Metadata metadata, Boolean isHeld, boolean withVersion, boolean isDamaged) {
     boolean isFormer = isHeld != null;
     long deletion = metadata.origin().deletion();
     return new ListingEntry(

@@ -68,6 +68,20 @@ class LastDeletionTest {
 
   private static ListingEntry deleted(String key, Instant time, String id) {
     return new ListingEntry(
-        key, 1, null, "a/b", "", null, null, Instant.EPOCH, null, time, false, null, null, id, false);
+        key,
+        1,
+        null,
+        "a/b",
+        "",
+        null,
+        null,
+        Instant.EPOCH,
+        null,
+        time,
+        false,
+        null,
+        null,
+        id,
+        false);
   }
 }

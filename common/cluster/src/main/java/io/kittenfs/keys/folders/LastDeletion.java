@@ -27,11 +27,15 @@ import java.util.Optional;
  * @param oldest when the first of all those keys was deleted
  * @param listed all deleted keys of the folder; empty if they are too many to keep
  */
-public record LastDeletion(String id, Instant since, long earlier, Instant oldest, Optional<List<ListingEntry>> listed) {
+public record LastDeletion(
+    String id, Instant since, long earlier, Instant oldest, Optional<List<ListingEntry>> listed) {
   private static final long MAX_PAUSE_SECONDS = 10;
   private static final int MAX_LISTED_KEYS = 1_000;
 
-  /** Reads the deleted keys of a folder once. Takes memory for each deletion, and for one page of keys. */
+  /**
+   * Reads the deleted keys of a folder once. Takes memory for each deletion, and for one page of
+   * keys.
+   */
   public static LastDeletion in(FolderLists lists) {
     Multiset<String> ids = HashMultiset.create();
     SortedMultiset<Long> secondsWithoutId = TreeMultiset.create();
