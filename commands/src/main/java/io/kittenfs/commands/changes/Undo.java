@@ -277,6 +277,7 @@ public final class Undo extends ClientCommand {
 
   /** Warns before the first change if others can read the key or the whole folder. */
   private void announceReaders(RemoteKeys keys, String keyOrFolder) throws IOException {
+    String name = printable("kv:" + keyOrFolder);
     Readers readers;
     try {
       readers =
@@ -285,12 +286,12 @@ public final class Undo extends ClientCommand {
                   .with("dry_run", true),
               Readers.class);
     } catch (CommandFailure e) {
-      if (OldMoves.lacksRoute(e)) {
-        return;
+      // Getting data back must not depend on this question.
+      if (!OldMoves.lacksRoute(e) && !e.concernsAllKeys()) {
+        messages().printf("It is unknown who else can read %s. %s%n", name, e.getMessage());
       }
-      throw e;
+      return;
     }
-    String name = printable("kv:" + keyOrFolder);
     if (!readers.open().isEmpty()) {
       messages().printf("%s is public, so anybody can read what comes back.%n", name);
     } else if (!readers.shared().isEmpty()) {
@@ -365,7 +366,7 @@ public final class Undo extends ClientCommand {
           keys.changeMany(
               isOnlyLastDeletion() ? request(folder).with("last", true) : request(folder));
     } catch (CommandFailure e) {
-      // A server of 1.3.0 refuses ?last=.
+      // An older server refuses ?last=.
       if (isOnlyLastDeletion() && e.hasStatusOf(ErrorCode.INVALID_REQUEST)) {
         return restoreKeyByKey(keys, folder);
       }
