@@ -1,9 +1,12 @@
 package io.kittenfs.kv;
 
+import io.kittenfs.access.http.VisibleFields;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Problem;
 import io.kittenfs.keys.KeyOutcome;
+import io.kittenfs.keys.ValueHeaders;
+import io.kittenfs.keys.ValueInfo;
 import io.kittenfs.model.Key;
 import io.kittenfs.wire.WireJson;
 import java.nio.ByteBuffer;
@@ -20,14 +23,17 @@ final class BatchAnswers {
   /**
    * The answer to a line that has run.
    *
+   * @param details empty if a value comes without its headers
    * @throws KittenException the failure that the line would have as a request of its own
    */
-  static byte[] of(BatchLine line, KeyOutcome outcome) {
+  static byte[] of(BatchLine line, KeyOutcome outcome, Optional<VisibleFields> details) {
     if (outcome.orThrow() instanceof KeyOutcome.Missing) {
       throw line.isUndo() ? KvResponses.noKeptValueError() : KvResponses.noSuchKeyError();
     }
     if (outcome instanceof KeyOutcome.Found found) {
-      return WireJson.write(of(line.key(), found));
+      Map<String, Object> answer = of(line.key(), found);
+      details.ifPresent(visible -> answer.put("headers", headersOf(found.info(), visible)));
+      return WireJson.write(answer);
     }
     if (outcome instanceof KeyOutcome.Written written) {
       Map<String, Object> answer = answer(line.key(), status(outcome));
@@ -66,6 +72,15 @@ final class BatchAnswers {
     value.info().fields().contentType().ifPresent(type -> answer.put("content_type", type));
     addValue(answer, value.bytes().get());
     return answer;
+  }
+
+  /** A header is kept with one character for each byte, and JSON wants the text. */
+  private static Map<String, String> headersOf(ValueInfo value, VisibleFields visible) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    ValueHeaders.describe(value, visible.filtering(headers::put));
+    headers.replaceAll((_, bytes) ->
+        new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+    return headers;
   }
 
   private static Map<String, Object> answer(Key key, int status) {

@@ -61,6 +61,9 @@ final class BatchRun {
   private final int maxSmallValueBytes;
   private final DeletionId deletion;
 
+  /** Whether the answer to a get has the headers of the value. */
+  private final boolean hasDetails;
+
   /** The lines whose answers are not written yet. */
   private final Deque<PendingLine> pending = new ArrayDeque<>();
 
@@ -91,7 +94,9 @@ final class BatchRun {
       AccessControl control,
       UpgradeGate upgrade,
       Scheduler scheduler,
-      List<BatchLine> lines) {
+      List<BatchLine> lines,
+      boolean hasDetails) {
+    this.hasDetails = hasDetails;
     this.mover = new KeyMover(exchange, keys, control, upgrade);
     this.scheduler = scheduler;
     this.exchange = exchange;
@@ -236,7 +241,13 @@ final class BatchRun {
       return;
     }
     try {
-      done.responseLine = BatchAnswers.of(done.line, outcome);
+      done.responseLine =
+          BatchAnswers.of(
+              done.line,
+              outcome,
+              hasDetails
+                  ? Optional.of(control.visibleFields(exchange, done.line.key().text()))
+                  : Optional.empty());
       done.statusLogger.accept(BatchAnswers.status(outcome));
     } catch (KittenException e) {
       fail(done, e);

@@ -10,6 +10,7 @@ import io.kittenfs.http.Documents;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.kv.request.WriteHeaders;
+import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.UpgradeGate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,6 +55,10 @@ final class KvBatch {
                   // Reads the whole body first, because many clients read no response before they
                   // have sent everything.
                   List<BatchLine> lines = lines(exchange);
+                  boolean hasDetails = exchange.query().flag(KvProtocol.DETAILS_PARAMETER);
+                  if (hasDetails && !lines.stream().allMatch(it -> it.method().equals("GET"))) {
+                    throw invalid("With details=true, a batch can only get. Nothing was done.");
+                  }
                   exchange.begin(200, KvList.NDJSON_TYPE);
                   new BatchRun(
                           exchange,
@@ -61,7 +66,8 @@ final class KvBatch {
                           control,
                           upgrade,
                           limits.scheduler(),
-                          lines)
+                          lines,
+                          hasDetails)
                       .answer();
                 }));
   }

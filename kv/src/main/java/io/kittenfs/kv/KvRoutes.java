@@ -130,7 +130,7 @@ public final class KvRoutes {
     routes.openTo(Access.PER_KEY).getKey("/explain", this::explain);
     routes
         .openTo(Access.KNOWN)
-        .post("/kv:batch", batch::answer)
+        .post("/kv:batch", batch::answer, KvProtocol.DETAILS_PARAMETER)
         .post("/kv:sign", new KvSign(routes.control())::answer);
   }
 

@@ -43,7 +43,6 @@ import java.util.stream.Stream;
 record VersionRoutes(
     ClusterKeys keys, AccessControl control, Bulkheads limits, InstantSource clock) {
   static final String AT_TIME_PARAMETER = "at";
-  private static final String DETAILS_PARAMETER = "details";
   private static final String TOTALS_PARAMETER = "totals";
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1_000;
@@ -67,7 +66,7 @@ record VersionRoutes(
             KvProtocol.PARTIAL_PARAMETER,
             AT_TIME_PARAMETER,
             TOTALS_PARAMETER,
-            DETAILS_PARAMETER)
+            KvProtocol.DETAILS_PARAMETER)
         .getKey(
             KvProtocol.VERSIONS_ROUTE,
             this::get,
@@ -77,7 +76,7 @@ record VersionRoutes(
             "after_version",
             "limit",
             TOTALS_PARAMETER,
-            DETAILS_PARAMETER);
+            KvProtocol.DETAILS_PARAMETER);
     routes
         .openTo(Access.ADMINS_AND_THEIR_SESSIONS)
         .putKey(
@@ -117,7 +116,7 @@ record VersionRoutes(
         () ->
             at.map(time -> gaps.gapsAtTime(all.prefix(), time))
                 .orElseGet(() ->
-                    exchange.query().flag(DETAILS_PARAMETER) && !all.partial()
+                    exchange.query().flag(KvProtocol.DETAILS_PARAMETER) && !all.partial()
                         ? gaps.gapsUnderPrefix(all.prefix())
                         : null));
   }
@@ -232,7 +231,8 @@ record VersionRoutes(
             .map(VersionEntry::version)
             .orElse(null),
         gaps.get(),
-        exchange.query().flag(DETAILS_PARAMETER) && details.stream().allMatch(Optional::isPresent)
+        exchange.query().flag(KvProtocol.DETAILS_PARAMETER)
+                && details.stream().allMatch(Optional::isPresent)
             ? details.stream()
                 .map(Optional::orElseThrow)
                 .map(it -> withTokens ? it : it.withoutTokens())

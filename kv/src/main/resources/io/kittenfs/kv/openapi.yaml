@@ -425,6 +425,7 @@ paths:
       tags: [keys]
       summary: Send many small requests in one, a line each; not atomic
       parameters:
+        - {name: details, in: query, description: "allows only get, and adds the headers of each value", schema: {type: boolean}}
         - {$ref: "#/components/parameters/Deletion"}
       requestBody:
         required: true
@@ -1441,6 +1442,7 @@ components:
         content_type: {type: string}
         value: {type: string}
         base64: {type: string}
+        headers: {type: object, description: with details, additionalProperties: {type: string}}
         restored: {type: boolean, description: for a move with restore}
         detail: {type: string}
     ToMove:

@@ -76,6 +76,41 @@ class BatchTest extends OnSharedWorkers {
   }
 
   @Test
+  void withDetailsAValueHasTheHeadersOfItsGet() {
+    for (String key : List.of(HERE, THERE)) {
+      client.sendText(
+          "PUT",
+          "/kv/" + key + "?ttl=1h",
+          "meow",
+          "Content-Type: text/plain",
+          "Cache-Control: no-cache",
+          "Content-Disposition: attachment; filename=cat.txt");
+      Reply alone = client.send("GET", "/kv/" + key);
+
+      JsonNode headers =
+          client
+              .sendText("POST", "/kv:batch?details=true", "{\"get\": \"" + key + "\"}")
+              .json()
+              .path("headers");
+
+      assertThat(headers.properties())
+          .allSatisfy(it -> assertThat(it.getValue().asText()).isEqualTo(alone.header(it.getKey())))
+          .extracting(Map.Entry::getKey)
+          .contains("ETag", "Repr-Digest", "Expires", "Content-Disposition", "Kitten-Stored");
+    }
+  }
+
+  @Test
+  void aBatchWithDetailsChangesNothing() {
+    Reply reply =
+        client.sendText(
+            "POST", "/kv:batch?details=true", "{\"put\": \"unwritten\", \"value\": \"a\"}");
+
+    assertThat(reply.detail()).contains("can only get");
+    assertThat(client.send("GET", "/kv/unwritten").status()).isEqualTo(404);
+  }
+
+  @Test
   void aLineBringsAValueBackUnlessItWasDeletedForever() {
     for (String key : List.of(HERE, THERE)) {
       List<JsonNode> answers =

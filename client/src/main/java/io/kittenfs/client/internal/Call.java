@@ -127,7 +127,10 @@ public record Call(
   }
 
   boolean isWrite() {
-    return !isRead() && !parameters.containsKey("dry_run") && !path.equals("/kv:sign");
+    return !isRead()
+        && !parameters.containsKey("dry_run")
+        && !path.equals("/kv:sign")
+        && !(path.equals("/kv:batch") && parameters.containsKey("details"));
   }
 
   boolean canSend() {

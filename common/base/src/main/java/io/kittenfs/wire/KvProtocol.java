@@ -38,6 +38,9 @@ public final class KvProtocol {
   /** Header field for a reader who may not see the retention or the legal hold of a value. */
   public static final String LOCK_WITHHELD_HEADER = "Kitten-Lock-Withheld";
 
+  /** Asks for all that a backup needs to know of each value, in a list of versions or a batch. */
+  public static final String DETAILS_PARAMETER = "details";
+
   /**
    * Header field of the response to HEAD if a lifecycle rule deletes the value before its own
    * expiry: {@code at=TIME&rule=ID}, as a query string.

@@ -96,6 +96,7 @@ class LimitsOfPoliciesIT {
                 reader.basic("GET", "/kv/box/a?wait=1ms", "", "If-None-Match: \"other\""),
                 reader.basic("GET", "/kv:versions/box/a?version=" + version, ""),
                 reader.basic("GET", "/kv:versions?prefix=box/&details=true", ""),
+                reader.basic("POST", "/kv:batch?details=true", "{\"get\": \"box/a\"}"),
                 reader.s3("GET", "/box?list-type=2&metadata=true", ""),
                 reader.s3("GET", "/box?versions&metadata=true", "")))
         .allMatch(reply -> reply.status() == 200)
