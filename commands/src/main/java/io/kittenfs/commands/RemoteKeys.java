@@ -488,6 +488,11 @@ public final class RemoteKeys {
             asPartOfDeletion(Call.of("POST", "/kv:batch").withBody(Body.of(lines)))));
   }
 
+  /** Returns the body of an answer, and asks each node at most once. The caller closes it. */
+  public InputStream streamOnce(Call call) throws CommandFailure {
+    return runTranslatingFailure(() -> nodeTransport.stream(call));
+  }
+
   /** Marks a request as a part of this command's deletion, which one undo then reverts. */
   public Call asPartOfDeletion(Call call) {
     return call.withHeaders(Map.of(KvProtocol.DELETION_HEADER, deletion));
@@ -495,7 +500,7 @@ public final class RemoteKeys {
 
   /** Sends a request that changes many keys, and returns its totals. */
   public FolderTotals changeMany(Call call) throws IOException {
-    return ProgressLines.totals(runTranslatingFailure(() -> nodeTransport.stream(call)));
+    return ProgressLines.totals(streamOnce(call));
   }
 
   /** The buckets that the token may see, by name. Its first page is read at once. */

@@ -69,7 +69,8 @@ class LayersTest {
                 master.routes master
               commands commands.legacy commands.cluster commands.selection commands.objects
                 commands.changes commands.buckets commands.accounts commands.cp commands.restic
-                commands.targets commands.snapshots commands.backup commands.mirror
+                commands.targets commands.snapshots commands.readahead
+                commands.backup commands.mirror
                 commands.foreign
               app.home app.background app.disks app.minio.drives app.minio app.legacy
                 app.backups app.serve app

@@ -2,12 +2,12 @@ package io.kittenfs.commands.backup;
 
 import com.google.common.io.Closer;
 import io.kittenfs.client.Value;
-import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TempFiles;
+import io.kittenfs.commands.readahead.ReadAhead;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.error.ErrorCode;
@@ -202,13 +202,14 @@ final class BackupRun {
               KeyLine gone = known.read().orElseThrow();
               steps.add(() -> updatedList.add(gone));
             }
+            history.notePresent(listed);
             Optional<KeyLine> line = known.find(listed.key());
             if (passNumber == 1 && isInEarlierBackup(before, listed)) {
               unchangedObjectCount++;
               steps.add(() -> updatedList.add(listed));
             } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
               steps.add(
-                  Call.ofKey("GET", listed.key().text()),
+                  listed.key().text(),
                   size,
                   request -> addTo(updatedList, save(archive, passNumber, listed, line, request)));
             } else {
@@ -252,6 +253,7 @@ final class BackupRun {
           currentLine.etag().equals(value.header("ETag").orElse(null))
               ? currentLine
               : line(key, value);
+      history.notePresent(line);
       archive.add(Integer.toString(passNumber), line, value);
       savedObjectCount += earlierLine.isEmpty() ? 1 : 0;
       bytes += value.size();

@@ -77,6 +77,13 @@ final class KeyList implements Closeable {
     }
   }
 
+  /** Adds all lines to another list. */
+  void copyTo(KeyList other) throws IOException {
+    if (out != null) {
+      bytes().copyTo(other.out());
+    }
+  }
+
   ByteSource bytes() throws IOException {
     if (out == null) {
       return ByteSource.empty();

@@ -10,6 +10,7 @@ import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.StoredFields;
+import io.kittenfs.commands.readahead.ReadAhead;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.BucketName;
@@ -29,7 +30,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -50,6 +50,7 @@ final class SavedHistory {
   private long heldValueCount;
   private long unreadableHeldCount;
   private long failedCount;
+  private boolean hasValuesWithoutVersion;
 
   /** The folders of the buckets that have versions, in the order of their keys. */
   private final SortedSet<String> versionedBucketFolders = new TreeSet<>();
@@ -131,10 +132,16 @@ final class SavedHistory {
             });
   }
 
+  /** Must get each line of the present values, to learn which lists have their details. */
+  void notePresent(KeyLine line) {
+    hasValuesWithoutVersion |= !line.isVersion();
+    noteBucket(line);
+  }
+
   private void noteBucket(KeyLine line) {
-    BucketName.of(line.key())
-        .filter(any -> line.isVersion())
-        .ifPresent(name -> versionedBucketFolders.add(name + "/"));
+    if (line.isVersion()) {
+      BucketName.of(line.key()).ifPresent(name -> versionedBucketFolders.add(name + "/"));
+    }
   }
 
   /**
@@ -146,8 +153,9 @@ final class SavedHistory {
   void copyWithVersionDetails(
       KeyList present, Set<String> otherVersionedBuckets, KeyList outputList) throws IOException {
     otherVersionedBuckets.forEach(name -> versionedBucketFolders.add(name + "/"));
-    try (KeyList.Reader lines = present.open()) {
-      lines.forEach(this::noteBucket);
+    if (versionedBucketFolders.isEmpty()) {
+      present.copyTo(outputList);
+      return;
     }
     try (KeyList.Reader lines = present.open()) {
       for (String bucket : versionedBucketFolders) {
@@ -165,12 +173,12 @@ final class SavedHistory {
    * @return false if a damaged record has hidden some of them
    */
   boolean copyWithAuthorsAndTags(KeyList present, KeyList outputList) throws IOException {
-    AtomicBoolean lacksAny = new AtomicBoolean();
-    try (KeyList.Reader lines = present.open()) {
-      lines.forEach(line -> lacksAny.compareAndSet(false, !line.isVersion()));
+    if (!hasValuesWithoutVersion) {
+      present.copyTo(outputList);
+      return true;
     }
     try (KeyList.Reader lines = present.open()) {
-      boolean isWhole = !lacksAny.get() || listAuthorsAndTags(lines, outputList);
+      boolean isWhole = listAuthorsAndTags(lines, outputList);
       lines.forEach(outputList::add);
       return isWhole;
     }
