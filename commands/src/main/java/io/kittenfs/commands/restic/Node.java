@@ -1,6 +1,7 @@
 package io.kittenfs.commands.restic;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.common.collect.Comparators;
 import com.google.common.hash.HashCode;
 import java.time.Instant;
@@ -12,6 +13,8 @@ import java.util.Optional;
  * An entry of a tree, with the components of restic's JSON.
  *
  * @param name with a backslash before each quotation mark and backslash
+ * @param mtime null in a node that was read, like {@code atime}: parsing it is slow, and a restore
+ *     takes the times from an attribute
  * @param content the ids of the chunks of a file; null for a folder
  * @param subtree the id of the tree of a folder; null for a file
  */
@@ -20,8 +23,8 @@ public record Node(
     String name,
     String type,
     Long mode,
-    Instant mtime,
-    Instant atime,
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY) Instant mtime,
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY) Instant atime,
     Long size,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Attribute> extendedAttributes,
     List<String> content,

@@ -7,6 +7,7 @@ import com.google.common.hash.HashingOutputStream;
 import com.google.common.io.ByteSource;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
+import io.kittenfs.files.IoAction;
 import io.kittenfs.tasks.Scheduler;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -26,7 +27,8 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Stores the blobs that a repository lacks. It fills packs in temporary files, and sends each while
- * the next is filled. Used by one thread at a time.
+ * the next is filled. A large blob is packed while the caller gets the next. Used by one thread at
+ * a time.
  */
 public final class PackWriter implements Closeable {
   /** The size of the blobs into which a file is cut. */
@@ -35,12 +37,18 @@ public final class PackWriter implements Closeable {
   private static final int MAX_BLOBS_PER_PACK = 10_000;
   private static final int MAX_UPLOADS = 3;
 
+  /** A smaller blob is packed in less time than it takes to wake another thread. */
+  private static final int MIN_BYTES_FOR_A_THREAD = 32 << 10;
+
   private final Repository repository;
   private final Index index;
   private final Scheduler scheduler;
   private final Map<Blob.Type, OpenPack> openPacks = new EnumMap<>(Blob.Type.class);
   private final Deque<CompletableFuture<Void>> uploads = new ArrayDeque<>();
   private long addedBytes;
+
+  /** The work on the last blob. It owns the open packs until it ends. */
+  private CompletableFuture<Void> packing = CompletableFuture.completedFuture(null);
 
   /** A pack that is being filled. */
   private record OpenPack(Path file, HashingOutputStream out, SequencedMap<HashCode, Blob> blobs) {
@@ -60,6 +68,7 @@ public final class PackWriter implements Closeable {
   /** Stores a blob unless the repository has it, and returns its id. */
   public HashCode add(Blob.Type type, ByteSource plain) throws IOException {
     HashCode id = Repository.idOf(plain);
+    await(packing);
     if (index.goodCopies(id, type).isEmpty()
         && !(openPacks.containsKey(type) && openPacks.get(type).blobs().containsKey(id))) {
       addCopy(id, type, plain);
@@ -69,7 +78,26 @@ public final class PackWriter implements Closeable {
 
   /** Stores a blob with this id, even if the repository has it. */
   void addCopy(HashCode id, Blob.Type type, ByteSource plain) throws IOException {
+    await(packing);
+    if (openPacks.containsKey(type) && isFull(openPacks.get(type))) {
+      finish(type);
+    }
     OpenPack pack = openPack(type);
+    if (plain.size() < MIN_BYTES_FOR_A_THREAD || plain.size() > CHUNK_BYTES) {
+      append(pack, id, type, plain);
+    } else {
+      ByteSource copy = ByteSource.wrap(plain.read());
+      packing = start("backup-packing", () -> append(pack, id, type, copy));
+    }
+  }
+
+  private boolean isFull(OpenPack pack) {
+    return pack.size() >= repository.around().packBytes()
+        || pack.blobs().size() == MAX_BLOBS_PER_PACK;
+  }
+
+  private void append(OpenPack pack, HashCode id, Blob.Type type, ByteSource plain)
+      throws IOException {
     try (Buffer packed = repository.compression().compress(plain)) {
       boolean isCompressed = repository.allowsCompression() && packed.size() < plain.size();
       ByteSource bytes = isCompressed ? packed.bytes() : plain;
@@ -77,10 +105,6 @@ public final class PackWriter implements Closeable {
       int length = Math.toIntExact(bytes.size() + CipherKey.OVERHEAD);
       int plainLength = isCompressed ? Math.toIntExact(plain.size()) : 0;
       pack.blobs().put(id, new Blob(id, type, pack.size(), length, plainLength));
-    }
-    if (pack.size() >= repository.around().packBytes()
-        || pack.blobs().size() == MAX_BLOBS_PER_PACK) {
-      finish(type);
     }
   }
 
@@ -104,37 +128,50 @@ public final class PackWriter implements Closeable {
     String path = index.add(pack.out().hash(), blobs, Index.NO_FILE).path();
     addedBytes += PackHeader.packSize(blobs);
     openPacks.remove(type);
-    uploads.add(
-        CompletableFuture.runAsync(
-            () -> upload(pack.file(), path), scheduler.threads("backup-upload")));
+    uploads.add(start("backup-upload", () -> upload(pack.file(), path)));
   }
 
-  private void upload(Path file, String path) {
+  private void upload(Path file, String path) throws IOException {
     try (Closeable _ = () -> Files.delete(file)) {
       repository.storage().write(path, MoreFiles.asByteSource(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    }
+  }
+
+  private CompletableFuture<Void> start(String threadName, IoAction work) {
+    return CompletableFuture.runAsync(
+        () -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        scheduler.threads(threadName));
+  }
+
+  private void await(CompletableFuture<Void> work) throws IOException {
+    try {
+      scheduler.join(work);
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof UncheckedIOException failure) {
+        throw failure.getCause();
+      }
+      Throwables.throwIfUnchecked(e.getCause());
+      throw e;
     }
   }
 
   /** A failed upload stays in the queue, so that no later call takes its pack for stored. */
   private void awaitUploads(int remaining) throws IOException {
     while (uploads.size() > remaining) {
-      try {
-        scheduler.join(uploads.getFirst());
-      } catch (CompletionException e) {
-        if (e.getCause() instanceof UncheckedIOException failure) {
-          throw failure.getCause();
-        }
-        Throwables.throwIfUnchecked(e.getCause());
-        throw e;
-      }
+      await(uploads.getFirst());
       var _ = uploads.removeFirst();
     }
   }
 
   /** Returns when the storage has all blobs that were added. */
   void flush() throws IOException {
+    await(packing);
     for (Blob.Type type : List.copyOf(openPacks.keySet())) {
       finish(type);
     }
@@ -149,6 +186,7 @@ public final class PackWriter implements Closeable {
   /** Drops the packs that are not full, and waits for the uploads that have begun. */
   @Override
   public void close() throws IOException {
+    var _ = scheduler.awaitUninterruptibly(packing, Scheduler.FOREVER);
     for (CompletableFuture<Void> upload : uploads) {
       var _ = scheduler.awaitUninterruptibly(upload, Scheduler.FOREVER);
     }
