@@ -256,7 +256,8 @@ public final class BackupSchedule implements BackupReports {
         state = state.withIsRunning(true);
         Predicate<HashCode> packs =
             settings.packsToRead(now()).or(repository.packsDamagedAtRemoval()::contains);
-        report(
+        Duration began = uptime();
+        SnapshotRun.Result result =
             new SnapshotRun(
                     repository,
                     source,
@@ -264,7 +265,8 @@ public final class BackupSchedule implements BackupReports {
                     BackupSnapshot.Kind.SCHEDULED,
                     store.secret(),
                     packs)
-                .run(store.id(), lock, this::observations));
+                .run(store.id(), lock, this::observations);
+        report(result, uptime().minus(began));
       }
     }
     look(store);
@@ -276,15 +278,16 @@ public final class BackupSchedule implements BackupReports {
         BackupNotes.confirmedIn(directory), drift.compareTo(MAX_CLOCK_DRIFT) > 0);
   }
 
-  private void report(SnapshotRun.Result result) {
+  private void report(SnapshotRun.Result result, Duration took) {
     clockOrigin = now().minus(uptime());
     isRemovalDue = true;
     BackupSnapshot snapshot = result.snapshot();
     LOGGER.info(
-        "The backup is {}: snapshot {} has added {}; {}",
+        "The backup is {}: snapshot {} has added {} in {} ms; {}",
         snapshot.facts().isComplete() ? "complete" : "incomplete",
         snapshot.name(),
         Display.size(snapshot.facts().addedBytes()),
+        took.toMillis(),
         result.summary());
   }
 
