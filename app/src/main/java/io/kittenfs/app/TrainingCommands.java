@@ -3,10 +3,12 @@ package io.kittenfs.app;
 import com.google.common.base.Splitter;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.targets.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -38,6 +40,8 @@ record TrainingCommands(Path directory) {
           "rm --yes kv:box/moved/",
           "rm kv:box/files/large",
           "undo kv:box/files/large",
+          "backup --to ./backups",
+          "backup --to ./backups",
           "status",
           "bucket ls",
           "token ls",
@@ -52,6 +56,8 @@ record TrainingCommands(Path directory) {
       Files.writeString(folder.resolve(Integer.toString(number)), "meow\n".repeat(number));
     }
     Files.write(files.resolve("large"), new byte[LARGE_BYTES]);
+    Map<String, String> withPassword = new HashMap<>(variables);
+    withPassword.put(Target.PASSWORD_VARIABLE, "only for the training");
     List<String> failed = new ArrayList<>();
     for (String line : LINES) {
       String[] words =
@@ -60,7 +66,7 @@ record TrainingCommands(Path directory) {
               .map(word ->
                   word.startsWith("./") ? directory.resolve(word.substring(2)).toString() : word)
               .toArray(String[]::new);
-      if (Main.commandLine(CommandContext.ofProcess(variables), words[0]).execute(words)
+      if (Main.commandLine(CommandContext.ofProcess(withPassword), words[0]).execute(words)
           != CommandLine.ExitCode.OK) {
         failed.add(line);
       }
