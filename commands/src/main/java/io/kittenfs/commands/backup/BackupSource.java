@@ -6,7 +6,7 @@ import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
-import io.kittenfs.model.PartKey;
+import io.kittenfs.model.InternalKeys;
 import java.io.IOException;
 import java.util.function.Predicate;
 
@@ -68,6 +68,6 @@ public record BackupSource(RemoteKeys keys, String folder, boolean isPartial) {
 
   /** False for the records that the store keeps about buckets and uploads. */
   private boolean isOfUser(String key) {
-    return !key.startsWith(PartKey.PREFIX) || !folder.isEmpty();
+    return !InternalKeys.isInReservedFolder(key) || !folder.isEmpty();
   }
 }

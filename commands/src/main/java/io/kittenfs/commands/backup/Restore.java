@@ -1,6 +1,5 @@
 package io.kittenfs.commands.backup;
 
-import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
@@ -178,7 +177,10 @@ public final class Restore extends ClientCommand {
       return;
     }
     Archive archive = source.read(named, failures);
-    RemoteKeys store = needsStore && secret.isPresent() ? logIn(keys, secret.get(), archive) : keys;
+    RemoteKeys store =
+        needsStore && secret.isPresent()
+            ? StoreSecret.logIn(this, keys, secret.get(), archive, wantsSettings == null)
+            : keys;
     restoreChain(
         store,
         new Chain(List.of(archive), key -> isWanted(key, named)),
@@ -187,33 +189,8 @@ public final class Restore extends ClientCommand {
     boolean isWhole =
         named.isEmpty() && includesSettings() && !selection.excludesAny() && !isWithoutVersions;
     if (isWhole && !isReadOnly() && failures.count() == 0) {
-      String id = Strings.nullToEmpty(store.nodeInfo().cluster());
-      if (!source.isOf(id)) {
-        source.passOn(id);
-      }
+      source.passOnTo(store);
     }
-  }
-
-  /**
-   * The store with the saved secret as its token, since a new store knows no other that the user
-   * has. Refuses a store in which the saved users could not work.
-   */
-  private RemoteKeys logIn(RemoteKeys keys, String secret, Archive backup) throws IOException {
-    RemoteKeys withSecret = connectWithToken(secret);
-    if (StoreSecret.isTokenOf(withSecret)) {
-      return withSecret;
-    }
-    Manifest manifest = backup.manifest().orElse(Manifest.DAMAGED);
-    if (wantsSettings == null
-        && manifest.settings().filter(SettingsDocument::hasTokens).isPresent()
-        && !manifest.isOfStore(keys.storeId())) {
-      throw new CommandFailure(
-          "The saved users, keys and links need the old store's secret, which this store lacks."
-              + " Nothing was restored. Start the server on empty disks, with KITTEN_BACKUP_TO and"
-              + " KITTEN_BACKUP_PASSWORD and without a secret: it then takes the old one."
-              + " --print-secret shows it, and --settings goes on without it.");
-    }
-    return keys;
   }
 
   /**

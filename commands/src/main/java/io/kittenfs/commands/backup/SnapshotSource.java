@@ -1,10 +1,12 @@
 package io.kittenfs.commands.backup;
 
+import com.google.common.base.Strings;
 import com.google.common.io.Closer;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
+import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.restic.Lock;
 import io.kittenfs.commands.restic.Session;
 import io.kittenfs.commands.restic.Snapshots;
@@ -148,12 +150,12 @@ final class SnapshotSource implements Closeable {
     return StoreSecret.of(snapshot, history, session.reader());
   }
 
-  boolean isOf(String store) {
-    return snapshot.isOf(store);
-  }
-
   /** Records that a new store has all of the snapshot, so that its server may remove old ones. */
-  void passOn(String store) {
+  void passOnTo(RemoteKeys keys) throws IOException {
+    String store = Strings.nullToEmpty(keys.nodeInfo().cluster());
+    if (snapshot.isOf(store)) {
+      return;
+    }
     try {
       var _ =
           repository.add(

@@ -9,8 +9,8 @@ import io.kittenfs.commands.TempFiles;
 import io.kittenfs.commands.restic.ChunkedFile;
 import io.kittenfs.commands.restic.PackWriter;
 import io.kittenfs.commands.restic.TreeWriter;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Metadata;
-import io.kittenfs.model.PartKey;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +115,7 @@ final class SnapshotWriter implements ArchiveWriter, Closeable {
                   SnapshotArchive.HISTORY, name, line.id(), line.hasValue() ? "" : ".deleted");
     } else {
       path = (line.isSaved() ? SnapshotArchive.OBJECTS : SnapshotArchive.UNSAVED) + "/" + name;
-      if (line.isSaved() && !key.startsWith(PartKey.PREFIX)) {
+      if (line.isSaved() && !InternalKeys.isInReservedFolder(key)) {
         objectCount++;
         objectBytes += file.size();
       }

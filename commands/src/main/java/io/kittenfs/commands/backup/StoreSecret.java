@@ -37,7 +37,7 @@ public final class StoreSecret {
   }
 
   /** Whether a client logs in with the secret of its store. */
-  static boolean isTokenOf(RemoteKeys keys) throws IOException {
+  private static boolean isTokenOf(RemoteKeys keys) throws IOException {
     try {
       return senderOf(keys).kind().equals("secret");
     } catch (CommandFailure e) {
@@ -46,6 +46,32 @@ public final class StoreSecret {
       }
       throw e;
     }
+  }
+
+  /**
+   * The store with the saved secret as its token, since a new store knows no other that the user
+   * has.
+   *
+   * @param needsUsers whether to refuse a store in which the saved users could not work
+   */
+  static RemoteKeys logIn(
+      ClientCommand command, RemoteKeys keys, String secret, Archive backup, boolean needsUsers)
+      throws IOException {
+    RemoteKeys withSecret = command.connectWithToken(secret);
+    if (isTokenOf(withSecret)) {
+      return withSecret;
+    }
+    Manifest manifest = backup.manifest().orElse(Manifest.DAMAGED);
+    if (needsUsers
+        && manifest.settings().filter(SettingsDocument::hasTokens).isPresent()
+        && !manifest.isOfStore(keys.storeId())) {
+      throw new CommandFailure(
+          "The saved users, keys and links need the old store's secret, which this store lacks."
+              + " Nothing was restored. Start the server on empty disks, with KITTEN_BACKUP_TO and"
+              + " KITTEN_BACKUP_PASSWORD and without a secret: it then takes the old one."
+              + " --print-secret shows it, and --settings goes on without it.");
+    }
+    return keys;
   }
 
   /** Whether the store lets everybody in. */
