@@ -1,12 +1,7 @@
 # shellcheck shell=bash
 
-# The store is younger than an hour, and nobody types the password.
-kittenfs() {
-  case "$1 ${2:-}" in
-    "user passwd") command kittenfs "$@" <<<a-new-password ;;
-    *) command kittenfs "${@/an hour ago/${before_the_damage:-}}" ;;
-  esac
-}
+# The store is younger than an hour.
+kittenfs() { command kittenfs "${@/an hour ago/${before_the_damage:-}}"; }
 
 before_recovery() {
   start_backup_target
@@ -45,5 +40,3 @@ before_recovery_i_lost_my_token() {
   anna_reads_the_recipe
   await kittenfs status --check
 }
-
-before_recovery_end() { anna_reads_the_recipe a-new-password; }
