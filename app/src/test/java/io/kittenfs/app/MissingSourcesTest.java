@@ -64,6 +64,14 @@ class MissingSourcesTest {
   }
 
   @Test
+  void theRefusalOfAMissingBucketSaysHowToCreateIt() {
+    for (String line : List.of("ls kv:fotos/", "mirror kv:fotos/ " + directory)) {
+      assertThat(owner.run(CommandFailure.NOT_FOUND, line)).contains("bucket create fotos");
+    }
+    assertThat(owner.run(CommandFailure.NOT_FOUND, "ls kv:photos/2025/")).doesNotContain("create");
+  }
+
+  @Test
   void aPipeWithoutOutputReplacesNoContent() {
     owner.machine.put("dumps/shop", "rows");
 

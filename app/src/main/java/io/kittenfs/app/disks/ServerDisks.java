@@ -214,10 +214,19 @@ public final class ServerDisks {
       String type = disk.getValue().map(Mount::type).orElse("");
       Optional<String> risk = NetworkFileSystems.warning(disk.getKey().toAbsolutePath(), type);
       if (risk.isPresent() && areNew() && !NetworkFileSystems.mayBeSharedFolder(type)) {
-        throw KittenException.invalid(risk.get() + " No store was created.");
+        throw KittenException.invalid(
+            risk.get() + " No store was created." + importHint(disk.getKey().toAbsolutePath()));
       }
       risk.ifPresent(warnings);
     }
+  }
+
+  /** The step for a store that would lie beside MinIO's files; empty for any other. */
+  private static String importHint(Path store) {
+    return Files.isDirectory(store.resolveSibling(".minio.sys"))
+        ? " To import MinIO's data, run kittenfs serve --minio LOCAL_DIR --restore %s"
+            .formatted(store.getParent())
+        : "";
   }
 
   /** Whether no directory has, or had, a store. */

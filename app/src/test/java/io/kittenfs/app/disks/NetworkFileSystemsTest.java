@@ -50,6 +50,14 @@ class NetworkFileSystemsTest {
   }
 
   @Test
+  void theRefusalBesideMinioNamesTheImport() throws IOException {
+    Files.createDirectory(share.resolve(".minio.sys"));
+
+    assertThatThrownBy(() -> check("nfs", share.resolve(".kittenfs-data")))
+        .hasMessageEndingWith("--restore " + share);
+  }
+
+  @Test
   void anExistingStoreGetsAWarning() throws IOException {
     KittenServer.start(ServerSettings.of(share)).close();
 

@@ -26,7 +26,13 @@ public record Sources(RemoteKeys keys) {
   public void requireMayBeEmpty(String prefix) throws IOException {
     String name = prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix;
     if (!prefix.isEmpty() && !hasBucket(name)) {
-      throw CommandFailure.nothingUnder(ClientCommand.printable(prefix));
+      CommandFailure nothing = CommandFailure.nothingUnder(ClientCommand.printable(prefix));
+      throw BucketName.isValid(name)
+          ? new CommandFailure(
+              "%s Check its name, or create the bucket with `kittenfs bucket create %s`."
+                  .formatted(nothing.getMessage(), name),
+              nothing.exitCode())
+          : nothing;
     }
   }
 

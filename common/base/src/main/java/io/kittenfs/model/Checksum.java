@@ -52,7 +52,11 @@ public record Checksum(Sink sink, Supplier<byte[]> result) {
       case "sha256" -> ofDigest("SHA-256");
       case "sha512" -> ofDigest("SHA-512");
       case "md5" -> ofDigest("MD5");
-      default -> throw KittenException.invalid("Unknown checksum algorithm: " + algorithm + ".");
+      default ->
+          throw KittenException.invalid(
+              "Unknown checksum algorithm: "
+                  + algorithm
+                  + ". Use CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512 or MD5.");
     };
   }
 

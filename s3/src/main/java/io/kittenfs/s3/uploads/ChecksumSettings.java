@@ -71,7 +71,9 @@ record ChecksumSettings(Optional<String> algorithm, String type) {
       throw new S3Error(
           400,
           "BadDigest",
-          "This upload began with the checksum type " + type + ". Nothing was stored.");
+          "This upload began with the checksum type "
+              + type
+              + ". Nothing was stored; send that type, or none.");
     }
     return type.isEmpty() ? repeated : type;
   }
