@@ -50,6 +50,16 @@ again_by_restic() { "$restic" -r "$scratch/restic" backup "$scratch/files"; }
 first_by_kittenfs() { again_by_kittenfs; }
 again_by_kittenfs() { "$root/kittenfs" backup --to "$scratch/ours"; }
 
+# Lets the server make two backups of the unchanged store, and notes how long the second has taken.
+by_server() { # CASE
+  local data=("$scratch"/kittenfs.*)
+  end_nodes
+  kittenfs_data=${data[0]} kittenfs_port=$kittenfs start_kittenfs 1 --backup-to "$scratch/ours" --backup-every 1min
+  timeout 300 sh -c "until [ \$(grep -c 'The backup is complete' '${data[0]}/$kittenfs.log') -ge 2 ]; do sleep 1; done"
+  sed -n 's/.*The backup is complete.* in \([0-9]*\) ms.*/\1/p' "${data[0]}/$kittenfs.log" |
+    awk 'NR == 2 { print $1 / 1000 }' >"$scratch/result.$1"
+}
+
 compare() { # CASE
   local round run program
   "$root/kittenfs" cp "$scratch/files" kv:files/ >/dev/null 2>&1
@@ -62,6 +72,8 @@ compare() { # CASE
   for run in first again; do
     echo "| $1, $run | $(median "$1-$run-kittenfs" 1 1 %.1f); $(median "$1-$run-restic" 1 1 %.1f) | $(ratio "$1-$run-restic" "$1-$run-kittenfs") |"
   done
+  by_server "$1-server"
+  echo "| $1, again by the server | $(median "$1-server" 1 1 %.1f); $(median "$1-again-restic" 1 1 %.1f) | |"
 }
 
 put_objects() { # FIRST LAST
