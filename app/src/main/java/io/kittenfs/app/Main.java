@@ -31,6 +31,7 @@ import io.kittenfs.commands.cluster.Status;
 import io.kittenfs.commands.cluster.Trace;
 import io.kittenfs.commands.cp.Cp;
 import io.kittenfs.commands.cp.Mv;
+import io.kittenfs.commands.diff.Diff;
 import io.kittenfs.commands.mirror.Mirror;
 import io.kittenfs.commands.mirror.Watch;
 import io.kittenfs.commands.objects.Cat;
@@ -145,6 +146,7 @@ public final class Main {
     all.put("mv", () -> new Mv(context));
     all.put("ls", () -> new Ls(context));
     all.put("du", () -> new Du(context));
+    all.put("diff", () -> new Diff(context));
     all.put("cat", () -> new Cat(context));
     all.put("stat", () -> new Stat(context));
     all.put("rm", () -> new Rm(context));

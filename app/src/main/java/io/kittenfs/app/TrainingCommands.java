@@ -31,6 +31,7 @@ record TrainingCommands(Path directory) {
           "cp ./files kv:box/files",
           "cp ./files kv:box/files",
           "cp kv:box/files ./copy",
+          "diff ./copy kv:box/files",
           "ls -l",
           "ls -r kv:box/",
           "du kv:box/",

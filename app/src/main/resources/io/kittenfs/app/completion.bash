@@ -7,7 +7,7 @@ _complete_kittenfs_names() {
     ! rests=$("${COMP_WORDS[0]}" generate-completion --line="$line" 2>/dev/null && echo .); then
     _complete_kittenfs "$@"
     # These commands take local files, too.
-    case ${BASH_VERSION:+${COMP_WORDS[1]}} in cp | mv | mirror | backup | restore) compopt -o default ;; esac
+    case ${BASH_VERSION:+${COMP_WORDS[1]}} in cp | mv | diff | mirror | backup | restore) compopt -o default ;; esac
     return
   fi
   COMPREPLY=()

@@ -35,6 +35,7 @@ class FailuresOfEveryCommandIT {
           "cat kv:a/1",
           "stat kv:a/1",
           "du kv:a/",
+          "diff kv:a/ kv:a/",
           "share kv:a/1",
           "status",
           "public",

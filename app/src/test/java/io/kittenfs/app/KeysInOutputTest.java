@@ -32,6 +32,8 @@ class KeysInOutputTest {
               "ls --at 0s",
               "du",
               "stat",
+              "diff % kv:",
+              "diff --json % kv:",
               "cp --dry-run % kv:copy/",
               "mv --dry-run % kv:copy/",
               "mirror --dry-run % " + directory.resolve("copy"),

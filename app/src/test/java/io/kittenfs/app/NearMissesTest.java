@@ -49,7 +49,17 @@ class NearMissesTest {
   /** A line for each command whose first argument is in the store, with a place for that. */
   static Stream<String> linesWithAKey() {
     Map<String, String> rests =
-        Map.of("cp", " copy", "mv", " kv:moved/", "mirror", " copy", "backup", " all.tar");
+        Map.of(
+            "cp",
+            " copy",
+            "diff",
+            " kv:photos/Beach/",
+            "mv",
+            " kv:moved/",
+            "mirror",
+            " copy",
+            "backup",
+            " all.tar");
     return below(Main.commandLine(Map.of()))
         .filter(command ->
             rests.containsKey(lineOf(command))

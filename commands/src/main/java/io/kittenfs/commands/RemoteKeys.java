@@ -216,7 +216,8 @@ public final class RemoteKeys {
     list(prefix, Map.of("salvage", "true"), reader);
   }
 
-  void list(
+  /** As {@link #list(String, EntryVisitor)}, with whole entries and further query parameters. */
+  public void list(
       String prefix, Map<String, String> parameters, Sequence.Visitor<? super ListingEntry> reader)
       throws IOException {
     Optional<String> after = Optional.empty();

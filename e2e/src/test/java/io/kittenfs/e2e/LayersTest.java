@@ -71,7 +71,7 @@ class LayersTest {
                 commands.changes commands.buckets commands.accounts commands.cp commands.restic
                 commands.targets commands.snapshots commands.readahead
                 commands.backup commands.mirror
-                commands.foreign
+                commands.foreign commands.diff
               app.home app.background app.disks app.minio.drives app.minio app.legacy
                 app.backups app.serve app
               junit

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.io.MoreFiles;
 import io.kittenfs.app.OneMachine;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.PartFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ class CpLikeGnuIT {
         .isEqualTo(CommandFailure.FAILED);
     assertThat(soft).hasContent("1");
     assertThat(hard).hasContent("1");
-    assertThat(directory).isDirectoryNotContaining(TargetFile::isUnfinished);
+    assertThat(directory).isDirectoryNotContaining(PartFile::isPartFile);
   }
 
   @Test

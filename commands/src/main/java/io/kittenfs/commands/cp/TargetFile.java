@@ -23,11 +23,6 @@ public final class TargetFile {
 
   private TargetFile() {}
 
-  /** Whether a file is the part file of a download that runs, or was killed. */
-  static boolean isUnfinished(Path file) {
-    return PartFile.isPartFile(file);
-  }
-
   static void write(Path file, Content content) throws IOException {
     if (!Files.exists(file)) {
       if (Files.isSymbolicLink(file)) {

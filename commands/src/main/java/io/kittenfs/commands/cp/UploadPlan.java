@@ -11,14 +11,11 @@ import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.SortedSpool;
 import io.kittenfs.commands.selection.KeyLookup;
 import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.LocalFiles;
 import io.kittenfs.commands.selection.Selection;
-import io.kittenfs.model.InternalKeys;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,7 +69,7 @@ final class UploadPlan implements Closeable {
     }
     if (Files.isDirectory(source)) {
       sources.add(new Source(source, Optional.of(RemoteKeys.folder(targetKeyOrFolder))));
-      addFolder(source, RemoteKeys.folder(targetKeyOrFolder), "");
+      addFolder(source, RemoteKeys.folder(targetKeyOrFolder));
     } else if (!selection.excludes(source.getFileName().toString())) {
       String key =
           targetKeyOrFolder.equals(RemoteKeys.folder(targetKeyOrFolder))
@@ -87,38 +84,20 @@ final class UploadPlan implements Closeable {
     }
   }
 
-  /**
-   * Adds the files of a folder, but not those in which commands keep their own state.
-   *
-   * @param keyPrefix the prefix for the folder that the user has named
-   * @param relativePath the path from there to this folder, with a final slash unless it is empty
-   */
-  private void addFolder(Path folder, String keyPrefix, String relativePath) {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path file : files) {
-        addEntry(file, keyPrefix, relativePath + file.getFileName());
-      }
-    } catch (IOException e) {
-      failures.add(folder.toString(), e);
-    } catch (DirectoryIteratorException e) {
-      failures.add(folder.toString(), e.getCause());
-    }
-  }
+  private void addFolder(Path folder, String keyPrefix) {
+    LocalFiles.Visitor visitor =
+        new LocalFiles.Visitor() {
+          @Override
+          public void file(Path path, String name) {
+            addFile(path, keyPrefix + name);
+          }
 
-  private void addEntry(Path file, String keyPrefix, String relativePath) {
-    boolean isFolder = Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS);
-    if (selection.excludes(isFolder ? relativePath + "/" : relativePath)) {
-      return;
-    }
-    if (!file.getFileSystem().getPath(file.toString()).equals(file)) {
-      failures.add(file.toString(), "the name is not valid UTF-8; skipped. Rename it.");
-    } else if (isFolder) {
-      addFolder(file, keyPrefix, relativePath + "/");
-    } else if (!Files.isRegularFile(file)) {
-      failures.add(file.toString(), "neither a file nor a folder; skipped");
-    } else if (!TargetFile.isUnfinished(file) && !file.endsWith(InternalKeys.MIRROR_STATE_NAME)) {
-      addFile(file, keyPrefix + relativePath);
-    }
+          @Override
+          public void failure(Path path, String name, IOException failure) {
+            failures.add(path.toString(), failure);
+          }
+        };
+    new LocalFiles(selection::excludes, visitor).walk(folder);
   }
 
   private void addFile(Path file, String key) {

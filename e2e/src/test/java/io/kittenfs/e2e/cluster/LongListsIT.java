@@ -44,6 +44,8 @@ class LongListsIT {
       assertThat(run(node, "cp", two.toString(), "kv:big/")).contains("2 copied");
       assertThat(run(node, "cp", "--dry-run", "kv:big/", "copy").lines()).hasSize(KEYS + 2);
       assertThat(run(node, "mv", "--dry-run", "kv:big/", "kv:moved/").lines()).hasSize(KEYS + 2);
+      assertThat(run(node, "diff", "--contents-only", "kv:big/", "kv:big/"))
+          .contains("20,002 contents are equal");
       assertThat(run(node, "rm", "--yes", "--exclude=*.txt", "kv:big/")).isEmpty();
       assertThat(run(node, "undo", "--exclude=*.tmp", "kv:big/"))
           .contains("Restored 20,000 objects");
