@@ -72,7 +72,7 @@ class LayersTest {
                 commands.targets commands.snapshots commands.readahead
                 commands.backup commands.mirror
                 commands.foreign commands.diff
-              app.home app.background app.disks app.minio.drives app.minio app.legacy
+              app.home app.background app.disks app.imports app.minio.drives app.minio app.legacy
                 app.backups app.serve app
               junit
               """);
@@ -158,8 +158,8 @@ class LayersTest {
   void commandsReadAnswersAsRecords() {
     noClasses()
         .that()
-        // It reads the files of another program.
-        .resideOutsideOfPackage("io.kittenfs.app.minio..")
+        // They read the documents of other programs.
+        .resideOutsideOfPackages("io.kittenfs.app.minio..", "io.kittenfs.app.imports")
         .and()
         .resideInAnyPackage("io.kittenfs.app..", "io.kittenfs.commands..")
         .should()

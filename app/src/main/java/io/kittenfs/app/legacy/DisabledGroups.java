@@ -1,9 +1,9 @@
 package io.kittenfs.app.legacy;
 
 import io.kittenfs.access.Account;
+import io.kittenfs.app.imports.Findings;
 import io.kittenfs.app.minio.IamFiles;
 import io.kittenfs.app.minio.MinioGroups;
-import io.kittenfs.app.minio.drives.Findings;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.wire.TokenInfo;

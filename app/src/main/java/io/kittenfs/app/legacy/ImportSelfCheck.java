@@ -1,8 +1,8 @@
 package io.kittenfs.app.legacy;
 
 import com.google.common.hash.HashCode;
+import io.kittenfs.app.imports.RecordedDigest;
 import io.kittenfs.app.legacy.RepairReport.Outcome;
-import io.kittenfs.app.minio.drives.RecordedDigest;
 import io.kittenfs.client.Value;
 import io.kittenfs.commands.BoundedPool;
 import io.kittenfs.commands.RemoteKeys;

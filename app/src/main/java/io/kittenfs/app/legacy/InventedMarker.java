@@ -1,9 +1,9 @@
 package io.kittenfs.app.legacy;
 
 import io.kittenfs.api.VersionEntry;
-import io.kittenfs.app.minio.ImportedVersion;
-import io.kittenfs.app.minio.drives.Findings;
-import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.ImportedVersion;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.minio.drives.MinioVersion;
 import java.time.Instant;
 import java.util.List;
@@ -40,12 +40,12 @@ record InventedMarker(StoredEntry marker, StoredEntry hidden) {
    *
    * @throws Loss.LossException if the key would then differ from MinIO's present object
    */
-  List<ImportedVersion> missingNewerVersions(List<MinioVersion> versions, Instant now)
+  List<ImportedVersion<MinioVersion>> missingNewerVersions(List<MinioVersion> versions, Instant now)
       throws Loss.LossException {
     versions.get(0).requireReadable();
-    List<ImportedVersion> all =
+    List<ImportedVersion<MinioVersion>> all =
         ImportedVersion.allOf(marker.entry().key(), versions, now, Findings.IGNORED);
-    List<ImportedVersion> newer =
+    List<ImportedVersion<MinioVersion>> newer =
         all.stream().takeWhile(it -> !hidden.hasIdOf(it.source())).toList();
     if (newer.size() == all.size() || !all.get(0).source().equals(versions.get(0))) {
       throw Loss.DAMAGED.because("MinIO's files lack some of its versions.");

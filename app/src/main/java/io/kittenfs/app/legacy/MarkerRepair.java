@@ -1,10 +1,11 @@
 package io.kittenfs.app.legacy;
 
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.ImportedVersion;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.legacy.RepairReport.Outcome;
-import io.kittenfs.app.minio.ImportedVersion;
 import io.kittenfs.app.minio.MinioBucket;
-import io.kittenfs.app.minio.drives.Findings;
-import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.minio.VersionCopy;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.MinioVersion;
 import io.kittenfs.commands.CommandFailure;
@@ -29,15 +30,15 @@ record MarkerRepair(
     String name = invented.marker().name();
     String why = "the import hid it under a delete marker that nobody made.";
     try {
-      List<ImportedVersion> missing = invented.missingNewerVersions(versions, now);
+      List<ImportedVersion<MinioVersion>> missing = invented.missingNewerVersions(versions, now);
       if (missing.isEmpty()) {
         report.add(Outcome.WRONG, name, why + " kittenfs undo brings it back.");
       } else if (isDryRun) {
         report.add(Outcome.WRONG, name, why);
       } else {
         BucketSettings bucket = MinioBucket.settings(drives, invented.bucket(), Findings.IGNORED);
-        for (ImportedVersion version : missing) {
-          version.store(keys, bucket.with(Setting.VERSIONING, Versioning.ENABLED));
+        for (ImportedVersion<MinioVersion> version : missing) {
+          new VersionCopy(keys, version, bucket.with(Setting.VERSIONING, Versioning.ENABLED)).store();
         }
         report.add(Outcome.REPAIRED, name, why);
       }

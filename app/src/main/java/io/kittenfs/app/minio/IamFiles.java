@@ -2,8 +2,8 @@ package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
-import io.kittenfs.app.minio.drives.Findings;
-import io.kittenfs.app.minio.drives.Loss;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.MinioVersion;
 import io.kittenfs.wire.WireJson;

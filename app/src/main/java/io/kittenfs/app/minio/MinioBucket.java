@@ -1,201 +1,59 @@
 package io.kittenfs.app.minio;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kittenfs.app.minio.drives.Findings;
-import io.kittenfs.app.minio.drives.Loss;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
+import io.kittenfs.app.imports.BucketDocuments;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
-import io.kittenfs.error.KittenException;
+import io.kittenfs.commands.foreign.BucketDocument;
 import io.kittenfs.model.bucket.BucketSettings;
-import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.model.bucket.Quota;
 import io.kittenfs.model.bucket.Setting;
-import io.kittenfs.model.bucket.Versioning;
-import io.kittenfs.s3.protocol.S3Error;
-import io.kittenfs.s3.protocol.Tags;
-import io.kittenfs.s3.protocol.Target;
-import io.kittenfs.s3.rules.BucketPolicy;
-import io.kittenfs.s3.rules.Lifecycle;
-import io.kittenfs.s3.rules.LockConfiguration;
 import io.kittenfs.s3.rules.MinioQuota;
-import io.kittenfs.s3.rules.NotificationConfiguration;
 import io.kittenfs.wire.WireJson;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/**
- * Translates the settings of a MinIO bucket, which MinIO stores as S3 configuration documents. Each
- * rule or statement that KittenFS cannot enforce is reported, and the others are imported.
- */
-public record MinioBucket(String name, JsonNode stored, Findings findings) {
-  private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
+/** Reads the settings of a bucket from MinIO's drives. */
+public final class MinioBucket {
+  private static final ImmutableMap<BucketDocument, String> FIELDS =
+      ImmutableMap.of(
+BucketDocument.REPLICATION, "ReplicationConfigXML",
+BucketDocument.ENCRYPTION, "EncryptionConfigXML",
+BucketDocument.VERSIONING, "VersioningConfigXML",
+BucketDocument.LOCK, "ObjectLockConfigXML",
+BucketDocument.POLICY, "PolicyConfigJSON",
+BucketDocument.NOTIFICATIONS, "NotificationConfigXML",
+BucketDocument.LIFECYCLE, "LifecycleConfigXML",
+BucketDocument.TAGS, "TaggingConfigXML");
+
+  private MinioBucket() {}
 
   public static BucketSettings settings(MinioDrives drives, String name, Findings findings)
       throws IOException {
+    JsonNode stored;
     try {
-      return new MinioBucket(
-              name, drives.readMessagePack("buckets/" + name + "/.metadata.bin"), findings)
-          .settings();
+      stored = drives.readMessagePack("buckets/" + name + "/.metadata.bin");
     } catch (Loss.LossException e) {
       findings.reportLoss("the settings of " + name, e);
       return BucketSettings.NONE;
     }
-  }
-
-  private BucketSettings settings() {
-    reportLossIfFieldContains(
-        "ReplicationConfigXML",
-        "<Rule>",
-        Loss.REPLICATION,
-        "it has rules. kittenfs mirror does that job.");
-    reportLossIfFieldContains(
-        "EncryptionConfigXML", "<Rule>", Loss.ENCRYPTED, "it encrypts new objects.");
-    reportLossIfFieldContains(
-        "VersioningConfigXML", "<Exclude", Loss.SETTINGS, "it excludes keys from versioning.");
-    LockRule lock =
-        read(
-                "ObjectLockConfigXML",
-                Loss.SETTINGS,
-                document -> LockConfiguration.parse(document, LockRule.OFF))
-            .orElse(stored.path("LockEnabled").asBoolean() ? LockRule.ON : LockRule.OFF);
-    String versioning = stored.path("VersioningConfigXML").asText();
-    BucketSettings open =
-        read("PolicyConfigJSON", Loss.POLICIES, this::publicAccess).orElse(BucketSettings.NONE);
-    return open.with(
-            Setting.VERSIONING,
-            lock.enabled() || versioning.contains("<Status>Enabled")
-                ? Versioning.ENABLED
-                : versioning.isEmpty() ? Versioning.OFF : Versioning.SUSPENDED)
-        .with(Setting.LOCK, lock)
-        .with(
-            Setting.EVENTS,
-            supportedRules(
-                "NotificationConfigXML",
-                "NotificationConfiguration",
-                "\\w+(?<!Notification)Configuration",
-                Loss.NOTIFICATIONS,
-                NotificationConfiguration::parse))
-        .with(
-            Setting.LIFECYCLE,
-            supportedRules(
-                "LifecycleConfigXML",
-                "LifecycleConfiguration",
-                "Rule",
-                Loss.SETTINGS,
-                document -> Lifecycle.parse(new Target(name, "", false), document).rules()))
-        .with(
-            Setting.TAGS,
-            read("TaggingConfigXML", Loss.SETTINGS, document -> Tags.ofBucket(document).values())
-                .orElseGet(TreeMap::new))
+    BucketDocuments documents =
+        new BucketDocuments(
+            name, Maps.transformValues(FIELDS, field -> stored.path(field).asText()), findings);
+    return documents
+        .settings(stored.path("LockEnabled").asBoolean())
         .with(
             Setting.QUOTA,
-            read("QuotaConfigJSON", Loss.SETTINGS, MinioBucket::quota).orElse(Quota.NONE));
-  }
-
-  /**
-   * Reads those rules of a document that are supported. MinIO wrote the document itself, so a
-   * pattern is enough to find them.
-   *
-   * @param ruleElementRegex matches the names of the rules' elements
-   */
-  private <T> List<T> supportedRules(
-      String field,
-      String rootElement,
-      String ruleElementRegex,
-      Loss kind,
-      Function<byte[], List<T>> parser) {
-    Function<String, List<T>> parse =
-        rules ->
-            parser.apply(
-                "<%s>%s</%1$s>"
-                    .formatted(rootElement, rules)
-                    .getBytes(StandardCharsets.ISO_8859_1));
-    StringBuilder supported = new StringBuilder();
-    Matcher rule =
-        Pattern.compile("(?s)<(" + ruleElementRegex + ")>.*?</\\1>")
-            .matcher(stored.path(field).asText());
-    for (int number = 1; rule.find(); number++) {
-      try {
-        var _ = parse.apply(rule.group());
-        supported.append(rule.group());
-      } catch (S3Error | KittenException e) {
-        Matcher id = RULE_ID.matcher(rule.group());
-        reportLostSetting("rule " + (id.find() ? id.group(1) : number), kind, e);
-      }
-    }
-    try {
-      return supported.isEmpty() ? List.of() : parse.apply(supported.toString());
-    } catch (S3Error | KittenException e) {
-      reportLostSetting("all rules of its " + rootElement, kind, e);
-      return List.of();
-    }
-  }
-
-  /**
-   * Reads a bucket policy. An Allow statement is kept only if KittenFS can enforce it together with
-   * all Deny statements, so that no object becomes public that was private in MinIO.
-   */
-  private BucketSettings publicAccess(byte[] document) {
-    try {
-      return BucketPolicy.parse(name, document, true);
-    } catch (S3Error whole) {
-      PolicyDocument policy = PolicyDocument.of(document);
-      List<JsonNode> kept = new ArrayList<>(policy.denyStatements());
-      BucketSettings open = BucketSettings.NONE;
-      Map<JsonNode, S3Error> refused = new LinkedHashMap<>();
-      List<JsonNode> allowing = policy.allowStatements();
-      for (JsonNode statement : allowing) {
-        kept.add(statement);
-        try {
-          open =
-              BucketPolicy.parse(
-                  name, new PolicyDocument(kept).text().getBytes(StandardCharsets.UTF_8), true);
-        } catch (S3Error e) {
-          kept.remove(statement);
-          refused.put(statement, e);
-        }
-      }
-      if (refused.isEmpty() || refused.size() == allowing.size()) {
-        throw whole;
-      }
-      refused.forEach(
-          (statement, e) -> reportLostSetting("statement " + statement, Loss.POLICIES, e));
-      return open;
-    }
-  }
-
-  private void reportLostSetting(String settingName, Loss kind, RuntimeException refusal) {
-    findings.reportLoss("bucket " + name + ", " + settingName, kind.because(refusal));
+            documents
+                .read(stored.path("QuotaConfigJSON").asText(), Loss.SETTINGS, MinioBucket::quota)
+                .orElse(Quota.NONE));
   }
 
   private static Quota quota(byte[] document) {
     return new Quota(
         MinioQuota.bytesIn(WireJson.parse(document, JsonNode.class, "A quota is a JSON object.")),
         null);
-  }
-
-  private void reportLossIfFieldContains(String field, String text, Loss kind, String why) {
-    if (stored.path(field).asText().contains(text)) {
-      findings.reportLoss("bucket " + name, kind.because(why));
-    }
-  }
-
-  private <T> Optional<T> read(String field, Loss kind, Function<byte[], T> parser) {
-    try {
-      return Optional.of(stored.path(field).asText())
-          .filter(text -> !text.isEmpty())
-          .map(text -> parser.apply(text.getBytes(StandardCharsets.ISO_8859_1)));
-    } catch (S3Error | KittenException e) {
-      findings.reportLoss("bucket " + name, kind.because(e));
-      return Optional.empty();
-    }
   }
 }

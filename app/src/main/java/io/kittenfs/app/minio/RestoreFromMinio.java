@@ -1,7 +1,7 @@
 package io.kittenfs.app.minio;
 
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.minio.drives.Ellipses;
-import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.ObjectSearch;
 import io.kittenfs.commands.CommandFailure;

@@ -3,6 +3,7 @@ package io.kittenfs.app.minio.drives;
 import com.google.common.collect.ListMultimap;
 import com.google.common.io.ByteStreams;
 import com.google.common.math.IntMath;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.minio.drives.XlMeta.Layout;
 import io.kittenfs.app.minio.drives.XlMeta.Shard;
 import java.io.IOException;

@@ -5,6 +5,8 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Utf8;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimaps;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.minio.drives.XlMeta.Shard;
 import io.kittenfs.commands.CommandFailure;
 import java.io.IOException;

@@ -6,6 +6,8 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.hash.Hashing;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.wire.WireJson;

@@ -1,6 +1,7 @@
 package io.kittenfs.app.minio.drives;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kittenfs.app.imports.Findings;
 import io.kittenfs.commands.CommandFailure;
 import java.io.IOException;
 import java.util.List;

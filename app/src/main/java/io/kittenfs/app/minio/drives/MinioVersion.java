@@ -6,9 +6,15 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.Loss;
+import io.kittenfs.app.imports.Proof;
+import io.kittenfs.app.imports.RecordedDigest;
+import io.kittenfs.app.imports.SourceVersion;
 import io.kittenfs.app.minio.drives.XlMeta.Layout;
 import io.kittenfs.app.minio.drives.XlMeta.Shard;
 import io.kittenfs.app.minio.drives.XlMeta.Version;
+import io.kittenfs.model.RepresentationFields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +34,8 @@ import java.util.stream.Stream;
  * @param mayHaveRandomParts whether the operator has said that the ETags of parts may be random
  */
 public record MinioVersion(
-    Version facts, List<Shard> shards, State state, boolean mayHaveRandomParts) {
+    Version facts, List<Shard> shards, State state, boolean mayHaveRandomParts)
+    implements SourceVersion {
   /**
    * Whether enough drives have the version for MinIO to serve it, as decided by the {@link Quorum}.
    */
@@ -47,24 +53,32 @@ public record MinioVersion(
     return new MinioVersion(facts, shards, state, true);
   }
 
+  @Override
   public boolean isMarker() {
     return facts.layout().isEmpty();
   }
 
+  @Override
   public boolean isNull() {
     return facts.id().equals(XlMeta.NULL_VERSION_ID);
   }
 
+  @Override
   public long size() {
     return facts.size();
   }
 
-  /** The time of this version, in milliseconds since 1970. */
-  public long modifiedAtMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(facts.nanos());
+  @Override
+  public long nanos() {
+    return facts.nanos();
   }
 
-  /** The name of this version in messages. */
+  /** The header fields that this version keeps in KittenFS. */
+  public RepresentationFields fields(String key, Findings findings) {
+    return MinioHeaders.of(name(key), facts, findings);
+  }
+
+  @Override
   public String name(String key) {
     return key + (isNull() ? "" : " (version " + facts.id() + ")");
   }
@@ -73,6 +87,7 @@ public record MinioVersion(
    * Throws if this version cannot be read: too few drives agree on it, it is encrypted, compressed
    * or in another storage tier, or too many of its part files are missing.
    */
+  @Override
   public void requireReadable() throws Loss.LossException {
     if (state != State.SERVED) {
       throw Loss.DAMAGED.because("too few drives agree on it.");
@@ -127,14 +142,8 @@ public record MinioVersion(
     return all.toByteArray();
   }
 
-  /**
-   * Writes the bytes of this version, and returns how they were verified. The last block is held
-   * back until all bytes are verified, so that a receiver that knows the size never accepts damaged
-   * data as a complete object.
-   *
-   * @throws Loss.LossException if they cannot be read, or are wrong
-   */
   @CanIgnoreReturnValue
+  @Override
   public Proof copyTo(OutputStream out) throws IOException {
     if (size() == 0) {
       return Proof.DIGEST;

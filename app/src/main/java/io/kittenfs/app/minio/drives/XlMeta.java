@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.commands.CommandFailure;
 import java.io.IOException;
 import java.io.InputStream;

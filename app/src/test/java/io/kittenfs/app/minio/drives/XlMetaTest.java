@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.dynatrace.hash4j.hashing.Hashing;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Bytes;
+import io.kittenfs.app.imports.Findings;
+import io.kittenfs.app.imports.Loss;
 import io.kittenfs.fixture.Effort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio.drives;
+package io.kittenfs.app.imports;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Enums;
@@ -57,7 +57,7 @@ public enum Loss implements WireName {
     return new LossException(this, why, null);
   }
 
-  LossException because(String why, Throwable cause) {
+  public LossException because(String why, Throwable cause) {
     return new LossException(this, why, cause);
   }
 

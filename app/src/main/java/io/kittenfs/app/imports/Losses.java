@@ -1,11 +1,9 @@
-package io.kittenfs.app.minio;
+package io.kittenfs.app.imports;
 
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
-import io.kittenfs.app.minio.drives.Findings;
-import io.kittenfs.app.minio.drives.Loss;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
 import java.io.PrintWriter;
@@ -15,14 +13,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Prints and counts the findings of an import. Thread-safe. */
-final class Losses implements Findings {
+public final class Losses implements Findings {
   private final Set<Loss> accepted;
   private final PrintWriter messages;
+  private final String remedy;
   private final Multiset<Loss> reportedLosses = ConcurrentHashMultiset.create();
   private final Multiset<String> groupedNoteCounts = HashMultiset.create();
   private final Map<String, String> firstNameByText = new LinkedHashMap<>();
 
-  Losses(Set<Loss> accepted, PrintWriter messages) {
+  /**
+   * @param remedy ends the message about losses that were not accepted
+   */
+  public Losses(Set<Loss> accepted, PrintWriter messages, String remedy) {
+    this.remedy = remedy;
     this.accepted = accepted;
     this.messages = messages;
   }
@@ -45,7 +48,7 @@ final class Losses implements Findings {
   }
 
   /** Prints one note for each text that was counted. */
-  synchronized void printCounts() {
+  public synchronized void printCounts() {
     firstNameByText.forEach((text, first) -> {
       int others = groupedNoteCounts.count(text) - 1;
       note(others == 0 ? first : "%s and %,d more".formatted(first, others), text);
@@ -58,7 +61,7 @@ final class Losses implements Findings {
     messages.println(ClientCommand.printable(kind + ": " + subject + ": " + text));
   }
 
-  boolean accepts(Loss kind) {
+  public boolean accepts(Loss kind) {
     return accepted.contains(kind) || (kind == Loss.HEADERS && accepted.contains(Loss.UNSUPPORTED));
   }
 
@@ -66,22 +69,23 @@ final class Losses implements Findings {
    * Returns the number of losses of each kind, such as "3 encrypted, 1 policies", or an empty
    * string if there are none.
    */
-  String summary() {
+  public String summary() {
     return reportedLosses.elementSet().stream()
         .sorted()
         .map(kind -> "%,d %s".formatted(reportedLosses.count(kind), kind.wireName()))
         .collect(Collectors.joining(", "));
   }
 
-  void requireAccepted(String outcomeMessage) throws CommandFailure {
+  public void requireAccepted(String outcomeMessage) throws CommandFailure {
     if (!reportedLosses.elementSet().stream().allMatch(this::accepts)) {
       throw new CommandFailure(
-          "Not all can come along: %s. %s To go on without them, add %s %s. A running MinIO may still give such objects to mc mirror."
+          "Not all can come along: %s. %s To go on without them, add %s %s.%s"
               .formatted(
                   summary(),
                   outcomeMessage,
                   Loss.FLAG,
-                  Loss.names(Sets.union(accepted, reportedLosses.elementSet()))));
+                  Loss.names(Sets.union(accepted, reportedLosses.elementSet())),
+ remedy));
     }
   }
 }

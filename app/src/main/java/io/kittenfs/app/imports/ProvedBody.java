@@ -1,25 +1,23 @@
-package io.kittenfs.app.minio;
+package io.kittenfs.app.imports;
 
 import com.google.common.hash.Funnels;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import io.kittenfs.app.minio.drives.MinioVersion;
-import io.kittenfs.app.minio.drives.Proof;
 import io.kittenfs.client.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A request body with the bytes of a MinIO version, which are verified while they are sent. If they
+ * A request body with the bytes of an imported version, which are verified while they are sent. If they
  * are damaged, the request is aborted.
  */
 public final class ProvedBody implements Body {
-  private final MinioVersion source;
+  private final SourceVersion source;
   private volatile Proof proof = Proof.NONE;
 
-  public ProvedBody(MinioVersion source) {
+  public ProvedBody(SourceVersion source) {
     this.source = source;
   }
 
@@ -27,7 +25,7 @@ public final class ProvedBody implements Body {
    * How the bytes were verified: by a digest, by parity, or not at all. Valid once they have been
    * read.
    */
-  Proof proof() {
+  public Proof proof() {
     return proof;
   }
 

@@ -1,6 +1,6 @@
-package io.kittenfs.app.minio.drives;
+package io.kittenfs.app.imports;
 
-/** How the import verified that the bytes of a version are those that were uploaded to MinIO. */
+/** How the import verified that the bytes of a version are those that were uploaded to its source. */
 public enum Proof {
   /** The bytes match the version's MD5, the MD5s of its parts, or its checksum. */
   DIGEST,
@@ -9,6 +9,6 @@ public enum Proof {
    * or 16 drives, the parity also fits if the two halves of the shards change places.
    */
   PARITY,
-  /** Only the hash of each shard was checked. */
+  /** Nothing proves the bytes as a whole. */
   NONE
 }

@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio.drives;
+package io.kittenfs.app.imports;
 
 import com.google.common.hash.HashCode;
 import com.google.common.io.BaseEncoding;

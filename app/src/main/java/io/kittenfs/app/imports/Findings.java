@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio.drives;
+package io.kittenfs.app.imports;
 
 /** Receives what an import cannot transfer unchanged. By default it ignores the notes. */
 @FunctionalInterface

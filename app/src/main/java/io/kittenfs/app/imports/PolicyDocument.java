@@ -1,4 +1,4 @@
-package io.kittenfs.app.minio;
+package io.kittenfs.app.imports;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The statements of a policy, including those that KittenFS cannot enforce. */
-record PolicyDocument(List<JsonNode> statements) {
+public record PolicyDocument(List<JsonNode> statements) {
   private static final JsonNode DENY_ALL =
       JsonNodeFactory.instance
           .objectNode()
@@ -21,21 +21,21 @@ record PolicyDocument(List<JsonNode> statements) {
           .put("Action", "s3:*")
           .put("Resource", PolicyStatement.ARN + "*");
 
-  static PolicyDocument of(byte[] document) {
+  public static PolicyDocument of(byte[] document) {
     return of(PolicyStatement.read(document));
   }
 
-  static PolicyDocument of(JsonNode document) {
+  public static PolicyDocument of(JsonNode document) {
     JsonNode all = document.path("Statement");
     return new PolicyDocument(all.isObject() ? List.of(all) : ImmutableList.copyOf(all));
   }
 
-  List<JsonNode> allowStatements() {
+  public List<JsonNode> allowStatements() {
     return statements.stream().filter(PolicyDocument::allows).toList();
   }
 
   /** All statements that may take a right away. */
-  List<JsonNode> denyStatements() {
+  public List<JsonNode> denyStatements() {
     return statements.stream().filter(statement -> !allows(statement)).toList();
   }
 
@@ -43,7 +43,7 @@ record PolicyDocument(List<JsonNode> statements) {
    * The policy that KittenFS can enforce, and that allows no more than this one. An unsupported
    * Allow is left out. An unsupported Deny loses its condition, or else denies everything.
    */
-  PolicyDocument enforceable() {
+  public PolicyDocument enforceable() {
     return new PolicyDocument(
         statements.stream()
             .flatMap(it ->
@@ -53,7 +53,7 @@ record PolicyDocument(List<JsonNode> statements) {
             .toList());
   }
 
-  boolean deniesEverything() {
+  public boolean deniesEverything() {
     return statements.contains(DENY_ALL);
   }
 
@@ -77,7 +77,7 @@ record PolicyDocument(List<JsonNode> statements) {
     return statement.path("Effect").asText().equals("Allow");
   }
 
-  String text() {
+  public String text() {
     return WireJson.text(
         ImmutableMap.of(
             "Version", PolicyStatement.POLICY_LANGUAGE_VERSION, "Statement", statements));

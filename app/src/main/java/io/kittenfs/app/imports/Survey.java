@@ -1,10 +1,7 @@
-package io.kittenfs.app.minio;
+package io.kittenfs.app.imports;
 
 import com.google.common.collect.Comparators;
-import io.kittenfs.app.minio.drives.DriveWalk;
-import io.kittenfs.app.minio.drives.Findings;
-import io.kittenfs.app.minio.drives.Loss;
-import io.kittenfs.app.minio.drives.MinioDrives;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kittenfs.commands.Display;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.ObjectLock;
@@ -13,68 +10,64 @@ import io.kittenfs.model.bucket.LockRule;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.s3.HiddenObjects;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Counts what can be imported from the drives. Reads no large object. */
-final class Survey {
+/** Counts what can be imported, and collects the settings that its buckets need. Thread-safe. */
+public final class Survey {
   /** The approximate size of the record of a version. */
   private static final int RECORD_BYTES = 500;
 
-  final NavigableMap<String, BucketSettings> buckets = new TreeMap<>();
-  long fingerprint;
-  long versionCount;
-  long bytes;
-  Duration longestLock = Duration.ZERO;
+  private final Findings findings;
+  private final Instant now;
+  private final NavigableMap<String, BucketSettings> buckets = new ConcurrentSkipListMap<>();
+  private long versionCount;
   private long objectCount;
+  private long bytes;
+  private Duration longestLock = Duration.ZERO;
 
-  Survey(MinioDrives drives, Findings findings, Instant now) throws IOException {
-    fingerprint = drives.fingerprintOfSystem();
-    for (String bucket : drives.buckets()) {
-      if (drives.isRemnant(bucket)) {
-        findings.note("bucket " + bucket, DriveWalk.REMNANT_NOTE);
-        fingerprint += drives.fingerprint(bucket);
-      } else if (BucketName.isValid(bucket)) {
-        walk(drives, bucket, findings, now);
-      } else {
-        findings.reportLoss(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
-        fingerprint += drives.fingerprint(bucket);
-      }
-    }
+  public Survey(Findings findings, Instant now) {
+    this.findings = findings;
+    this.now = now;
   }
 
-  private void walk(MinioDrives drives, String bucket, Findings findings, Instant now)
-      throws IOException {
-    BucketSettings settings = MinioBucket.settings(drives, bucket, findings);
+  /** Whether KittenFS allows the name of a bucket. Otherwise reports its loss. */
+  public boolean allowsName(String bucket) {
+    boolean isValid = BucketName.isValid(bucket);
+    if (!isValid) {
+      findings.reportLoss(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
+    }
+    return isValid;
+  }
+
+  public synchronized void addBucket(String bucket, BucketSettings settings) {
     buckets.put(bucket, settings);
     if (settings.lock().mode() != null) {
       noteLock(settings.lock().defaultRetention());
     }
-    drives.walk(
-        bucket,
-        (key, found) -> {
-          fingerprint += MinioDrives.fingerprint(key, found);
-          if (HiddenObjects.hasPathOfRoute(key)) {
-            findings.note(
-                key,
-                "a route of KittenFS may answer at its URL. Read it at /kv/"
-                    + key
-                    + ", or rename it.");
-          }
-          ImportedVersion.allOf(key, found, now, findings)
-              .forEach(version -> add(bucket, version, findings, now));
-        },
-        findings);
+  }
+
+  /** Counts the versions of a key, the newest first, and returns those that can be imported. */
+  public synchronized <S extends SourceVersion> List<ImportedVersion<S>> addKey(
+      String bucket, String key, List<S> versions) {
+    if (HiddenObjects.hasPathOfRoute(key)) {
+      findings.note(
+          key, "a route of KittenFS may answer at its URL. Read it at /kv/" + key + ", or rename it.");
+    }
+    List<ImportedVersion<S>> all = ImportedVersion.allOf(key, versions, now, findings);
+    all.forEach(version -> add(bucket, version));
+    return all;
   }
 
   private void noteLock(Duration length) {
     longestLock = Comparators.max(longestLock, length);
   }
 
-  private void add(String bucket, ImportedVersion version, Findings findings, Instant now) {
+  private void add(String bucket, ImportedVersion<?> version) {
     versionCount++;
     bytes += version.source().size();
     objectCount += version.place().ended().isEmpty() && !version.source().isMarker() ? 1 : 0;
@@ -84,10 +77,16 @@ final class Survey {
         && (!version.source().isNull() || version.source().isMarker())) {
       buckets.put(bucket, buckets.get(bucket).with(Setting.VERSIONING, Versioning.ENABLED));
     }
-    ObjectLock lock = ObjectLock.of(version.fields());
-    if (!lock.isNone() && keepsLock(bucket, version, findings)) {
-      lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
+  }
+
+  /** Notes the lock of a version, and returns whether it has one that it keeps. */
+  @CanIgnoreReturnValue
+  public synchronized boolean addLock(String bucket, ImportedVersion<?> version, ObjectLock lock) {
+    if (lock.isNone() || !keepsLock(bucket, version)) {
+      return false;
     }
+    lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
+    return true;
   }
 
   /**
@@ -95,7 +94,7 @@ final class Survey {
    * versioning. Enables object lock for that bucket if it is off: in MinIO, a copied object has the
    * lock of its source even in a bucket without object lock.
    */
-  private boolean keepsLock(String bucket, ImportedVersion version, Findings findings) {
+  private boolean keepsLock(String bucket, ImportedVersion<?> version) {
     BucketSettings settings = buckets.get(bucket);
     if (settings.versioning() != Versioning.ENABLED) {
       findings.noteGrouped(
@@ -111,8 +110,25 @@ final class Survey {
     return true;
   }
 
+  /** The settings of each bucket, by name. */
+  public NavigableMap<String, BucketSettings> buckets() {
+    return Collections.unmodifiableNavigableMap(buckets);
+  }
+
+  public synchronized long versionCount() {
+    return versionCount;
+  }
+
+  synchronized long bytes() {
+    return bytes;
+  }
+
+  public synchronized Duration longestLock() {
+    return longestLock;
+  }
+
   /** The bytes that one copy of all versions needs. */
-  long neededBytes() {
+  synchronized long neededBytes() {
     return neededBytes(bytes, versionCount);
   }
 
@@ -120,7 +136,7 @@ final class Survey {
     return bytes + versions * RECORD_BYTES;
   }
 
-  String describe() {
+  public synchronized String describe() {
     return "%s, %s, %s: %s, which need %s for each copy.%s"
         .formatted(
             Display.count(buckets.size(), "bucket"),
@@ -136,7 +152,7 @@ final class Survey {
                 : "");
   }
 
-  String maxRetentionAdvice() {
+  public synchronized String maxRetentionAdvice() {
     return "Its locks need a store with --max-retention " + (longestLock.toDays() + 1) + "d.";
   }
 }
