@@ -331,6 +331,29 @@ class VersionsOfAStoreTest {
     assertThat(at(PLAIN, good).orElseThrow().kind()).isEqualTo(VersionEntry.Kind.LOST);
   }
 
+  @ParameterizedTest
+  @CsvSource({"VERSION, 0", "MARKER, -1"})
+  void aSavedVersionFollowsThePresentValueThatItsConditionNames(GivenVersion.Kind kind, long size) {
+    Metadata present = put(KEY, 5, false);
+    GivenVersion place =
+        new GivenVersion(new VersionId(present.historyId() + 9), kind, false, Optional.empty());
+    try (ValueWriter writer = store.newValue()) {
+      var _ =
+          store.put(
+              KEY,
+              new PutRequest(
+                  writer.finish(),
+                  RepresentationFields.ofType("a/b"),
+                  Precondition.matching(present.etag()),
+                  Optional.empty(),
+                  Optional.empty(),
+                  GivenTimes.NONE.with(place),
+                  false));
+    }
+
+    assertThat(sizes(KEY)).containsExactly(size, 5L);
+  }
+
   @Test
   void aSavedVersionDisplacesNothingAndComesFromThePast() {
     Metadata present = put(KEY, 5, false);

@@ -367,16 +367,20 @@ public class History {
    */
   private void retire(StoredRecord value, long version) {
     if (value.metadata().hasId() || versioning == Versioning.ENABLED) {
-      StoredRecord dated =
-          time.hasExpired(value)
-              ? timelines.withClosedSpans(new HistoryEntry(Layer.VALUES, value))
-              : value;
-      add(
-          Layer.VERSIONS,
-          withEndAt(newLocks().lockRetiredValue(dated), version).withExpiry(Optional.empty()));
+      addOldVersion(value, version);
     } else if (context.keeps()) {
       keep(value, version);
     }
+  }
+
+  private void addOldVersion(StoredRecord value, long version) {
+    StoredRecord dated =
+        time.hasExpired(value)
+            ? timelines.withClosedSpans(new HistoryEntry(Layer.VALUES, value))
+            : value;
+    add(
+        Layer.VERSIONS,
+        withEndAt(newLocks().lockRetiredValue(dated), version).withExpiry(Optional.empty()));
   }
 
   /** Keeps a displaced value for undo, or holds it. */
@@ -496,6 +500,13 @@ public class History {
                         .withTimeline(resumedTimeline(old, version).expiringFrom(0)))
                 .withVersion(version)));
     value.blob().ifPresent(transaction::forgetDeadBlob);
+  }
+
+  /** Turns the present value into an old version. The caller must add a newer one. */
+  void makePresentValueOld() {
+    StoredRecord value = row.orElseThrow();
+    removePresent();
+    addOldVersion(value, transaction.nextVersion(time.millis()));
   }
 
   /**

@@ -28,9 +28,10 @@ import java.util.Set;
 
 /**
  * Adds a value from a backup to the history of its key, with its original version id. This
- * displaces no value. For reads as of a past time, the value counts as present only before this
- * cluster was created, because such a read must still return what readers really found in this
- * cluster. The result reports the value as created if it is now the newest entry.
+ * displaces no value, unless the put names the present one in its condition: that one then becomes
+ * an old version. For reads as of a past time, the value counts as present only before this cluster
+ * was created, because such a read must still return what readers really found in this cluster. The
+ * result reports the value as created if it is now the newest entry.
  */
 public class VersionInsertion {
   private static final Set<Layer> UNDO_LAYERS = Sets.immutableEnumSet(Layer.KEPT, Layer.HELD);
@@ -152,10 +153,18 @@ public class VersionInsertion {
     return next;
   }
 
+  /** Whether the version may follow the present value, as when an import catches up. */
+  protected boolean replacesPresentValue() {
+    return put.condition() instanceof Precondition.Matches;
+  }
+
   /**
    * @param deleteMarkerId the id for a delete marker above the saved version
    */
   private void insertNewest(History history, StoredRecord saved, long deleteMarkerId) {
+    if (replacesPresentValue()) {
+      history.makePresentValueOld();
+    }
     new Precondition.Absent().require(history.present().map(StoredRecord::metadata));
     if (version.ended().isEmpty()) {
       history.insertNewest(saved);

@@ -118,6 +118,11 @@ public final class LegacyTransaction extends StoreTransaction {
       }
 
       @Override
+      protected boolean replacesPresentValue() {
+        return false;
+      }
+
+      @Override
       protected Origin origin() {
         return hasFormat6
             ? super.origin()
