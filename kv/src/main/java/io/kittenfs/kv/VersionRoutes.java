@@ -8,6 +8,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.http.Bulkheads;
 import io.kittenfs.http.Exchange;
 import io.kittenfs.http.Json;
+import io.kittenfs.http.request.Conditions;
 import io.kittenfs.http.server.Routes;
 import io.kittenfs.keys.ClusterKeys;
 import io.kittenfs.keys.PutOptions;
@@ -17,12 +18,15 @@ import io.kittenfs.keys.folders.OldVersionTotals;
 import io.kittenfs.kv.past.HistoryGaps;
 import io.kittenfs.kv.request.ClientBody;
 import io.kittenfs.kv.request.ListQuery;
+import io.kittenfs.kv.request.WriteHeaders;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.ListScope;
+import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.model.history.GivenVersion;
+import io.kittenfs.model.history.Removal;
 import io.kittenfs.wire.HistoryPage;
 import io.kittenfs.wire.KvProtocol;
 import io.kittenfs.wire.VersionDetails;
@@ -85,7 +89,13 @@ record VersionRoutes(
             Stream.concat(
                     GivenVersion.PARAMETERS.stream(),
                     Stream.of(KvProtocol.MODIFIED_AT_PARAMETER, KvProtocol.EXPIRES_AT_PARAMETER))
-                .toArray(String[]::new));
+                .toArray(String[]::new))
+        .patchKey(
+            KvProtocol.VERSIONS_ROUTE,
+            this::change,
+            KvProtocol.VERSION_PARAMETER,
+            KvProtocol.LOCK_PARAMETER,
+            KvProtocol.REMOVE_PARAMETER);
   }
 
   /**
@@ -238,6 +248,44 @@ record VersionRoutes(
                 .map(it -> withTokens ? it : it.withoutTokens())
                 .toList()
             : null);
+  }
+
+  /** Locks or destroys one version, as S3 can, for an import that follows its source. */
+  private void change(Exchange exchange, Key key) throws IOException {
+    Optional<VersionId> id = ValueHandler.version(exchange);
+    Optional<ObjectLock> lock =
+        exchange.query().get(KvProtocol.LOCK_PARAMETER).map(ObjectLock::parse);
+    if (id.isEmpty()
+        || lock.isPresent() == exchange.query().flag(KvProtocol.REMOVE_PARAMETER)
+        || lock.filter(it -> it.isNone() || it.daysAfter() > 0).isPresent()
+        || InternalKeys.isUploadOrWebhookKey(key)) {
+      throw KittenException.invalid(
+          "Give ?version=, and either ?remove=true or a period or legal hold in ?lock=. Nothing was changed.");
+    }
+    Conditions.requireNoConditions(exchange);
+    ClusterKeys cluster = keys.forRequest(exchange.requestId());
+    limits
+        .forwarding()
+        .run(() -> {
+          if (lock.isEmpty()) {
+            new ValueHandler(cluster)
+                .remove(
+                    exchange, key, WriteHeaders.ofChange(exchange), Removal.ofVersion(id.get()));
+            return;
+          }
+          // The owner of a key changes either the period or the legal hold.
+          for (ObjectLock part :
+              List.of(
+                  ObjectLock.NONE.with(lock.get().period()), lock.get().with(Optional.empty()))) {
+            if (!part.isNone()) {
+              cluster
+                  .lock(key, id, part, false)
+                  .filter(version -> !version.isMarker())
+                  .orElseThrow(KvResponses::noSuchKeyError);
+            }
+          }
+          exchange.status(204);
+        });
   }
 
   private void put(Exchange exchange, Key key) throws IOException {

@@ -301,6 +301,16 @@ paths:
         "200": {$ref: "#/components/responses/Stored"}
         "201": {$ref: "#/components/responses/Stored"}
         default: {$ref: "#/components/responses/Problem"}
+    patch:
+      tags: [keys]
+      summary: Lock or destroy one version; for imports
+      parameters:
+        - {name: version, in: query, required: true, schema: {type: string}}
+        - {name: lock, in: query, description: "a period, a legal hold or both, as in Kitten-Object-Lock", schema: {type: string}}
+        - {name: remove, in: query, description: "destroy it; if it is the newest, the next one takes its place", schema: {type: boolean}}
+      responses:
+        "204": {description: done}
+        default: {$ref: "#/components/responses/Problem"}
   /kv:public:
     get:
       tags: [keys]

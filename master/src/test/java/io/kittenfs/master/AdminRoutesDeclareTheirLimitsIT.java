@@ -83,6 +83,7 @@ class AdminRoutesDeclareTheirLimitsIT {
             "POST /tokens/{id}/change",
             "POST /workers/{index}/adopt",
             "POST /workers/{index}/drain",
+            "PATCH /kv:versions/{key}",
             "PUT /kv:buckets/{name}/quota",
             "PUT /kv:buckets/{name}/versions",
             "PUT /kv:held/{key}",

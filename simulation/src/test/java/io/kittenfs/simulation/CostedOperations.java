@@ -281,6 +281,9 @@ final class CostedOperations {
     plain(
         "PUT /kv:versions/{key}",
         () -> kv("PUT", "/kv:versions/bucket-0/saved?version=0000018bcfe56800", VALUE));
+    plain(
+        "PATCH /kv:versions/{key}",
+        () -> kv("PATCH", "/kv:versions/bucket-0/saved?version=0000018bcfe56800&remove=true", ""));
     onVersions("DELETE /kv:versions", folder -> kv("DELETE", "/kv:versions?prefix=" + folder, ""));
     onVersions(
         "DELETE /kv:versions/{key}", folder -> kv("DELETE", "/kv:versions/" + folder + 0, ""));

@@ -150,6 +150,12 @@ public final class KvProtocol {
   /** Parameter with the id of a version. */
   public static final String VERSION_PARAMETER = "version";
 
+  /** The lock that a PATCH gives a version. */
+  public static final String LOCK_PARAMETER = "lock";
+
+  /** Makes a PATCH destroy a version. */
+  public static final String REMOVE_PARAMETER = "remove";
+
   /** Header field of a response with the id of the version that was read, stored or removed. */
   public static final String VERSION_ID_HEADER = "Kitten-Version";
 

@@ -43,6 +43,7 @@ record GoodRequest(String node, String method, String target, Optional<String> g
       any GET /kv:versions/{key}
       any GET /kv:versions/{key}?version=0000018bcfe56800
       any PUT /kv:versions/{key}?version=0000018bcfe56800&kind=held with hello
+      any PATCH /kv:versions/{key}?version=0000018bcfe56800&remove=true
       any POST /kv:undo/{key}?version=0000018bcfe56800
       any POST /kv:undo?prefix={key}&exact=true&at={time}&dry_run=true unless unknown=1
       any POST /kv:undo?prefix={key}&exact=true&since={time}&dry_run=true unless unknown=1
