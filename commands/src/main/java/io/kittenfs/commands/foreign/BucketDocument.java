@@ -7,6 +7,7 @@ public enum BucketDocument {
   VERSIONING,
   LOCK,
   POLICY,
+  PUBLIC_ACCESS_BLOCK,
   LIFECYCLE,
   TAGS,
   NOTIFICATIONS,
@@ -24,6 +25,8 @@ public enum BucketDocument {
         case LOCK ->
             s3.getObjectLockConfiguration(it -> it.bucket(bucket).overrideConfiguration(raw));
         case POLICY -> s3.getBucketPolicy(it -> it.bucket(bucket).overrideConfiguration(raw));
+        case PUBLIC_ACCESS_BLOCK ->
+            s3.getPublicAccessBlock(it -> it.bucket(bucket).overrideConfiguration(raw));
         case LIFECYCLE ->
             s3.getBucketLifecycleConfiguration(it -> it.bucket(bucket).overrideConfiguration(raw));
         case TAGS -> s3.getBucketTagging(it -> it.bucket(bucket).overrideConfiguration(raw));

@@ -4,6 +4,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.targets.S3Address;
 import io.kittenfs.commands.targets.S3Clients;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.Set;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -35,7 +36,14 @@ public final class ForeignFailure extends IOException {
   }
 
   ForeignFailure(S3Address address, SdkException cause) {
-    this(kindOf(cause), CommandFailure.of(S3Clients.failure(address, cause)).getMessage(), cause);
+    this(kindOf(cause), describe(S3Clients.failure(address, cause)), cause);
+  }
+
+  private static String describe(IOException failure) {
+    return CommandFailure.of(failure).getMessage()
+        + (failure instanceof AccessDeniedException
+            ? " (403). The keys need all rights to list and read, also for settings, tags and locks."
+            : "");
   }
 
   private static Kind kindOf(SdkException cause) {

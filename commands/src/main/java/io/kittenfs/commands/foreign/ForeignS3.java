@@ -209,6 +209,22 @@ public final class ForeignS3 implements AutoCloseable {
     return headers;
   }
 
+  /** Whether the server has a version of this key with this id, whatever its content. */
+  public boolean exists(String bucket, String key, String id) throws ForeignFailure {
+    try {
+      var _ =
+          send(() ->
+              client.headObject(
+                  it -> it.bucket(bucket).key(key).versionId(Strings.emptyToNull(id))));
+      return true;
+    } catch (ForeignFailure e) {
+      if (e.kind() == Kind.GONE) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   static Map<String, String> headersOf(SdkResponse response) {
     Map<String, String> headers = new HashMap<>();
     response
@@ -270,7 +286,9 @@ public final class ForeignS3 implements AutoCloseable {
     return tags;
   }
 
-  /** The lock of a version. It takes two requests, so call it only if the bucket has object lock. */
+  /**
+   * The lock of a version. It takes two requests, so call it only if the bucket has object lock.
+   */
   public ObjectLock lock(ListedVersion version) throws ForeignFailure {
     Optional<ObjectLock.RetentionPeriod> period =
         optional(

@@ -14,6 +14,7 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpMethod;
 
 /**
  * Takes the body of an answer before the library reads it. The library separates delete markers
@@ -53,7 +54,8 @@ final class RawAnswers implements ExecutionInterceptor {
   public Optional<InputStream> modifyHttpResponseContent(
       Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
     Consumer<byte[]> receiver = attributes.getAttribute(RECEIVER);
-    if (receiver == null || !context.httpResponse().isSuccessful()) {
+    boolean isError = !context.httpResponse().isSuccessful();
+    if (isError ? context.httpRequest().method() == SdkHttpMethod.HEAD : receiver == null) {
       return context.responseBody();
     }
     try (InputStream in = context.responseBody().orElseGet(InputStream::nullInputStream)) {
@@ -61,6 +63,10 @@ final class RawAnswers implements ExecutionInterceptor {
       Optional<String> length = context.httpResponse().firstMatchingHeader("Content-Length");
       if (length.filter(it -> Long.parseLong(it) != body.length).isPresent()) {
         throw new EOFException("the answer broke off");
+      }
+      // An error is read here, too, because one that broke off would lack its code.
+      if (isError) {
+        return Optional.of(new ByteArrayInputStream(body));
       }
       receiver.accept(body);
     } catch (IOException e) {
