@@ -10,6 +10,7 @@ import io.kittenfs.app.disks.ReplaceDisk;
 import io.kittenfs.app.home.Certificate;
 import io.kittenfs.app.legacy.RepairImport;
 import io.kittenfs.app.minio.RestoreFromMinio;
+import io.kittenfs.app.s3import.Import;
 import io.kittenfs.app.serve.Serve;
 import io.kittenfs.cli.EnvironmentDefaults;
 import io.kittenfs.cli.NodeOptions;
@@ -84,6 +85,8 @@ public final class Main {
         if (!isNode && System.getProperty(LOG_LEVEL_PROPERTY) == null) {
           System.setProperty(LOG_LEVEL_PROPERTY, "warn");
         }
+        // The client of other S3 servers would keep only five connections between requests.
+        System.getProperties().putIfAbsent("http.maxConnections", "64");
         TrainingRun.runIfRequested();
         NodeProcess.run(
             () -> commandLine(CommandContext.ofProcess(System.getenv()), command), arguments);
@@ -158,6 +161,7 @@ public final class Main {
     all.put("public", () -> new Public(context));
     all.put("backup", () -> new Backup(context));
     all.put("restore", () -> new Restore(context, new RestoreFromMinio()));
+    all.put("import", () -> new Import(context));
     all.put("mirror", () -> new Mirror(context));
     all.put("watch", () -> new Watch(context));
     all.put("serve", () -> Serve.commandLine(environment));

@@ -41,6 +41,8 @@ class FailuresOfEveryCommandIT {
           "public",
           "cp kv:a/1 copy",
           "backup other.tar",
+          // It asks the store before the source.
+          "import s3:http://127.0.0.1:1",
           "watch kv:a/",
           "trace",
           "bucket ls",
@@ -96,6 +98,8 @@ class FailuresOfEveryCommandIT {
     shell.set("KITTEN_TOKEN", SECRET);
     shell.set("KITTEN_TO_TOKEN", SECRET);
     shell.set("KITTEN_TO_URL", "localhost:" + machine.client().port());
+    shell.set("AWS_ACCESS_KEY_ID", "unused");
+    shell.set("AWS_SECRET_ACCESS_KEY", "unused");
     shell.write("file", "text");
     for (String line :
         List.of(

@@ -59,6 +59,11 @@ public final class FailureLog {
     }
   }
 
+  /** Stops the run, because all further keys would fail, too. */
+  public void stop() {
+    reasonToStop = "";
+  }
+
   /** Whether the run must begin no further task. */
   public boolean isStopped() {
     return reasonToStop != null;

@@ -73,7 +73,7 @@ class LayersTest {
                 commands.backup commands.mirror
                 commands.foreign commands.diff
               app.home app.background app.disks app.imports app.minio.drives app.minio app.legacy
-                app.backups app.serve app
+                app.s3import app.backups app.serve app
               junit
               """);
 

@@ -1,16 +1,20 @@
 package io.kittenfs.app.imports;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import io.kittenfs.commands.foreign.BucketDocument;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.bucket.BucketSettings;
 import io.kittenfs.model.bucket.LockRule;
+import io.kittenfs.model.bucket.PublicAccessBlock;
 import io.kittenfs.model.bucket.Setting;
 import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.protocol.Tags;
 import io.kittenfs.s3.protocol.Target;
+import io.kittenfs.s3.protocol.XmlBody;
 import io.kittenfs.s3.rules.BucketPolicy;
+import io.kittenfs.s3.rules.CorsConfiguration;
 import io.kittenfs.s3.rules.Lifecycle;
 import io.kittenfs.s3.rules.LockConfiguration;
 import io.kittenfs.s3.rules.NotificationConfiguration;
@@ -26,12 +30,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the settings of a bucket from its S3 configuration documents. Each
- * rule or statement that KittenFS cannot enforce is reported, and the others are imported.
+ * Translates the settings of a bucket from its S3 configuration documents. Each rule or statement
+ * that KittenFS cannot enforce is reported, and the others are imported.
  *
  * @param documents with one character for each byte
  */
-public record BucketDocuments(String name, Map<BucketDocument, String> documents, Findings findings) {
+public record BucketDocuments(
+    String name, Map<BucketDocument, String> documents, Findings findings) {
   private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
 
   /**
@@ -40,13 +45,17 @@ public record BucketDocuments(String name, Map<BucketDocument, String> documents
   public BucketSettings settings(boolean hasLock) {
     reportLossIfContains(
         BucketDocument.REPLICATION,
-        "<Rule>",
+        "<Rule\\b",
         Loss.REPLICATION,
         "it has rules. kittenfs mirror does that job.");
     reportLossIfContains(
-        BucketDocument.ENCRYPTION, "<Rule>", Loss.ENCRYPTED, "it encrypts new objects.");
+        BucketDocument.ENCRYPTION, "<Rule\\b", Loss.ENCRYPTED, "it encrypts new objects.");
     reportLossIfContains(
         BucketDocument.VERSIONING, "<Exclude", Loss.SETTINGS, "it excludes keys from versioning.");
+    reportLossIfContains(
+        BucketDocument.WEBSITE, "<(Index|Redirect)", Loss.SETTINGS, "it is served as a website.");
+    reportLossIfContains(
+        BucketDocument.ACL, "/groups/global/", Loss.POLICIES, "its ACL opens it to everybody.");
     LockRule lock =
         read(
                 BucketDocument.LOCK,
@@ -54,13 +63,20 @@ public record BucketDocuments(String name, Map<BucketDocument, String> documents
                 document -> LockConfiguration.parse(document, LockRule.OFF))
             .orElse(hasLock ? LockRule.ON : LockRule.OFF);
     String versioning = text(BucketDocument.VERSIONING);
-    BucketSettings open =
-        read(BucketDocument.POLICY, Loss.POLICIES, this::publicAccess).orElse(BucketSettings.NONE);
-    return open.with(
+    return publicAccess()
+        .with(
+            Setting.CORS,
+            supportedRules(
+                BucketDocument.CORS,
+                "CORSConfiguration",
+                "CORSRule",
+                Loss.SETTINGS,
+                CorsConfiguration::parse))
+        .with(
             Setting.VERSIONING,
-            lock.enabled() || versioning.contains("<Status>Enabled")
+            lock.enabled() || versioning.contains(">Enabled<")
                 ? Versioning.ENABLED
-                : versioning.isEmpty() ? Versioning.OFF : Versioning.SUSPENDED)
+                : versioning.contains(">Suspended<") ? Versioning.SUSPENDED : Versioning.OFF)
         .with(Setting.LOCK, lock)
         .with(
             Setting.EVENTS,
@@ -85,8 +101,8 @@ public record BucketDocuments(String name, Map<BucketDocument, String> documents
   }
 
   /**
-   * Reads those rules of a document that are supported. A server wrote the document, so a
-   * pattern is enough to find them.
+   * Reads those rules of a document that are supported. A server wrote the document, so a pattern
+   * is enough to find them.
    *
    * @param ruleElementRegex matches the names of the rules' elements
    */
@@ -104,7 +120,7 @@ public record BucketDocuments(String name, Map<BucketDocument, String> documents
                     .getBytes(StandardCharsets.ISO_8859_1));
     StringBuilder supported = new StringBuilder();
     Matcher rule =
-        Pattern.compile("(?s)<(" + ruleElementRegex + ")>.*?</\\1>")
+        Pattern.compile("(?s)<(" + ruleElementRegex + ")(?: [^>]*)?>.*?</\\1>")
             .matcher(text(setting));
     for (int number = 1; rule.find(); number++) {
       try {
@@ -121,6 +137,26 @@ public record BucketDocuments(String name, Map<BucketDocument, String> documents
       reportLostSetting("all rules of its " + rootElement, kind, e);
       return List.of();
     }
+  }
+
+  /** A policy that the source blocks must not open anything here. */
+  private BucketSettings publicAccess() {
+    PublicAccessBlock block =
+        read(
+                BucketDocument.PUBLIC_ACCESS_BLOCK,
+                Loss.SETTINGS,
+                document -> XmlBody.tree(document, "PublicAccessBlockConfiguration"))
+            .map(it -> new PublicAccessBlock(Maps.toMap(PublicAccessBlock.SWITCH_NAMES, it::flag)))
+            .orElse(PublicAccessBlock.NONE);
+    BucketSettings open =
+        read(BucketDocument.POLICY, Loss.POLICIES, this::publicAccess).orElse(BucketSettings.NONE);
+    if (block.keepsPrivate() && open.has(Setting.PUBLIC_FOLDERS)) {
+      findings.reportLoss(
+          "bucket " + name,
+          Loss.POLICIES.because("it has a public policy, but blocks public access."));
+      open = BucketSettings.NONE;
+    }
+    return open.with(Setting.PUBLIC_ACCESS_BLOCK, block);
   }
 
   /**
@@ -160,8 +196,8 @@ public record BucketDocuments(String name, Map<BucketDocument, String> documents
     findings.reportLoss("bucket " + name + ", " + settingName, kind.because(refusal));
   }
 
-  private void reportLossIfContains(BucketDocument setting, String text, Loss kind, String why) {
-    if (text(setting).contains(text)) {
+  private void reportLossIfContains(BucketDocument setting, String regex, Loss kind, String why) {
+    if (Pattern.compile(regex).matcher(text(setting)).find()) {
       findings.reportLoss("bucket " + name, kind.because(why));
     }
   }

@@ -35,6 +35,11 @@ public final class ImportRun {
     Proof apply(ImportedVersion<S> version) throws IOException;
   }
 
+  /** The source has changed a key since it was listed, so a later pass must store it. */
+  public static final class ChangedException extends IOException {
+    private static final long serialVersionUID = 1;
+  }
+
   public ImportRun(Survey survey, Losses losses, PrintWriter messages, InstantSource clock) {
     this.survey = survey;
     this.losses = losses;
@@ -79,6 +84,10 @@ public final class ImportRun {
           // lost.
           next = ImportRun::verifyBytes;
         }
+      } catch (ChangedException e) {
+        losses.noteGrouped(
+            version.name(), "changed during this pass, and will come with the next.");
+        return;
       } catch (IOException | RuntimeException | Error e) {
         failures.addFromTask(version.name(), e);
         return;

@@ -35,14 +35,7 @@ public final class ImportTarget {
     this.startedAt = startedAt;
   }
 
-  /** Creates the buckets that the store lacks. */
-  public void createBuckets(RemoteKeys keys) throws IOException {
-    for (String bucket : survey.buckets().keySet()) {
-      createIfMissing(keys, bucket);
-    }
-  }
-
-  private static void createIfMissing(RemoteKeys keys, String bucket) throws IOException {
+  public static void createIfMissing(RemoteKeys keys, String bucket) throws IOException {
     try {
       keys.askWithRetries(Call.of("POST", KvProtocol.BUCKETS_ROUTE + "/" + bucket), Void.class);
     } catch (CommandFailure e) {
@@ -62,10 +55,7 @@ public final class ImportTarget {
         && survey.neededBytes() > usableBytes + alreadyImportedBytes(keys)) {
       throw new CommandFailure(
           "The import needs %s, but the store has room for %s. Nothing was written. %s"
-              .formatted(
-                  Display.size(survey.neededBytes()),
-                  Display.size(usableBytes),
-                  remedy));
+              .formatted(Display.size(survey.neededBytes()), Display.size(usableBytes), remedy));
     }
   }
 
@@ -92,7 +82,8 @@ public final class ImportTarget {
       throws IOException {
     ClusterSettings rules =
         ClusterSettings.NONE.with(
-            new TreeMap<>(Maps.transformValues(survey.buckets(), selectSettings::apply)), startedAt);
+            new TreeMap<>(Maps.transformValues(survey.buckets(), selectSettings::apply)),
+            startedAt);
     RestoreReport report =
         keys.askWithRetries(
             Transport.post("/settings:restore", SavedSettings.of(null, rules, usersToAdd))
@@ -112,7 +103,6 @@ public final class ImportTarget {
                             ? Loss.NOTIFICATIONS
                             : Loss.SETTINGS)
                     .because(text)));
-    losses.requireAccepted(
-        isDryRun ? "Nothing was written." : ImportRun.NOT_COMPLETE);
+    losses.requireAccepted(isDryRun ? "Nothing was written." : ImportRun.NOT_COMPLETE);
   }
 }

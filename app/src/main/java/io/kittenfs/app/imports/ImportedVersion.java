@@ -83,8 +83,8 @@ public record ImportedVersion<S extends SourceVersion>(String key, S source, Giv
   }
 
   /**
-   * Reports a note if this version was an old one in the source, but becomes the current object here.
-   * Call it once this version is known to be the newest that is imported.
+   * Reports a note if this version was an old one in the source, but becomes the current object
+   * here. Call it once this version is known to be the newest that is imported.
    */
   void noteIfBecomesCurrent(Findings findings) {
     if (place.ended().isPresent() && !source.isMarker()) {

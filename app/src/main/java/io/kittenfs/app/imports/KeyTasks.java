@@ -12,8 +12,8 @@ public final class KeyTasks implements AutoCloseable {
   private static final int PARALLELISM = 32;
 
   /**
-   * A task holds buffers, such as a block and its parity. So it takes one more place in the pool for each
-   * multiple of this number of bytes in its largest version.
+   * A task holds buffers, such as a block and its parity. So it takes one more place in the pool
+   * for each multiple of this number of bytes in its largest version.
    */
   private static final int BYTES_PER_WEIGHT = 256 << 10;
 

@@ -37,7 +37,9 @@ public enum Loss implements WireName {
   USERS,
   SETTINGS,
   NOTIFICATIONS,
-  REPLICATION;
+  REPLICATION,
+  /** The changes of a key that was also changed in this store. */
+  CONFLICTS;
 
   /** The flag that accepts kinds of losses. */
   public static final String FLAG = "--leave-behind";

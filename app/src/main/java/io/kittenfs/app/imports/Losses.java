@@ -85,7 +85,7 @@ public final class Losses implements Findings {
                   outcomeMessage,
                   Loss.FLAG,
                   Loss.names(Sets.union(accepted, reportedLosses.elementSet())),
- remedy));
+                  remedy));
     }
   }
 }

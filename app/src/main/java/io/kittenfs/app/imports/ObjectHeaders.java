@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Translates the S3 headers of a version. A header that KittenFS cannot store
- * is reported, and the others are imported.
+ * Translates the S3 headers of a version. A header that KittenFS cannot store is reported, and the
+ * others are imported.
  */
 public final class ObjectHeaders {
   private static final String LOCK_HEADER_PREFIX = "x-amz-object-lock-";

@@ -1,6 +1,8 @@
 package io.kittenfs.app.imports;
 
-/** How the import verified that the bytes of a version are those that were uploaded to its source. */
+/**
+ * How the import verified that the bytes of a version are those that were uploaded to its source.
+ */
 public enum Proof {
   /** The bytes match the version's MD5, the MD5s of its parts, or its checksum. */
   DIGEST,
@@ -10,5 +12,7 @@ public enum Proof {
    */
   PARITY,
   /** Nothing proves the bytes as a whole. */
-  NONE
+  NONE,
+  /** An earlier pass has stored the version, so its bytes were not read. */
+  EARLIER
 }

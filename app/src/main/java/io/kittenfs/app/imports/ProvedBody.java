@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A request body with the bytes of an imported version, which are verified while they are sent. If they
- * are damaged, the request is aborted.
+ * A request body with the bytes of an imported version, which are verified while they are sent. If
+ * they are damaged, the request is aborted.
  */
 public final class ProvedBody implements Body {
   private final SourceVersion source;

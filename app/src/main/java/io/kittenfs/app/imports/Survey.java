@@ -36,7 +36,7 @@ public final class Survey {
   }
 
   /** Whether KittenFS allows the name of a bucket. Otherwise reports its loss. */
-  public boolean allowsName(String bucket) {
+  public static boolean allowsName(String bucket, Findings findings) {
     boolean isValid = BucketName.isValid(bucket);
     if (!isValid) {
       findings.reportLoss(bucket, Loss.UNSUPPORTED.because("no bucket can have this name."));
@@ -56,7 +56,8 @@ public final class Survey {
       String bucket, String key, List<S> versions) {
     if (HiddenObjects.hasPathOfRoute(key)) {
       findings.note(
-          key, "a route of KittenFS may answer at its URL. Read it at /kv/" + key + ", or rename it.");
+          key,
+          "a route of KittenFS may answer at its URL. Read it at /kv/" + key + ", or rename it.");
     }
     List<ImportedVersion<S>> all = ImportedVersion.allOf(key, versions, now, findings);
     all.forEach(version -> add(bucket, version));

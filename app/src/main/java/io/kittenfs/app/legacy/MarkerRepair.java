@@ -38,7 +38,8 @@ record MarkerRepair(
       } else {
         BucketSettings bucket = MinioBucket.settings(drives, invented.bucket(), Findings.IGNORED);
         for (ImportedVersion<MinioVersion> version : missing) {
-          new VersionCopy(keys, version, bucket.with(Setting.VERSIONING, Versioning.ENABLED)).store();
+          new VersionCopy(keys, version, bucket.with(Setting.VERSIONING, Versioning.ENABLED))
+              .store();
         }
         report.add(Outcome.REPAIRED, name, why);
       }

@@ -19,14 +19,14 @@ import java.io.IOException;
 public final class MinioBucket {
   private static final ImmutableMap<BucketDocument, String> FIELDS =
       ImmutableMap.of(
-BucketDocument.REPLICATION, "ReplicationConfigXML",
-BucketDocument.ENCRYPTION, "EncryptionConfigXML",
-BucketDocument.VERSIONING, "VersioningConfigXML",
-BucketDocument.LOCK, "ObjectLockConfigXML",
-BucketDocument.POLICY, "PolicyConfigJSON",
-BucketDocument.NOTIFICATIONS, "NotificationConfigXML",
-BucketDocument.LIFECYCLE, "LifecycleConfigXML",
-BucketDocument.TAGS, "TaggingConfigXML");
+          BucketDocument.REPLICATION, "ReplicationConfigXML",
+          BucketDocument.ENCRYPTION, "EncryptionConfigXML",
+          BucketDocument.VERSIONING, "VersioningConfigXML",
+          BucketDocument.LOCK, "ObjectLockConfigXML",
+          BucketDocument.POLICY, "PolicyConfigJSON",
+          BucketDocument.NOTIFICATIONS, "NotificationConfigXML",
+          BucketDocument.LIFECYCLE, "LifecycleConfigXML",
+          BucketDocument.TAGS, "TaggingConfigXML");
 
   private MinioBucket() {}
 

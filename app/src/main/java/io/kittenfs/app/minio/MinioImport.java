@@ -71,7 +71,8 @@ public final class MinioImport {
     this.messages = messages;
     this.startedAt = clock.instant();
     this.losses =
-        new Losses(accepted, messages, " A running MinIO may still give such objects to mc mirror.");
+        new Losses(
+            accepted, messages, " A running MinIO may still give such objects to mc mirror.");
     this.survey = new Survey(losses, startedAt);
     this.run = new ImportRun(survey, losses, messages, clock);
     this.target = new ImportTarget(survey, losses, startedAt);
@@ -94,14 +95,15 @@ public final class MinioImport {
       if (drives.isRemnant(bucket)) {
         losses.note("bucket " + bucket, DriveWalk.REMNANT_NOTE);
         sum.addAndGet(drives.fingerprint(bucket));
-      } else if (survey.allowsName(bucket)) {
+      } else if (Survey.allowsName(bucket, losses)) {
         survey.addBucket(bucket, MinioBucket.settings(drives, bucket, losses));
         drives.walk(
             bucket,
             (key, found) -> {
               sum.addAndGet(MinioDrives.fingerprint(key, found));
               for (ImportedVersion<MinioVersion> version : survey.addKey(bucket, key, found)) {
-                survey.addLock(bucket, version, ObjectLock.of(version.source().fields(key, losses)));
+                survey.addLock(
+                    bucket, version, ObjectLock.of(version.source().fields(key, losses)));
               }
             },
             losses);
@@ -140,7 +142,9 @@ public final class MinioImport {
         keys,
         status.usableBytes(),
         "For another disk: kittenfs serve --minio NEW_DIR --restore OLD_DIR"
-            + (copies > 1 ? ". With --replicas 1, a new store keeps one copy instead of three." : ""));
+            + (copies > 1
+                ? ". With --replicas 1, a new store keeps one copy instead of three."
+                : ""));
     target.sendSettings(keys, UnaryOperator.identity(), users, true);
     if (drives.areSeveral() && copies == 1) {
       messages.println(
@@ -151,7 +155,9 @@ public final class MinioImport {
   /** Stores everything in a cluster, and replaces no object there. Call {@link #prepare} first. */
   public void run(RemoteKeys keys) throws IOException {
     note().save(keys);
-    target.createBuckets(keys);
+    for (String bucket : survey.buckets().keySet()) {
+      ImportTarget.createIfMissing(keys, bucket);
+    }
     target.sendSettings(
         keys,
         all ->
@@ -231,7 +237,8 @@ public final class MinioImport {
     run.requireComplete(outcomeMessage);
   }
 
-  private void forEach(Function<BucketSettings, ImportRun.Step<MinioVersion>> stepInBucket) throws IOException {
+  private void forEach(Function<BucketSettings, ImportRun.Step<MinioVersion>> stepInBucket)
+      throws IOException {
     AtomicLong seen = new AtomicLong();
     try (KeyTasks tasks = new KeyTasks()) {
       for (Map.Entry<String, BucketSettings> bucket : survey.buckets().entrySet()) {

@@ -45,7 +45,8 @@ public record KeyVersions(RemoteKeys keys) {
         .withAll(parameters);
   }
 
-  private Sequence<HistoryPage> pages(Call firstPageCall) {
+  /** The pages of the list that this request begins. */
+  public Sequence<HistoryPage> pages(Call firstPageCall) {
     return visitor -> {
       for (Pages pages = new Pages(keys, firstPageCall); pages.hasNext(); ) {
         visitor.visit(pages.next());

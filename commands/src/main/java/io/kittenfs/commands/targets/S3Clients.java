@@ -82,7 +82,8 @@ public record S3Clients(Map<String, String> environment, IntConsumer pace) {
                 .retryStrategy(
                     AwsRetryStrategy.standardRetryStrategy().toBuilder()
                         .maxAttempts(MAX_ATTEMPTS)
-                        // Otherwise a server that throttles many parallel requests ends all retries.
+                        // Otherwise a server that throttles many parallel requests ends all
+                        // retries.
                         .circuitBreakerEnabled(false)
                         .build()))
         .httpClient(new PacedClient(http(), pace))

@@ -85,7 +85,8 @@ record ImportDifferences(
         new Allowed(
             "A compressed object stays behind, and is named.",
             it ->
-                it.name().contains(AdminWrites.COMPRESSED)
+                causes.names().containsKey("compressed")
+                    && it.name().contains(AdminWrites.COMPRESSED)
                     && (it.isLost() || it.ours.equals("404"))),
         new Allowed(
             "An unsupported rule of a bucket stays behind, and is named.",
@@ -114,6 +115,25 @@ record ImportDifferences(
                         .anyMatch(policy ->
                             causes.holds(it.name(), policy)
                                 && (isNamed("policies", policy) || isNamed("users", it.name())))));
+  }
+
+  private List<Allowed> allowedOverTheNetwork() {
+    return List.of(
+        new Allowed("S3 does not show a quota.", it -> it.is("quota")),
+        new Allowed(
+            "A bucket that the source has deleted stays, and is named.",
+            it -> isNamed(LossCauses.NOTE, "bucket " + it.fact.bucket() + ": stays here")),
+        new Allowed(
+            "A bucket that the source has created anew keeps its versioning, and is named.",
+            it ->
+                it.is("versioning Status")
+                    && it.theirs.isEmpty()
+                    && isNamed(LossCauses.NOTE, "bucket " + it.name() + ": keeps its versioning")),
+        new Allowed(
+            "MinIO does not list a key below an object, so the import cannot find it.",
+            it ->
+                it.name().endsWith("/" + ObjectOptions.BELOW_AN_OBJECT)
+                    && !minio.containsKey(new Fact(it.name(), "list of versions #0"))));
   }
 
   private boolean hasOnlyCopiedLocks(String bucket) {
@@ -158,7 +178,16 @@ record ImportDifferences(
 
   /** The differences that have no reason in the list. Another status stands for its answer. */
   List<String> unexplained() {
-    List<Allowed> allowed = allowed();
+    return unexplained(allowed());
+  }
+
+  /** The same after an import of the running MinIO. */
+  List<String> unexplainedOverTheNetwork() {
+    return unexplained(
+        Stream.concat(allowed().stream(), allowedOverTheNetwork().stream()).toList());
+  }
+
+  private List<String> unexplained(List<Allowed> allowed) {
     List<Difference> all =
         Sets.union(minio.keySet(), kittenfs.keySet()).stream()
             .map(

@@ -42,6 +42,11 @@ final class ImportHistory {
 
   /** Runs the steps of all drawers in a random order, and leaves MinIO stopped. */
   void write() throws IOException, InterruptedException {
+    write(() -> {});
+  }
+
+  /** The same with an action after each step. */
+  void write(Runnable afterStep) throws IOException, InterruptedException {
     List<Drawer> deck = new ArrayList<>();
     drawers().forEach(drawer -> deck.addAll(Collections.nCopies(drawer.times(), drawer)));
     Collections.shuffle(deck, choices);
@@ -50,6 +55,7 @@ final class ImportHistory {
     admin.begin();
     for (Drawer drawer : deck) {
       drawer.step().run();
+      afterStep.run();
     }
     events.end();
   }

@@ -24,7 +24,7 @@ final class LossCauses {
   private final SetMultimap<String, String> policies = HashMultimap.create();
 
   /** A service account stays behind whole if its own policy does. */
-  private final boolean hasUnsupportedAccount;
+  private boolean hasUnsupportedAccount;
 
   LossCauses(ServerProcess oracle, Map<Fact, String> facts, AdminWrites writes) {
     facts.forEach(this::add);
@@ -78,6 +78,14 @@ final class LossCauses {
       policies.put(user, name);
       policies.put(user + AdminWrites.ACCOUNT, name);
     }
+  }
+
+  /** S3 shows neither users nor the server's configuration, and serves compressed objects. */
+  void keepThoseOverTheNetwork() {
+    names.removeAll("compressed");
+    names.values().removeIf(name -> !BucketWrites.BUCKETS.contains(name.replaceFirst("/.*", "")));
+    policies.clear();
+    hasUnsupportedAccount = false;
   }
 
   SetMultimap<String, String> names() {

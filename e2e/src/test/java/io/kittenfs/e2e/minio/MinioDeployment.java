@@ -23,7 +23,7 @@ final class MinioDeployment implements AutoCloseable {
   private final Path directory;
   private final DrivePlan plan;
   private final Map<String, String> variables;
-  private ServerProcess server;
+  private volatile ServerProcess server;
 
   MinioDeployment(Path directory, DrivePlan plan, Map<String, String> variables) {
     this.directory = directory;

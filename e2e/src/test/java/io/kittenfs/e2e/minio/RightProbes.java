@@ -36,8 +36,8 @@ final class RightProbes {
 
   private RightProbes() {}
 
-  /** The allowed requests by access key. They write, so all other facts must be read before. */
-  static Map<Fact, String> of(ServerProcess server) {
+  /** The requests that are allowed without keys. They write, as those of {@link #of} do. */
+  static Map<Fact, String> ofAnybody(ServerProcess server) {
     Map<Fact, String> facts = new HashMap<>();
     for (String request : REQUESTS) {
       String[] parts = request.split(" ", 2);
@@ -45,6 +45,12 @@ final class RightProbes {
         facts.put(new Fact(ANYBODY, request), "allowed");
       }
     }
+    return facts;
+  }
+
+  /** The allowed requests by access key. They write, so all other facts must be read before. */
+  static Map<Fact, String> of(ServerProcess server) {
+    Map<Fact, String> facts = ofAnybody(server);
     List<String> accessKeys =
         Stream.concat(
                 Stream.of("root" + AdminWrites.ACCOUNT),

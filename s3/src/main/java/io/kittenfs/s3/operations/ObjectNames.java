@@ -3,6 +3,7 @@ package io.kittenfs.s3.operations;
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
+import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import io.kittenfs.http.settings.S3Settings;
 import io.kittenfs.keys.ClusterKeys;
@@ -70,7 +71,6 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
     if (!isMinioVersionId(id)) {
       return Versions.parse(id);
     }
-    String author = GivenOrigin.minioAuthorName(Ascii.toLowerCase(id));
     return Optional.of(
         new VersionListing(
                 keys,
@@ -78,7 +78,9 @@ public record ObjectNames(ClusterKeys keys, S3Settings settings) {
                     .withKind(ListScope.Kind.VERSIONS)
                     .ofKeyBeforeId(object.key(), Long.MAX_VALUE))
             .entries()
-            .filter(entry -> author.equals(entry.storedBy()))
+            .filter(entry ->
+                GivenOrigin.isAuthorOfImported(
+                    Strings.nullToEmpty(entry.storedBy()), Ascii.toLowerCase(id)))
             .findFirst()
             .map(entry -> VersionId.of(entry.version()))
             .orElse(NO_VERSION));

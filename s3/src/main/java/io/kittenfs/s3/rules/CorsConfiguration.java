@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Translates between the CORS configuration of a bucket and its rules. */
-final class CorsConfiguration {
+public final class CorsConfiguration {
   private static final String ROOT = "CORSConfiguration";
   private static final String RULE = "CORSRule";
   private static final String ID = "ID";
@@ -41,7 +41,7 @@ final class CorsConfiguration {
     return answer;
   }
 
-  static List<CorsRule> parse(byte[] document) {
+  public static List<CorsRule> parse(byte[] document) {
     List<Element> rules = XmlBody.tree(document, ROOT).children();
     if (rules.isEmpty() || rules.size() > MAX_RULES) {
       throw new S3Error(400, "MalformedXML", "List 1 to " + MAX_RULES + " elements " + RULE + ".");

@@ -130,4 +130,19 @@ public record GivenOrigin(
   public static String minioAuthorName(String id) {
     return "minio:" + id;
   }
+
+  /**
+   * The author to record for a version that had this id in a running S3 server.
+   *
+   * @param mark what the import needs to recognise the version; has no colon
+   */
+  public static String s3AuthorName(String mark, String id) {
+    return "s3:" + mark + ":" + id;
+  }
+
+  /** Whether an import has recorded this author for a version that had this id in its source. */
+  public static boolean isAuthorOfImported(String author, String id) {
+    return author.equals(minioAuthorName(id))
+        || (author.startsWith("s3:") && author.endsWith(":" + id));
+  }
 }

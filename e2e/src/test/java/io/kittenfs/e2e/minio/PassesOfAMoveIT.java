@@ -1,0 +1,224 @@
+package io.kittenfs.e2e.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.kittenfs.e2e.minio.ReadingProxy.Fault;
+import io.kittenfs.http.Reply;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What the passes of {@code kittenfs import} change, what they refuse, and what they leave alone.
+ */
+@EnabledOnOs(OS.LINUX)
+class PassesOfAMoveIT {
+  private static final String VERSIONS_ON =
+      "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
+
+  @AutoClose private static ServerProcess old;
+  @AutoClose private static ServerProcess store;
+
+  @AutoClose private ReadingProxy proxy;
+  private String bucket;
+  private Move move;
+
+  @BeforeAll
+  static void start(@TempDir Path directory) throws Exception {
+    old = ServerProcess.minio(directory.resolve("old"));
+    store = ServerProcess.kittenfs(directory.resolve("new"), Map.of());
+  }
+
+  @BeforeEach
+  void createBucket() throws IOException {
+    bucket = "b" + UUID.randomUUID();
+    proxy = new ReadingProxy(() -> old);
+    move = new Move(proxy.url() + "/" + bucket, Move.ROOT_KEYS, store);
+    send(old, "PUT", "", "");
+  }
+
+  @CanIgnoreReturnValue
+  private Reply send(
+      ServerProcess server, String method, String rest, String body, String... headers) {
+    Reply reply = server.root().s3(method, "/" + bucket + rest, body, headers);
+    assertThat(reply.status()).as(reply::text).isLessThan(300);
+    return reply;
+  }
+
+  /** The body, or else the status. */
+  private String here(String rest) {
+    Reply reply = store.root().s3("GET", "/" + bucket + rest, "");
+    return reply.status() == 200 ? reply.text() : Integer.toString(reply.status());
+  }
+
+  private static String tags(String value) {
+    return "<Tagging><TagSet><Tag><Key>a</Key><Value>"
+        + value
+        + "</Value></Tag></TagSet></Tagging>";
+  }
+
+  private void answer(String requestPattern, Fault fault) {
+    proxy.disturb(request ->
+        request.lines().findFirst().orElseThrow().matches(requestPattern) ? fault : Fault.NONE);
+  }
+
+  @Test
+  void aPassReadsOnlyTheNewVersionOfAKey() {
+    send(old, "PUT", "?versioning", VERSIONS_ON);
+    String first = send(old, "PUT", "/a", "first").header("x-amz-version-id");
+    move.succeed();
+    String second = send(old, "PUT", "/a", "second").header("x-amz-version-id");
+    var _ = proxy.takeRequests();
+
+    move.succeed();
+
+    assertThat(proxy.takeRequests())
+        .filteredOn(it -> it.contains("/a?"))
+        .singleElement()
+        .asString()
+        .contains(second);
+    assertThat(here("/a")).isEqualTo("second");
+    assertThat(here("/a?versionId=" + first)).isEqualTo("first");
+
+    send(old, "DELETE", "/a?versionId=" + second, "");
+    assertThat(move.succeed()).contains("1 outdated version was removed");
+    assertThat(here("/a")).isEqualTo("first");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatWasChangedHereStaysAndIsNamed(boolean hasVersions) {
+    if (hasVersions) {
+      send(old, "PUT", "?versioning", VERSIONS_ON);
+    }
+    List<String> keys = List.of("/replaced", "/deleted", "/tagged", "/moved");
+    keys.forEach(key -> send(old, "PUT", key, "first"));
+    move.succeed();
+    send(store, "PUT", "/replaced", "ours");
+    send(store, "DELETE", "/deleted", "");
+    send(store, "PUT", "/tagged?tagging", tags("ours"));
+    send(store, "PUT", "/both", "ours");
+    send(store, "PUT", "/only-here", "ours");
+    String etag = store.root().basic("HEAD", "/kv/" + bucket + "/moved", "").header("ETag");
+    assertThat(
+            store
+                .root()
+                .basic(
+                    "POST",
+                    "/kv:move?key=%1$s/moved&to=%1$s/renamed".formatted(bucket),
+                    "",
+                    "If-Match: " + etag)
+                .status())
+        .isLessThan(300);
+    List.of("/replaced", "/tagged", "/both").forEach(key -> send(old, "PUT", key, "theirs"));
+
+    assertThat(move.fail("--final"))
+        .contains(
+            Stream.of("replaced", "tagged", "both")
+                .map(key -> "conflicts: " + bucket + "/" + key)
+                .toList())
+        .doesNotContain("only-here", "renamed", "has ended");
+    move.succeed("--final", "--leave-behind=conflicts");
+
+    assertThat(Stream.of("/replaced", "/both", "/only-here").map(this::here)).containsOnly("ours");
+    assertThat(Stream.of("/deleted", "/moved").map(this::here)).containsOnly("404");
+    assertThat(here("/renamed")).isEqualTo("first");
+    assertThat(here("/tagged?tagging")).contains("ours");
+  }
+
+  @Test
+  void theLastPassBringsTagsLocksAndRulesAndEndsTheMove() {
+    send(old, "DELETE", "", "");
+    send(old, "PUT", "", "", "x-amz-bucket-object-lock-enabled: true");
+    send(
+        old,
+        "PUT",
+        "?lifecycle",
+        "<LifecycleConfiguration><Rule><ID>soon</ID><Status>Enabled</Status><Filter></Filter><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>");
+    send(old, "PUT", "/a", "first", "x-amz-object-lock-legal-hold: ON");
+    move.succeed();
+    assertThat(here("?lifecycle")).isEqualTo("404");
+    send(old, "PUT", "/a?tagging", tags("later"));
+
+    move.succeed("--final");
+
+    assertThat(here("/a?tagging")).contains("later");
+    assertThat(here("/a?legal-hold")).contains("ON");
+    assertThat(here("?lifecycle")).contains("soon");
+    send(old, "PUT", "/late", "late");
+    assertThat(move.fail()).contains("its move has ended");
+    assertThat(here("/late")).isEqualTo("404");
+  }
+
+  @Test
+  void aWriteDuringTheLastPassKeepsTheMoveOpen() {
+    send(old, "PUT", "/a", "first");
+    proxy.disturb(request -> {
+      if (request.startsWith("GET /" + bucket + "/a ")) {
+        send(old, "PUT", "/late", "late");
+      }
+      return Fault.NONE;
+    });
+
+    assertThat(move.fail("--final")).contains("The source has changed during the last pass");
+
+    move.succeed("--final");
+    assertThat(here("/late")).isEqualTo("late");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 1_000_000})
+  void wrongBytesAreNotStored(int size) {
+    send(old, "PUT", "/a", "x".repeat(size));
+    answer("GET .*/a .*", Fault.DAMAGED);
+
+    assertThat(move.fail()).contains("damaged: " + bucket + "/a");
+
+    assertThat(here("/a")).isEqualTo("404");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\\?versioning",
+        "\\?object-lock",
+        "\\?policy",
+        "list-type",
+        "/a\\?tagging",
+        "/a "
+      })
+  void whatTheSourceRefusesToShowIsAnErrorAndDeletesNothing(String request) {
+    send(old, "PUT", "/a", "first");
+    move.succeed();
+    answer(".*" + request + ".*", Fault.REFUSED);
+
+    assertThat(move.fail("--final")).contains("403").doesNotContain("has ended");
+
+    assertThat(here("/a")).isEqualTo("first");
+  }
+
+  @Test
+  void anObjectThatAListOmitsStays() {
+    send(old, "PUT", "/a/b", "hidden");
+    move.succeed();
+    // MinIO does not list a key below an object.
+    send(old, "PUT", "/a", "above");
+
+    assertThat(move.succeed()).contains("the source still has a version that it has not listed");
+
+    assertThat(here("/a/b")).isEqualTo("hidden");
+  }
+}

@@ -1,0 +1,141 @@
+package io.kittenfs.e2e.minio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.primitives.Bytes;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Forwards reads to an S3 server, one on each connection, and disturbs those that a test chooses.
+ * Its address stays the same when the server restarts. Closing fails if anybody has tried to write.
+ */
+final class ReadingProxy implements AutoCloseable {
+  enum Fault {
+    NONE,
+    THROTTLED,
+    REFUSED,
+    NO_ANSWER,
+    /** The connection breaks in the middle of the answer. */
+    CUT,
+    /** The last byte of the answer is wrong. */
+    DAMAGED
+  }
+
+  private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+  private final Queue<String> requests = new ConcurrentLinkedQueue<>();
+  private final Queue<String> writes = new ConcurrentLinkedQueue<>();
+  private volatile Supplier<ServerProcess> server;
+  private volatile Function<String, Fault> faults = _ -> Fault.NONE;
+
+  ReadingProxy(Supplier<ServerProcess> server) throws IOException {
+    this.server = server;
+    Thread.startVirtualThread(this::accept);
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + listener.getLocalPort();
+  }
+
+  void forwardTo(ServerProcess other) {
+    server = () -> other;
+  }
+
+  /**
+   * @param faultOfRequest gets the first line and the headers of each request before it is sent on
+   */
+  void disturb(Function<String, Fault> faultOfRequest) {
+    faults = faultOfRequest;
+  }
+
+  /** The first lines of the requests since the last call. */
+  List<String> takeRequests() {
+    return Stream.generate(requests::poll).takeWhile(Objects::nonNull).toList();
+  }
+
+  private void accept() {
+    try {
+      while (true) {
+        Socket client = listener.accept();
+        Thread.startVirtualThread(() -> serve(client));
+      }
+    } catch (IOException e) {
+      // The proxy was closed.
+    }
+  }
+
+  private void serve(Socket client) {
+    try (client) {
+      List<String> lines =
+          new BufferedReader(
+                  new InputStreamReader(client.getInputStream(), StandardCharsets.ISO_8859_1))
+              .lines()
+              .takeWhile(line -> !line.isEmpty())
+              .filter(line -> !line.startsWith("Connection:"))
+              .toList();
+      if (!lines.isEmpty()) {
+        (lines.getFirst().matches("(GET|HEAD) .*") ? requests : writes).add(lines.getFirst());
+        client.getOutputStream().write(answer(String.join("\r\n", lines)));
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // One side has gone; closing informs the other.
+    }
+  }
+
+  private byte[] answer(String head) throws IOException {
+    return switch (faults.apply(head)) {
+      case NONE -> forward(head);
+      case THROTTLED -> error(503, "SlowDown");
+      case REFUSED -> error(403, "AccessDenied");
+      case NO_ANSWER -> new byte[0];
+      case CUT -> {
+        byte[] whole = forward(head);
+        int start = Bytes.indexOf(whole, new byte[] {'\r', '\n', '\r', '\n'}) + 4;
+        yield Arrays.copyOf(whole, (start + whole.length) / 2);
+      }
+      case DAMAGED -> {
+        byte[] whole = forward(head);
+        whole[whole.length - 1] ^= 1;
+        yield whole;
+      }
+    };
+  }
+
+  private byte[] forward(String head) throws IOException {
+    try (Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), URI.create(server.get().url()).getPort())) {
+      socket
+          .getOutputStream()
+          .write((head + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
+      return socket.getInputStream().readAllBytes();
+    }
+  }
+
+  private static byte[] error(int status, String code) {
+    String body = "<Error><Code>%s</Code><Message>No.</Message></Error>".formatted(code);
+    return "HTTP/1.1 %d No\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
+        .formatted(status, body.length(), body)
+        .getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    assertThat(writes).isEmpty();
+  }
+}
