@@ -40,6 +40,8 @@ public record BucketDocuments(
   private static final Pattern RULE_ID = Pattern.compile("<I[Dd]>([^<]+)</I[Dd]>");
 
   /**
+   * The settings that KittenFS can enforce.
+   *
    * @param hasLock whether the bucket has object lock even without a document for it
    */
   public BucketSettings settings(boolean hasLock) {

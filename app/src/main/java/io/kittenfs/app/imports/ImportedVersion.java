@@ -121,6 +121,8 @@ public record ImportedVersion<S extends SourceVersion>(String key, S source, Giv
                 name,
                 new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
     headers.put(KvProtocol.RAW_BODY_HEADER, "raw");
+    GivenTimes times =
+        new GivenTimes(Optional.of(source.lastModified()), Optional.empty(), givenPlace);
     ProvedBody body = new ProvedBody(source);
     try {
       keys.put(
@@ -128,10 +130,7 @@ public record ImportedVersion<S extends SourceVersion>(String key, S source, Giv
               .with("key", key)
               .withHeaders(headers),
           source.size() > SMALL_BYTES ? body : body.inMemory(),
-          new GivenTimes(
-              Optional.of(Instant.ofEpochMilli(source.modifiedAtMillis())),
-              Optional.empty(),
-              givenPlace));
+          times);
       return body.proof();
     } catch (UncheckedIOException e) {
       throw e.getCause();

@@ -3,6 +3,7 @@ package io.kittenfs.app.imports;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /** An object, old version or delete marker in the store that is imported. */
@@ -20,6 +21,11 @@ public interface SourceVersion {
   /** Its time in milliseconds since 1970. */
   default long modifiedAtMillis() {
     return TimeUnit.NANOSECONDS.toMillis(nanos());
+  }
+
+  /** The time that readers get in {@code Last-Modified}. */
+  default Instant lastModified() {
+    return Instant.ofEpochMilli(modifiedAtMillis());
   }
 
   /** Its name in messages. */

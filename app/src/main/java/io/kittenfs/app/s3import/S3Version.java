@@ -16,6 +16,7 @@ import io.kittenfs.s3.protocol.Tags;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import okhttp3.Headers;
 
 /** A version in a running S3 server. Not thread-safe. */
 final class S3Version implements SourceVersion, Closeable {
@@ -95,6 +97,19 @@ final class S3Version implements SourceVersion, Closeable {
   @Override
   public long nanos() {
     return nanos;
+  }
+
+  /**
+   * A list of versions may show when a version was stored, and its header an earlier time that the
+   * client gave. The header has only seconds. Call {@link #open} first.
+   */
+  @Override
+  public Instant lastModified() {
+    return opened
+        .map(answer -> answer.headers().get("last-modified"))
+        .map(text -> Headers.of("Date", text).getInstant("Date"))
+        .filter(time -> time.getEpochSecond() != listed.modified().getEpochSecond())
+        .orElse(listed.modified());
   }
 
   @Override

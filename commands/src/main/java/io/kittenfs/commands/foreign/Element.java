@@ -19,7 +19,7 @@ record Element(String name, String text, List<Element> children) {
       reader.nextTag();
       return read(reader);
     } catch (XMLStreamException e) {
-      throw new IOException("the answer is no complete XML document");
+      throw new IOException("the answer is no complete XML document", e);
     }
   }
 

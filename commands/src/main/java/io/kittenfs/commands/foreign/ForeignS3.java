@@ -73,7 +73,15 @@ public final class ForeignS3 implements AutoCloseable {
 
   /** The document of a setting, as the server sends it; empty if the bucket has none. */
   public Optional<byte[]> setting(String bucket, BucketDocument kind) throws ForeignFailure {
-    return optional(kind.request(client, bucket), body -> body);
+    try {
+      return optional(kind.request(client, bucket), body -> body);
+    } catch (ForeignFailure e) {
+      // For a setting that a bucket lacks, Garage answers 404 without a code.
+      if (kind != BucketDocument.VERSIONING && e.kind() == Kind.GONE) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /** Whether a bucket keeps versions, or has done so. */

@@ -4,15 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import io.kittenfs.commands.targets.S3Clients;
 import io.kittenfs.e2e.minio.ReadingProxy.Fault;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -36,6 +41,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 @EnabledOnOs(OS.LINUX)
 class MovesFromOtherStoresIT {
   private static final int MORE_THAN_A_PAGE = 1_050;
+  private static final Map<String, String> NO_SYNCS = Map.of("KITTEN_FSYNC", "off");
   private static final String UNPROVED = "could not be proved";
   private static final String PART = "0123456789abcdef".repeat(5 << 16);
   private static final List<String> ODD_KEYS =
@@ -70,7 +76,7 @@ class MovesFromOtherStoresIT {
 
   @Test
   void anotherKittenFs() throws Exception {
-    try (ServerProcess old = ServerProcess.kittenfs(directory.resolve("old"), Map.of())) {
+    try (ServerProcess old = ServerProcess.kittenfs(directory.resolve("old"), NO_SYNCS)) {
       assertThat(moveFrom(old, Move.ROOT_KEYS, true)).doesNotContain(UNPROVED);
     }
   }
@@ -91,7 +97,7 @@ class MovesFromOtherStoresIT {
   private String moveFrom(ServerProcess old, Map<String, String> variables, boolean hasVersions)
       throws IOException {
     try (S3Client theirs = connect(old, variables);
-        ServerProcess store = ServerProcess.kittenfs(directory.resolve("new"), Map.of());
+        ServerProcess store = ServerProcess.kittenfs(directory.resolve("new"), NO_SYNCS);
         S3Client ours = connect(store, Move.ROOT_KEYS);
         ReadingProxy proxy = new ReadingProxy(() -> old)) {
       source = theirs;
@@ -113,9 +119,11 @@ class MovesFromOtherStoresIT {
       assertThat(move.succeed("--final")).contains("The move has ended");
 
       for (String bucket : List.of("plain", "kept")) {
-        assertThat(describe(ours, bucket, hasVersions && bucket.equals("kept")))
-            .containsExactlyElementsOf(
-                describe(theirs, bucket, hasVersions && bucket.equals("kept")));
+        boolean withVersions = hasVersions && bucket.equals("kept");
+        Set<String> expected = describe(theirs, bucket, withVersions);
+        assertThat(expected).hasSizeGreaterThan(100);
+        assertThat(Sets.symmetricDifference(expected, describe(ours, bucket, withVersions)))
+            .isEmpty();
       }
       return first;
     }
@@ -193,11 +201,14 @@ class MovesFromOtherStoresIT {
   }
 
   /** One line for each object, version and marker. Equal ETags stand for the bytes of the many. */
-  private static List<String> describe(S3Client server, String bucket, boolean withVersions) {
-    List<String> lines = new ArrayList<>();
+  private static Set<String> describe(S3Client server, String bucket, boolean withVersions) {
+    Set<String> lines = new TreeSet<>();
     for (S3Object object :
         server.listObjectsV2Paginator(it -> it.bucket(bucket).encodingType("url")).contents()) {
-      lines.add(String.join(" ", object.key(), object.eTag(), object.lastModified().toString()));
+      // A list of versions may show another time, and a header has only seconds.
+      Instant time =
+          object.lastModified().truncatedTo(withVersions ? ChronoUnit.SECONDS : ChronoUnit.MILLIS);
+      lines.add(String.join(" ", object.key(), object.eTag(), time.toString()));
       if (!object.key().startsWith("many/")) {
         ResponseBytes<GetObjectResponse> read =
             server.getObjectAsBytes(it -> it.bucket(bucket).key(object.key()));
@@ -232,6 +243,6 @@ class MovesFromOtherStoresIT {
                     List.of(it.key(), "marker", it.lastModified(), it.isLatest()).toString()));
       }
     }
-    return lines.stream().sorted().toList();
+    return lines;
   }
 }
