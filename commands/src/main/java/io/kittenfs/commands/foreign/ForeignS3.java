@@ -7,6 +7,7 @@ import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.SortedSpool;
 import io.kittenfs.commands.foreign.ForeignFailure.Kind;
+import io.kittenfs.commands.selection.KeyLookup;
 import io.kittenfs.commands.targets.S3Address;
 import io.kittenfs.commands.targets.S3Clients;
 import io.kittenfs.model.ObjectLock;
@@ -94,7 +95,7 @@ public final class ForeignS3 implements AutoCloseable {
   }
 
   /**
-   * Lists a bucket in the order of {@link ListedVersion#KEY_ORDER}, which not all servers keep. The
+   * Lists a bucket in the order of {@link KeyLookup#ORDER}, which not all servers keep. The
    * versions of a key follow each other, the newest first. The caller closes the result.
    *
    * @param withVersions see {@link #hasVersions}
@@ -103,7 +104,7 @@ public final class ForeignS3 implements AutoCloseable {
       throws IOException {
     SortedSpool<ListedVersion> all =
         new SortedSpool<>(
-            ListedVersion.class, Comparator.comparing(ListedVersion::key, ListedVersion.KEY_ORDER));
+            ListedVersion.class, Comparator.comparing(ListedVersion::key, KeyLookup.ORDER));
     try {
       listUnsorted(bucket, prefix, withVersions, all::add);
       return all;

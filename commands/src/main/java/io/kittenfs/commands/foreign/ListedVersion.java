@@ -1,9 +1,6 @@
 package io.kittenfs.commands.foreign;
 
-import com.google.common.primitives.UnsignedBytes;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Comparator;
 
 /**
  * An object, old version or delete marker in a list of another S3 server.
@@ -20,11 +17,6 @@ public record ListedVersion(
     long size,
     String etag,
     Instant modified) {
-
-  /** The order of keys in S3 and in KittenFS: by their bytes in UTF-8. */
-  public static final Comparator<String> KEY_ORDER =
-      Comparator.comparing(
-          key -> key.getBytes(StandardCharsets.UTF_8), UnsignedBytes.lexicographicalComparator());
 
   /** Bucket and key, which is how KittenFS names an object. */
   public String path() {
