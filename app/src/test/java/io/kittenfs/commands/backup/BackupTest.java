@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kittenfs.app.OneMachine;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.http.Reply;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -34,6 +35,23 @@ class BackupTest {
 
   private static Reply get(OneMachine cluster, String key) {
     return cluster.client().send("GET", "/kv?key=" + OneMachine.encoded("odd" + key));
+  }
+
+  @Test
+  void theRecordOfABucketIsNoObject(@TempDir Path disk) throws IOException {
+    try (OneMachine store = new OneMachine(disk)) {
+      String backup = directory.resolve("backup.tar").toString();
+      assertThat(store.run("bucket", "create", "box")).as(store::messages).isZero();
+      store.put("box/a", "meow");
+
+      assertThat(store.run("backup", backup)).isZero();
+      assertThat(store.messages()).contains("1 object saved");
+      assertThat(store.run("restore", "--check", backup)).isZero();
+      assertThat(store.messages()).contains("1 object checked");
+      store.clear();
+      assertThat(store.run("restore", backup)).isZero();
+      assertThat(store.messages()).contains("1 object restored");
+    }
   }
 
   @Test

@@ -93,9 +93,9 @@ final class BackupRun {
           1,
           (line, size) -> {
             if (isInEarlierBackup(before, line)) {
-              unchangedObjectCount++;
+              unchangedObjectCount += line.objectCount();
             } else {
-              savedObjectCount++;
+              savedObjectCount += line.objectCount();
               keyConsumer.accept(line.key().text());
             }
           });
@@ -205,7 +205,7 @@ final class BackupRun {
             history.notePresent(listed);
             Optional<KeyLine> line = known.find(listed.key());
             if (passNumber == 1 && isInEarlierBackup(before, listed)) {
-              unchangedObjectCount++;
+              unchangedObjectCount += listed.objectCount();
               steps.add(() -> updatedList.add(listed));
             } else if (line.isEmpty() || isOutdated(line.get(), listed)) {
               steps.add(
@@ -255,7 +255,7 @@ final class BackupRun {
               : line(key, value);
       history.notePresent(line);
       archive.add(Integer.toString(passNumber), line, value);
-      savedObjectCount += earlierLine.isEmpty() ? 1 : 0;
+      savedObjectCount += earlierLine.isEmpty() ? line.objectCount() : 0;
       bytes += value.size();
       return Optional.of(line);
     } catch (CommandFailure e) {

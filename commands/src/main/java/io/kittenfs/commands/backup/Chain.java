@@ -148,11 +148,13 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
   private long count(Section part, Predicate<KeyLine> filter, Set<Archive> unusedArchives)
       throws IOException {
     AtomicLong all = new AtomicLong();
+    AtomicLong objects = new AtomicLong();
     AtomicLong missing = new AtomicLong();
     visit(
         part,
         (line, source) -> {
           all.addAndGet(filter.test(line) ? 1 : 0);
+          objects.addAndGet(filter.test(line) ? line.objectCount() : 0);
           source.ifPresent(values -> unusedArchives.remove(values.archive()));
           missing.addAndGet(filter.test(line) && line.hasValue() && source.isEmpty() ? 1 : 0);
           return true;
@@ -163,6 +165,6 @@ record Chain(List<Archive> archives, Predicate<String> isWanted) {
                   + " first, from the oldest to the newest: kittenfs restore EARLIER %1$s")
               .formatted(last(), missing.get(), Display.count(all.get(), part.noun())));
     }
-    return all.get();
+    return objects.get();
   }
 }

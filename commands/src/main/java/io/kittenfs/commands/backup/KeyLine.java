@@ -7,6 +7,7 @@ import io.kittenfs.api.VersionEntry;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.StoredFields;
+import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.VersionId;
 import io.kittenfs.model.history.GivenOrigin;
@@ -69,6 +70,16 @@ record KeyLine(
 
   KeyLine(Key key, String etag, GivenTimes times) {
     this(key, etag, times, Optional.empty(), "");
+  }
+
+  /** False for the records that the store keeps about buckets and uploads, which no list shows. */
+  static boolean isCounted(String key) {
+    return !InternalKeys.isInReservedFolder(key);
+  }
+
+  /** 1 if it is an object for the user, and otherwise 0. */
+  int objectCount() {
+    return isCounted(key.text()) ? 1 : 0;
   }
 
   static KeyLine ofUnsaved(Key key) {

@@ -68,7 +68,7 @@ final class RestoreRun {
 
   /**
    * Applies a step, on several threads, to each value in one section of the backup whose line
-   * matches {@code filter}. Returns how often each outcome occurred.
+   * matches {@code filter}. Returns how often each outcome occurred for the objects that count.
    */
   Multiset<Outcome> forEach(Section part, Predicate<KeyLine> filter, StoreAction step)
       throws IOException {
@@ -109,7 +109,11 @@ final class RestoreRun {
       String name, SavedValue value, StoreAction step, Multiset<Outcome> outcomes) {
     try (value) {
       if (!failures.isStopped()) {
-        outcomes.add(step.apply(value));
+        Outcome outcome = step.apply(value);
+        if (!KeyLine.isCounted(value.key())) {
+          return true;
+        }
+        outcomes.add(outcome);
         if (value.times().version().filter(it -> it.kind() == GivenVersion.Kind.MARKER).isEmpty()) {
           onValueDone.run();
         }

@@ -9,7 +9,6 @@ import io.kittenfs.commands.TempFiles;
 import io.kittenfs.commands.restic.ChunkedFile;
 import io.kittenfs.commands.restic.PackWriter;
 import io.kittenfs.commands.restic.TreeWriter;
-import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Metadata;
 import java.io.Closeable;
 import java.io.IOException;
@@ -115,7 +114,7 @@ final class SnapshotWriter implements ArchiveWriter, Closeable {
                   SnapshotArchive.HISTORY, name, line.id(), line.hasValue() ? "" : ".deleted");
     } else {
       path = (line.isSaved() ? SnapshotArchive.OBJECTS : SnapshotArchive.UNSAVED) + "/" + name;
-      if (line.isSaved() && !InternalKeys.isInReservedFolder(key)) {
+      if (line.isSaved() && KeyLine.isCounted(key)) {
         objectCount++;
         objectBytes += file.size();
       }
