@@ -120,7 +120,7 @@ record StoreSide(RemoteKeys keys, String folder, Instant now) implements Side {
           .forEach((name, value) ->
               pairs.put(
                   PercentDecoding.decode(name, "name"), PercentDecoding.decode(value, "value")));
-      return pairs;
+      return Map.copyOf(pairs);
     } catch (IllegalArgumentException | KittenException e) {
       return Map.of("", field);
     }
