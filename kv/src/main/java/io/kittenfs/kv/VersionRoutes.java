@@ -278,10 +278,11 @@ record VersionRoutes(
               List.of(
                   ObjectLock.NONE.with(lock.get().period()), lock.get().with(Optional.empty()))) {
             if (!part.isNone()) {
-              cluster
-                  .lock(key, id, part, false)
-                  .filter(version -> !version.isMarker())
-                  .orElseThrow(KvResponses::noSuchKeyError);
+              var _ =
+                  cluster
+                      .lock(key, id, part, false)
+                      .filter(version -> !version.isMarker())
+                      .orElseThrow(KvResponses::noSuchKeyError);
             }
           }
           exchange.status(204);
