@@ -216,7 +216,7 @@ class ResticWitnessIT {
             .withScryptCost(16);
     try (TargetConnection connection =
         new TargetConnection(target, target.open(_ -> {}), around, "test")) {
-      BackupRepository repository = connection.openOrCreate();
+      BackupRepository repository = connection.openOrCreate(_ -> {});
       RemoteKeys keys = new RemoteKeys(store.commands.environment);
       List<String> failed = new ArrayList<>();
       FailureLog failures = new FailureLog(failed::add);

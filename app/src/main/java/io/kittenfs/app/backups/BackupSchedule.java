@@ -176,7 +176,7 @@ public final class BackupSchedule implements BackupReports {
           "Its repository is gone. Mount its disk. To begin a new one there, delete %s and restart the server."
               .formatted(directory.resolve(BackupNotes.FILE)));
     }
-    return target.openOrCreate();
+    return target.openOrCreate(LOGGER::info);
   }
 
   /** Reads the history, and notes what follows from it. */

@@ -85,7 +85,7 @@ record BackupState(
             problem(
                 ProblemType.BACKUP_DAMAGED,
                 what + " New backups are whole, but no old one is removed.",
-                "Check the target's disk. Then give the damaged snapshots up with `restic forget`, or delete the named files. The next backup checks again."));
+                "Check the target's disk. Then give up what is named here: a snapshot with `restic forget ID`, and a file by deleting it. The next backup checks again, and repairs the index."));
   }
 
   private Optional<FoundProblem> stopped(String confirm) {

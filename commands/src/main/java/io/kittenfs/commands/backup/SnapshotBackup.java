@@ -44,7 +44,7 @@ record SnapshotBackup(ClientCommand command, RemoteKeys keys, String targetText)
         existing.isPresent() ? existing.get().history() : new SnapshotHistory(List.of());
     source.requireObjects(id -> history.last(it -> it.isOf(id)).isPresent());
     String store = Strings.nullToEmpty(keys.nodeInfo().cluster());
-    BackupRepository repository = target.openOrCreate();
+    BackupRepository repository = target.openOrCreate(command.messages()::println);
     target.requireOutside(source.keys());
     try (Lock lock = repository.lock(false)) {
       return new SnapshotRun(

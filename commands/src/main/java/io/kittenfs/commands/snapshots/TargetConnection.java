@@ -9,6 +9,7 @@ import io.kittenfs.commands.targets.Target;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The connection to a target, whose repository is opened once. Used by one thread. */
 public final class TargetConnection implements Closeable {
@@ -37,9 +38,14 @@ public final class TargetConnection implements Closeable {
     return opened;
   }
 
-  /** Opens the repository, and makes it if the target has none. */
-  public BackupRepository openOrCreate() throws IOException {
+  /**
+   * Opens the repository, and makes it if the target has none.
+   *
+   * @param messages learn of a new repository, since its address may be mistyped
+   */
+  public BackupRepository openOrCreate(Consumer<String> messages) throws IOException {
     if (open().isEmpty()) {
+      messages.accept("There is no repository in " + target + ", so a new one is made.");
       opened = Optional.of(new BackupRepository(opener.create(), holder));
     }
     return opened.orElseThrow();
