@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The lists of the source and of the store, side by side. They need not fit into memory. */
 final class BothSides implements Closeable {
@@ -23,16 +24,16 @@ final class BothSides implements Closeable {
    * An entry in the history of a key here.
    *
    * @param listing as in its {@link Mark}; empty unless it is an imported version
+   * @param isOwn whether it is a version that this move has not brought
    */
-  record Stored(String key, String id, String listing) {
+  record Stored(String key, String id, String listing, boolean isOwn) {
     static Stored of(S3Address server, VersionEntry entry) {
+      Optional<Mark> mark = Mark.of(server, entry);
       return new Stored(
           entry.key(),
           entry.version(),
-          Mark.of(server, entry)
-              .filter(_ -> entry.kind() != VersionEntry.Kind.UNDO)
-              .map(Mark::listing)
-              .orElse(""));
+          mark.filter(_ -> entry.kind() != VersionEntry.Kind.UNDO).map(Mark::listing).orElse(""),
+          mark.isEmpty() && entry.kind() == VersionEntry.Kind.VERSION);
     }
 
     /**

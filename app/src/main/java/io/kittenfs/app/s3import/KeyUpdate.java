@@ -120,7 +120,7 @@ final class KeyUpdate {
       shared.losses.reportLoss(
           key,
           Loss.CONFLICTS.because(
-              "it was written or deleted here, and stays as it is. For the source's object instead, remove it with kittenfs rm --forever, and repeat the pass."));
+              "it was written or deleted here, and stays as it is. To follow the source instead, copy it to another name, remove it with kittenfs rm --forever, and repeat the pass."));
       return;
     }
     remove(outdated);

@@ -1,6 +1,7 @@
 package io.kittenfs.app.s3import;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -38,6 +39,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -64,6 +66,7 @@ final class Pass {
   private final InstantSource clock;
   private final MoveNotes notes;
   private final LongAdder removals = new LongAdder();
+  private final BucketClashes clashes = new BucketClashes();
 
   /** The settings of the buckets that this pass moves, as the source has them. */
   private final Map<String, BucketSettings> inSource = new TreeMap<>();
@@ -89,9 +92,11 @@ final class Pass {
 
   void run() throws IOException {
     keys.buckets()
-        .forEach(it ->
-            versioningHere.put(
-                it.name(), it.settings() == null ? Versioning.OFF : it.settings().versioning()));
+        .forEach(it -> {
+          BucketSettings own = Objects.requireNonNullElse(it.settings(), BucketSettings.NONE);
+          versioningHere.put(it.name(), own.versioning());
+          clashes.addBucketHere(it.name(), own);
+        });
     // A bucket that was deleted here may move again.
     Map<String, MoveNotes.Note> earlier =
         Map.copyOf(Maps.filterKeys(notes.read(), versioningHere::containsKey));
@@ -106,6 +111,9 @@ final class Pass {
       inSource.forEach(survey::addBucket);
       boolean hasWork = survey(lists, survey, run);
       messages.println("The source has " + survey.describe());
+      for (String bucket : inSource.keySet()) {
+        check(bucket, Optional.ofNullable(earlier.get(bucket)));
+      }
       target.sendSettings(keys, Pass::withoutVersioning, null, true);
       if (hasWork) {
         target.requireRoom(
@@ -129,12 +137,30 @@ final class Pass {
     }
   }
 
+  private void check(String bucket, Optional<MoveNotes.Note> earlier) throws CommandFailure {
+    if (earlier.isEmpty()) {
+      clashes.checkFirstPass(bucket, losses);
+    } else if (earlier.get().versioning() != Versioning.OFF
+        && inSource.get(bucket).versioning() == Versioning.OFF) {
+      // S3 cannot turn versioning off. Following the new bucket would destroy all imported
+      // versions.
+      throw new CommandFailure(
+          "The source's bucket %s was deleted and created again since the last pass. Nothing was written. To import the new one, first move or delete the copy here."
+              .formatted(bucket));
+    }
+    if (isFinal) {
+      clashes.checkLastPass(bucket, inSource.get(bucket), losses);
+    }
+  }
+
   /** Reads the settings of the buckets whose move has not ended. */
   private void selectBuckets(List<String> buckets, Map<String, MoveNotes.Note> earlier)
       throws IOException {
     for (String bucket : buckets) {
       if (earlier.containsKey(bucket) && earlier.get(bucket).ended()) {
-        losses.note("bucket " + bucket, "is left out, because its move has ended.");
+        losses.note(
+            "bucket " + bucket,
+            "it is left out, because its move has ended. kittenfs diff shows what differs.");
       } else if (Survey.allowsName(bucket, losses)) {
         inSource.put(bucket, settingsOf(bucket));
       }
@@ -221,6 +247,9 @@ final class Pass {
   private boolean survey(BothSides lists, Survey survey, ImportRun run) throws IOException {
     AtomicBoolean hasWork = new AtomicBoolean();
     lists.forEach((key, listed, here) -> {
+      if (here.stream().anyMatch(BothSides.Stored::isOwn)) {
+        clashes.addOwnKey(bucketOf(key), key);
+      }
       List<ImportedVersion<S3Version>> wanted = survey.addKey(bucketOf(key), key, versions(listed));
       if (needsUpdate(wanted, here)) {
         hasWork.set(true);
@@ -337,7 +366,11 @@ final class Pass {
         + run.leftBehind()
         + "\nUsers, their keys, quotas, the ACLs of objects and unfinished uploads stay behind.\n"
         + (isFinal
-            ? "The move has ended. Point your applications at this store."
+            ? "The move has ended for %s. Point the applications at this store."
+                .formatted(
+                    inSource.size() == 1
+                        ? "the bucket " + Iterables.getOnlyElement(inSource.keySet())
+                        : "%,d buckets that these keys can see".formatted(inSource.size()))
             : "The last pass is still to come: stop all writes to the source, and add --final. It brings locks and bucket settings.");
   }
 

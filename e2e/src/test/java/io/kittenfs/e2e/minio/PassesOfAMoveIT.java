@@ -164,6 +164,60 @@ class PassesOfAMoveIT {
   }
 
   @Test
+  void theStoreIsNotItsOwnSource() {
+    send(store, "PUT", "", "");
+    send(store, "PUT", "/a", "only copy");
+
+    assertThat(new Move(store.url() + "/" + bucket, Move.ROOT_KEYS, store).fail("--final"))
+        .contains("Is the source this store", "Nothing was written")
+        .doesNotContain("rm --forever");
+  }
+
+  @Test
+  void aPublicBucketHerePublishesNothingOfTheSource() {
+    send(old, "PUT", "/a", "private");
+    send(store, "PUT", "", "");
+    send(store, "PUT", "?policy", publicPolicy());
+
+    assertThat(move.fail()).contains("it has public folders or lifecycle rules here");
+
+    assertThat(here("/a")).isEqualTo("404");
+  }
+
+  @Test
+  void aPublicBucketInTheSourcePublishesNothingOfTheStore() {
+    send(old, "PUT", "?policy", publicPolicy());
+    move.succeed();
+    send(store, "PUT", "/ours", "private");
+
+    assertThat(move.fail("--final")).contains("written here, such as " + bucket + "/ours");
+
+    assertThat(here("?policy")).isEqualTo("404");
+  }
+
+  private String publicPolicy() {
+    return """
+    {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
+      "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/*"}]}\
+    """
+        .formatted(bucket);
+  }
+
+  @Test
+  void aNewBucketOfTheSameNameDestroysNoVersion() {
+    send(old, "PUT", "?versioning", VERSIONS_ON);
+    String id = send(old, "PUT", "/a", "first").header("x-amz-version-id");
+    move.succeed();
+    send(old, "DELETE", "/a?versionId=" + id, "");
+    send(old, "DELETE", "", "");
+    send(old, "PUT", "", "");
+
+    assertThat(move.fail()).contains("was deleted and created again");
+
+    assertThat(here("/a")).isEqualTo("first");
+  }
+
+  @Test
   void aWriteDuringTheLastPassKeepsTheMoveOpen() {
     send(old, "PUT", "/a", "first");
     proxy.disturb(request -> {
