@@ -57,8 +57,9 @@ class KeysOfABackupIT {
     return all;
   }
 
-  private static boolean readsValue(Request request) {
-    return request.method().equals("GET") && request.url().queryParameter("key") != null;
+  /** One such request reads all small values of a pass. */
+  private static boolean readsValues(Request request) {
+    return request.url().encodedPath().equals("/kv:batch");
   }
 
   /** Runs one step before each such request. Requests that are sent meanwhile wait for it. */
@@ -82,7 +83,7 @@ class KeysOfABackupIT {
   @Test
   void aKeyThatIsRenamedMeanwhileIsInIt() {
     put("aaa", "zdump.part");
-    before(KeysOfABackupIT::readsValue, () -> rename("zdump.part", "zdump.sql"));
+    before(KeysOfABackupIT::readsValues, () -> rename("zdump.part", "zdump.sql"));
     run("backup full.tar");
     run("backup --since full.tar later.tar");
     Map<String, String> expected = contents();
@@ -97,12 +98,7 @@ class KeysOfABackupIT {
   @Test
   void soIsOneThatIsRenamedAgainOntoASavedKey() {
     put("a", "m", "z");
-    before(
-        KeysOfABackupIT::readsValue,
-        () -> rename("z", "b"),
-        () -> {},
-        () -> {},
-        () -> rename("b", "a"));
+    before(KeysOfABackupIT::readsValues, () -> rename("z", "b"), () -> rename("b", "a"));
     run("backup full.tar");
     machine.clear();
     run("restore full.tar");
@@ -197,7 +193,9 @@ class KeysOfABackupIT {
     run("restore all.tar");
     AtomicBoolean isFirst = new AtomicBoolean(true);
     shell.connectThrough(chain ->
-        readsValue(chain.request()) && isFirst.getAndSet(false)
+        chain.request().method().equals("GET")
+                && chain.request().url().queryParameter("key") != null
+                && isFirst.getAndSet(false)
             ? chain.proceed(chain.request()).newBuilder().removeHeader("Repr-Digest").build()
             : chain.proceed(chain.request()));
     run("restore all.tar");

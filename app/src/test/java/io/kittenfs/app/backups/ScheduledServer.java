@@ -15,19 +15,25 @@ import io.kittenfs.commands.snapshots.TargetConnection;
 import io.kittenfs.commands.targets.Target;
 import io.kittenfs.model.cluster.FoundProblem;
 import io.kittenfs.model.cluster.ProblemType;
+import io.kittenfs.wire.WireJson;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import okhttp3.HttpUrl;
+import okhttp3.Response;
 import picocli.CommandLine;
 
 /** A real store, whose schedule runs in virtual time and writes to a target in memory. */
@@ -65,15 +71,27 @@ public final class ScheduledServer implements Closeable {
     CommandContext context =
         CommandContext.ofProcess(Map.of("KITTEN_URL", "http://localhost:" + machine.port()))
             .withNetwork(chain -> {
-              String key = chain.request().url().queryParameter("key");
-              if (key != null && objects.containsKey(key)) {
-                readKeys.add(key);
-              }
-              return chain.proceed(chain.request());
+              Response response = chain.proceed(chain.request());
+              keysIn(response).filter(objects::containsKey).forEach(readKeys::add);
+              return response;
             });
     RemoteKeys keys = RemoteKeys.patient(context);
     store = new BackupSchedule.Store(keys.nodeInfo().cluster(), () -> keys, Optional.empty());
     restart();
+  }
+
+  private record BatchAnswer(String key) {}
+
+  private static Stream<String> keysIn(Response response) throws IOException {
+    HttpUrl url = response.request().url();
+    if (!url.encodedPath().equals("/kv:batch")) {
+      return Stream.ofNullable(url.queryParameter("key"));
+    }
+    List<String> keys = new ArrayList<>();
+    for (String line : response.peekBody(Long.MAX_VALUE).string().lines().toList()) {
+      keys.add(WireJson.read(line.getBytes(StandardCharsets.UTF_8), BatchAnswer.class).key());
+    }
+    return keys.stream();
   }
 
   /** Replaces the schedule, as a new process would. */

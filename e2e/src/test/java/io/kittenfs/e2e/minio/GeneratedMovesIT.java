@@ -81,6 +81,17 @@ class GeneratedMovesIT {
     return ServerProcess.kittenfs(directory.resolve("new"), variables);
   }
 
+  /** Follows the advice for the one bucket that a history may delete and create again. */
+  private static String end(Move move, String... flags) {
+    Move.Result result = move.run(flags);
+    if (result.output().contains("brief was deleted and created again")) {
+      var _ = move.store().root().s3("DELETE", "/brief", "", "x-minio-force-delete: true");
+      return move.succeed(flags);
+    }
+    assertThat(result.exitCode()).as(result.output()).isZero();
+    return result.output();
+  }
+
   private static void compare(ServerProcess oracle, ImportHistory history, Move move) {
     StoreFacts theirs = new StoreFacts(oracle);
     Set<ObjectName> names = Sets.union(new LinkedHashSet<>(history.created()), theirs.listed());
@@ -89,8 +100,8 @@ class GeneratedMovesIT {
     causes.keepThoseOverTheNetwork();
     String output =
         causes.kinds().isEmpty()
-            ? move.succeed("--final")
-            : move.succeed("--final", "--leave-behind=" + causes.kinds());
+            ? end(move, "--final")
+            : end(move, "--final", "--leave-behind=" + causes.kinds());
     StoreFacts ours = new StoreFacts(move.store());
     ours.readObjects(names);
     theirs.facts().putAll(RightProbes.ofAnybody(oracle));
