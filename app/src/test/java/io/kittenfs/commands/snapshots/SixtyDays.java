@@ -120,7 +120,7 @@ final class SixtyDays {
 
   private void drawEvent() throws IOException {
     switch (choices.nextInt(70)) {
-      case 0 -> objects.keySet().retainAll(Set.of("a", "x/a"));
+      case 0 -> loseMostObjects();
       case 1 -> isComplete = false;
       case 2 -> world.moveClock(Duration.ofDays(choices.of(-400, -3, 40, 4_000)));
       case 3, 4 -> world.passDays(choices.nextInt(1, 20));
@@ -135,6 +135,13 @@ final class SixtyDays {
       }
     }
     ledger.check();
+  }
+
+  /** Right after a confirmation, the store would only have what the admin has just accepted. */
+  private void loseMostObjects() {
+    if (!confirmed.equals(ledger.last().map(it -> it.snapshot().id()))) {
+      objects.keySet().retainAll(Set.of("a", "x/a"));
+    }
   }
 
   private void addSnapshotOfStranger() throws IOException {
