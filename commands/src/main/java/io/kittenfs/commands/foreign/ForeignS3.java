@@ -69,7 +69,7 @@ public final class ForeignS3 implements AutoCloseable {
       page.all("Buckets", "Bucket").forEach(bucket -> names.add(bucket.textOf("Name")));
       next = page.textOf("ContinuationToken");
     } while (!next.isEmpty());
-    return names;
+    return List.copyOf(names);
   }
 
   /** The document of a setting, as the server sends it; empty if the bucket has none. */
