@@ -32,12 +32,12 @@ record ReadParameters(boolean isChecked, List<String> obeyed) {
                   ?days= ?deleted= ?delimiter= ?details= ?discard= ?dry_run= ?durable=
                   ?ended_at= ?ended_by= ?endpoint= ?exact= ?expires_at= ?folder= ?force=
                   ?forever= ?former= ?held= ?hold= ?keep_versions= ?key= ?kind= ?last= ?like=
-                  ?limit= ?list= ?lock_days= ?max_stale= ?modified_at= ?n= ?name=
+                  ?limit= ?list= ?lock= ?lock_days= ?max_stale= ?modified_at= ?n= ?name=
                   ?noncurrent_days= ?null_version= ?only_notice= ?overlap= ?partial= ?prefix=
-                  ?quota_bytes= ?quota_objects= ?replace= ?replaced= ?restore= ?salvage=
-                  ?same_as= ?since= ?spans= ?steps= ?stored_at= ?stored_by= ?to= ?totals= ?ttl=
-                  ?undone= ?url= ?version= ?versionId= ?versioning= ?wait= ?warnings= ?webhook=
-                  ?worker=
+                  ?quota_bytes= ?quota_objects= ?remove= ?replace= ?replaced= ?restore=
+                  ?salvage= ?same_as= ?since= ?spans= ?steps= ?stored_at= ?stored_by= ?to=
+                  ?totals= ?ttl= ?undone= ?url= ?version= ?versionId= ?versioning= ?wait=
+                  ?warnings= ?webhook= ?worker=
                   """));
 
   /** The routes between nodes and those of the console are no part of the API. */
