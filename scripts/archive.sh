@@ -24,7 +24,7 @@ clean_up() {
   local status=$?
   trap - EXIT
   [ -z "$node" ] || kill -9 "$node" 2>/dev/null || true
-  [ "$status" -eq 0 ] || [ ! -f "$log" ] || tail -n 5 "$log" >&2
+  [ "$status" -eq 0 ] || [ ! -f "$log" ] || grep -v '\[aot\]\|AOT' "$log" | tail -n 5 >&2 || true
   rm -rf "$scratch" "$archive.new.$$" "$archive.new.$$.config" "$archive.commands.$$"
   exit "$status"
 }

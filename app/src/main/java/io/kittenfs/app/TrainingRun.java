@@ -1,5 +1,6 @@
 package io.kittenfs.app;
 
+import java.net.BindException;
 import com.google.common.io.Closer;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
@@ -138,17 +139,26 @@ final class TrainingRun {
     System.err.println("The training has stored " + storedS3Objects.sum() + " objects through S3.");
   }
 
+  /** Ports that are free together with the next two, which a machine needs for its disk. */
   private static List<Integer> freePorts() throws IOException {
     List<Integer> ports = new ArrayList<>();
     try (Closer sockets = Closer.create()) {
       while (ports.size() < MACHINES) {
-        ports.add(
-            sockets
-                .register(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()))
-                .getLocalPort());
+        int port = sockets.register(listenOn(0)).getLocalPort();
+        try {
+          sockets.register(listenOn(port + 1));
+          sockets.register(listenOn(port + 2));
+          ports.add(port);
+        } catch (BindException e) {
+          // A connection that has just ended keeps its port for a minute.
+        }
       }
     }
     return ports;
+  }
+
+  private static ServerSocket listenOn(int port) throws IOException {
+    return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
   }
 
   /**
