@@ -207,15 +207,6 @@ public final class RemoteKeys {
     list(prefix, Map.of(), listed -> reader.read(entry(listed)));
   }
 
-  /**
-   * Lists all keys with this prefix like {@link #list}, but does not fail at a damaged record in
-   * the store. The entries of the keys next to such a record have only their name.
-   */
-  public void listDespiteDamage(String prefix, Sequence.Visitor<ListingEntry> reader)
-      throws IOException {
-    list(prefix, Map.of("salvage", "true"), reader);
-  }
-
   /** As {@link #list(String, EntryVisitor)}, with whole entries and further query parameters. */
   public void list(
       String prefix, Map<String, String> parameters, Sequence.Visitor<? super ListingEntry> reader)

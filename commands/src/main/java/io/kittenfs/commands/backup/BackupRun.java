@@ -1,12 +1,15 @@
 package io.kittenfs.commands.backup;
 
 import com.google.common.io.Closer;
+import io.kittenfs.api.ListingEntry;
+import io.kittenfs.api.internal.KeyPage;
 import io.kittenfs.client.Value;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.TempFiles;
+import io.kittenfs.commands.readahead.PagesAhead;
 import io.kittenfs.commands.readahead.ReadAhead;
 import io.kittenfs.commands.selection.ExcludePattern;
 import io.kittenfs.commands.selection.Selection;
@@ -155,19 +158,28 @@ final class BackupRun {
   }
 
   private void list(int passNumber, LineReader reader) throws IOException {
-    keys.listDespiteDamage(
-        folder,
-        entry -> {
-          // The events of webhooks are in no backup, so neither are the notes about them.
-          if (entry.key().startsWith(InternalKeys.WEBHOOK_NOTES_PREFIX)) {
-            return;
-          }
-          if (!selection.excludes(entry.key(), folder)) {
-            reader.read(KeyLine.of(entry), entry.size());
-          } else if (passNumber == 1) {
-            exclusions.countObject(entry.key());
+    new PagesAhead<>(this::pageAfter)
+        .forEach(page -> {
+          for (ListingEntry entry : page.keys()) {
+            // The events of webhooks are in no backup, so neither are the notes about them.
+            if (entry.key().startsWith(InternalKeys.WEBHOOK_NOTES_PREFIX)) {
+              continue;
+            }
+            if (!selection.excludes(entry.key(), folder)) {
+              reader.read(KeyLine.of(entry), entry.size());
+            } else if (passNumber == 1) {
+              exclusions.countObject(entry.key());
+            }
           }
         });
+  }
+
+  /** Does not fail at a damaged record. The entries of the keys next to it have only their name. */
+  private Optional<KeyPage> pageAfter(Optional<KeyPage> previous) throws IOException {
+    Optional<String> after = previous.map(KeyPage::next);
+    return previous.isPresent() && after.isEmpty()
+        ? Optional.empty()
+        : Optional.of(keys.page(folder, after, Map.of("salvage", "true")));
   }
 
   private KeyList.Reader openEarlierList() throws IOException {

@@ -10,6 +10,7 @@ import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.StoredFields;
+import io.kittenfs.commands.readahead.PagesAhead;
 import io.kittenfs.commands.readahead.ReadAhead;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.error.ErrorCode;
@@ -19,6 +20,7 @@ import io.kittenfs.model.Span;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.model.history.GivenOrigin;
 import io.kittenfs.model.history.GivenVersion;
+import io.kittenfs.wire.HistoryPage;
 import io.kittenfs.wire.VersionDetails;
 import java.io.IOException;
 import java.time.Instant;
@@ -121,15 +123,20 @@ final class SavedHistory {
 
   private Sequence<DetailedEntry> list(
       String prefix, boolean isOnlyFormer, Consumer<List<Gap>> gapsOfPage) {
-    return visitor ->
-        new KeyVersions(keys)
-            .pages(prefix, Map.of("details", "true", "former", Boolean.toString(isOnlyFormer)))
-            .forEach(page -> {
-              gapsOfPage.accept(page.gapsBelow(prefix));
-              for (int i = 0; i < page.versions().size(); i++) {
-                visitor.visit(new DetailedEntry(page.versions().get(i), page.details().get(i)));
-              }
-            });
+    Call first =
+        KeyVersions.firstCall(
+            prefix, Map.of("details", "true", "former", Boolean.toString(isOnlyFormer)));
+    return visitor -> {
+      KeyVersions.Pages pages = new KeyVersions.Pages(keys, first);
+      new PagesAhead<HistoryPage>(
+              _ -> pages.hasNext() ? Optional.of(pages.next()) : Optional.empty())
+          .forEach(page -> {
+            gapsOfPage.accept(page.gapsBelow(prefix));
+            for (int i = 0; i < page.versions().size(); i++) {
+              visitor.visit(new DetailedEntry(page.versions().get(i), page.details().get(i)));
+            }
+          });
+    };
   }
 
   /** Must get each line of the present values, to learn which lists have their details. */
