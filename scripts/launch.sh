@@ -52,6 +52,12 @@ case $command in
       '-XX:CompileCommand=MaxNodeLimit,com.sun.crypto.provider.*::*,80000' \
       '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.G*::*,0.02' "$@"
     ;;
+  # It needs the second compiler for all its code, but with less inlining that reaches the cipher sooner. Its chunks
+  # should not outlive the young generation.
+  backup)
+    set -- -XX:MaxInlineLevel=3 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -Xms96m -Xmn64m \
+      -XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.C*::*,0.02' "$@"
+    ;;
 esac
 # Not as @FILE: Java 8 cannot read that, and would not report that it is too old.
 # shellcheck disable=SC2046,SC2086
