@@ -13,6 +13,8 @@ public final class Programs {
   /** Bash does not end a script when a command after {@code !} succeeds. */
   private static final String FAILS = "fails() { if \"$@\"; then return 1; fi; }\n";
 
+  private static final String NAME_FAILED_COMMAND = "trap 'echo \"failed: $BASH_COMMAND\"' ERR\n";
+
   private Programs() {}
 
   /**
@@ -33,7 +35,7 @@ public final class Programs {
       assumeTrue(
           bash("command -v " + program, timeout).exitCode() == 0, program + " is not installed");
     }
-    EndedProcess ended = bash(FAILS + commands, timeout);
+    EndedProcess ended = bash(FAILS + NAME_FAILED_COMMAND + commands, timeout);
     assertThat(ended.exitCode()).as(ended.output()).isZero();
   }
 
