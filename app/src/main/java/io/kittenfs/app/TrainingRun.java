@@ -1,6 +1,5 @@
 package io.kittenfs.app;
 
-import java.net.BindException;
 import com.google.common.io.Closer;
 import io.kittenfs.app.home.Home;
 import io.kittenfs.app.home.NodeFlags;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

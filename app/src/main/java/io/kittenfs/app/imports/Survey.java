@@ -64,6 +64,11 @@ public final class Survey {
     return all;
   }
 
+  /** Notes how long the lock of a version still lasts. */
+  public synchronized void noteLock(ObjectLock lock) {
+    lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
+  }
+
   private void noteLock(Duration length) {
     longestLock = Comparators.max(longestLock, length);
   }
@@ -86,7 +91,7 @@ public final class Survey {
     if (lock.isNone() || !keepsLock(bucket, version)) {
       return false;
     }
-    lock.period().ifPresent(period -> noteLock(Duration.between(now, period.until())));
+    noteLock(lock);
     return true;
   }
 
@@ -148,9 +153,14 @@ public final class Survey {
                 "old versions and deletions"),
             Display.size(bytes),
             Display.size(neededBytes()),
-            longestLock.compareTo(LockRule.DEFAULT_MAX_RETENTION) > 0
-                ? " " + maxRetentionAdvice()
-                : "");
+            adviceOnLongLocks());
+  }
+
+  /** A sentence that follows another one; empty text if a store allows all locks by default. */
+  public synchronized String adviceOnLongLocks() {
+    return longestLock.compareTo(LockRule.DEFAULT_MAX_RETENTION) > 0
+        ? " " + maxRetentionAdvice()
+        : "";
   }
 
   public synchronized String maxRetentionAdvice() {

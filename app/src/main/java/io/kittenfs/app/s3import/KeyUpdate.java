@@ -9,6 +9,7 @@ import io.kittenfs.app.imports.ImportedVersion;
 import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.imports.Losses;
 import io.kittenfs.app.imports.Proof;
+import io.kittenfs.app.imports.Survey;
 import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
@@ -43,6 +44,7 @@ final class KeyUpdate {
       ForeignS3 server,
       RemoteKeys keys,
       ImportRun run,
+      Survey survey,
       Losses losses,
       Optional<PendingLocks> locks,
       LongAdder removals) {}
@@ -243,6 +245,7 @@ final class KeyUpdate {
           source.isMarker()
               ? RepresentationFields.NONE
               : source.fields(source.open(), shared.locks.isPresent(), shared.losses);
+      shared.survey.noteLock(ObjectLock.of(fields));
       String author = Mark.of(shared.server.address(), source.listed(), fields).author();
       Proof proof =
           version.put(

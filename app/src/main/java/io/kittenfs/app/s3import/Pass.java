@@ -124,7 +124,7 @@ final class Pass {
       }
       try (PendingLocks locks = new PendingLocks(survey)) {
         if (hasWork) {
-          update(lists, run, now, Optional.of(locks).filter(_ -> isFinal));
+          update(lists, run, survey, now, Optional.of(locks).filter(_ -> isFinal));
         }
         losses.printCounts();
         run.requireComplete(ImportRun.NOT_COMPLETE);
@@ -133,7 +133,7 @@ final class Pass {
           end(target, run, locks);
         }
       }
-      messages.println(result(run));
+      messages.println(result(run) + (isFinal ? "" : survey.adviceOnLongLocks()));
     }
   }
 
@@ -307,9 +307,11 @@ final class Pass {
     }
   }
 
-  private void update(BothSides lists, ImportRun run, Instant now, Optional<PendingLocks> locks)
+  private void update(
+      BothSides lists, ImportRun run, Survey survey, Instant now, Optional<PendingLocks> locks)
       throws IOException {
-    KeyUpdate.Shared shared = new KeyUpdate.Shared(server, keys, run, losses, locks, removals);
+    KeyUpdate.Shared shared =
+        new KeyUpdate.Shared(server, keys, run, survey, losses, locks, removals);
     try (KeyTasks tasks = new KeyTasks()) {
       lists.forEach((key, listed, here) -> {
         run.beginKey();

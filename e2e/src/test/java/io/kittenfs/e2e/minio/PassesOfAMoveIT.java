@@ -164,6 +164,21 @@ class PassesOfAMoveIT {
   }
 
   @Test
+  void theFirstPassNamesWhatALongLockNeeds() {
+    send(old, "DELETE", "", "");
+    send(old, "PUT", "", "", "x-amz-bucket-object-lock-enabled: true");
+    send(
+        old,
+        "PUT",
+        "/a",
+        "first",
+        "x-amz-object-lock-mode: GOVERNANCE",
+        "x-amz-object-lock-retain-until-date: 2099-01-01T00:00:00Z");
+
+    assertThat(move.succeed()).contains("Its locks need a store with --max-retention");
+  }
+
+  @Test
   void theStoreIsNotItsOwnSource() {
     send(store, "PUT", "", "");
     send(store, "PUT", "/a", "only copy");
