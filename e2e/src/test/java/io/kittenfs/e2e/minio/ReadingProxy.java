@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Bytes;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,7 +21,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import okio.Buffer;
+import okio.BufferedSource;
+import okio.ByteString;
+import okio.Okio;
 
 /**
  * Forwards reads to an S3 server, one on each connection, and disturbs those that a test chooses.
@@ -36,6 +44,10 @@ final class ReadingProxy implements AutoCloseable {
     /** The last byte of the answer is wrong. */
     DAMAGED
   }
+
+  private static final ByteString END_OF_HEAD = ByteString.encodeUtf8("\r\n\r\n");
+  private static final ByteString LAST_CHUNK = ByteString.encodeUtf8("\r\n0\r\n\r\n");
+  private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^Content-Length: (\\d+)");
 
   private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
   private final Queue<String> requests = new ConcurrentLinkedQueue<>();
@@ -122,8 +134,37 @@ final class ReadingProxy implements AutoCloseable {
       socket
           .getOutputStream()
           .write((head + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
-      return socket.getInputStream().readAllBytes();
+      return readAnswer(socket.getInputStream(), head.startsWith("HEAD"));
     }
+  }
+
+  /** Stops at the announced end, because SeaweedFS does not always close the connection. */
+  private static byte[] readAnswer(InputStream in, boolean hasNoBody) throws IOException {
+    Buffer answer = new Buffer();
+    BufferedSource source = Okio.buffer(Okio.source(in));
+    String head =
+        source.readString(lengthThrough(END_OF_HEAD, source), StandardCharsets.ISO_8859_1);
+    answer.writeString(head, StandardCharsets.ISO_8859_1);
+    Matcher length = CONTENT_LENGTH.matcher(head);
+    if (hasNoBody) {
+      return answer.readByteArray();
+    }
+    if (length.find()) {
+      source.readFully(answer, Long.parseLong(length.group(1)));
+    } else if (head.contains("Transfer-Encoding: chunked")) {
+      source.readFully(answer, lengthThrough(LAST_CHUNK, source));
+    } else {
+      source.readAll(answer);
+    }
+    return answer.readByteArray();
+  }
+
+  private static long lengthThrough(ByteString end, BufferedSource source) throws IOException {
+    long start = source.indexOf(end);
+    if (start < 0) {
+      throw new EOFException();
+    }
+    return start + end.size();
   }
 
   private static byte[] error(int status, String code) {
