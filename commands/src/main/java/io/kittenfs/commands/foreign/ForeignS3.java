@@ -5,9 +5,7 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Sequence;
-import io.kittenfs.commands.SortedSpool;
 import io.kittenfs.commands.foreign.ForeignFailure.Kind;
-import io.kittenfs.commands.selection.KeyLookup;
 import io.kittenfs.commands.targets.S3Address;
 import io.kittenfs.commands.targets.S3Clients;
 import io.kittenfs.model.ObjectLock;
@@ -16,7 +14,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,36 +92,22 @@ public final class ForeignS3 implements AutoCloseable {
   }
 
   /**
-   * Lists a bucket in the order of {@link KeyLookup#ORDER}, which not all servers keep. The
-   * versions of a key follow each other, the newest first. The caller closes the result.
+   * Lists a bucket, with the keys in the server's order. The versions of a key follow each other,
+   * the latest first.
    *
    * @param withVersions see {@link #hasVersions}
    */
-  public SortedSpool<ListedVersion> list(String bucket, String prefix, boolean withVersions)
-      throws IOException {
-    SortedSpool<ListedVersion> all =
-        new SortedSpool<>(
-            ListedVersion.class, Comparator.comparing(ListedVersion::key, KeyLookup.ORDER));
-    try {
-      listUnsorted(bucket, prefix, withVersions, all::add);
-      return all;
-    } catch (IOException | RuntimeException e) {
-      all.close();
-      throw e;
-    }
-  }
-
-  /** As {@link #list}, but page by page, and with the keys in the server's order. */
   public void listUnsorted(
       String bucket, String prefix, boolean withVersions, Sequence.Visitor<ListedVersion> visitor)
       throws IOException {
+    LatestFirst ordered = new LatestFirst(visitor);
     List<String> start = List.of("", "");
     while (true) {
       Element page = page(bucket, prefix, withVersions, start);
       for (Element entry : page.children()) {
         boolean isMarker = entry.name().equals("DeleteMarker");
         if (isMarker || entry.name().equals(withVersions ? "Version" : "Contents")) {
-          visitor.visit(
+          ordered.visit(
               new ListedVersion(
                   bucket,
                   decode(page, entry.textOf("Key")),
@@ -137,6 +120,7 @@ public final class ForeignS3 implements AutoCloseable {
         }
       }
       if (!page.textOf("IsTruncated").equals("true")) {
+        ordered.flush();
         return;
       }
       List<String> next =

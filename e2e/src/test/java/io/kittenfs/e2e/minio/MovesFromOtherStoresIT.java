@@ -41,6 +41,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 @EnabledOnOs(OS.LINUX)
 class MovesFromOtherStoresIT {
   private static final int MORE_THAN_A_PAGE = 1_050;
+  private static final int KEYS_WITH_VERSIONS = 150;
   private static final Map<String, String> NO_SYNCS = Map.of("KITTEN_FSYNC", "off");
   private static final String UNPROVED = "could not be proved";
   private static final String PART = "0123456789abcdef".repeat(5 << 16);
@@ -155,12 +156,14 @@ class MovesFromOtherStoresIT {
       source.putBucketVersioning(
           it -> it.bucket("kept").versioningConfiguration(to -> to.status("Enabled")));
     }
-    IntStream.range(0, MORE_THAN_A_PAGE)
+    IntStream.range(0, KEYS_WITH_VERSIONS)
         .parallel()
-        .forEach(number -> {
-          put("plain", "many/" + number, "value " + number);
-          // A page ends within the versions of a key.
-          put("kept", "many/" + number % 150, "value " + number);
+        .forEach(key -> {
+          for (int number = key; number < MORE_THAN_A_PAGE; number += KEYS_WITH_VERSIONS) {
+            put("plain", "many/" + number, "value " + number);
+            // A page ends within the versions of a key.
+            put("kept", "many/" + key, "value " + number);
+          }
         });
     for (String bucket : List.of("plain", "kept")) {
       ODD_KEYS.forEach(key -> put(bucket, key, key.equals("empty") ? "" : key));

@@ -179,6 +179,20 @@ class PassesOfAMoveIT {
   }
 
   @Test
+  void theVersionThatTheSourceCallsTheLatestIsThePresentOne() {
+    send(old, "PUT", "?versioning", VERSIONS_ON);
+    send(old, "PUT", "/a", "first");
+    String second = send(old, "PUT", "/a", "second").header("x-amz-version-id");
+    answer(".*[?&]versions\\b.*", Fault.OLDER_IS_LATEST);
+
+    move.succeed();
+
+    assertThat(here("/a")).isEqualTo("first");
+    assertThat(here("/a?versionId=" + second)).isEqualTo("second");
+    assertThat(move.succeed()).contains("2 were here already");
+  }
+
+  @Test
   void theStoreIsNotItsOwnSource() {
     send(store, "PUT", "", "");
     send(store, "PUT", "/a", "only copy");

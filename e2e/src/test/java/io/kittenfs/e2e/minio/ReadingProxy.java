@@ -42,11 +42,14 @@ final class ReadingProxy implements AutoCloseable {
     /** The connection breaks in the middle of the answer. */
     CUT,
     /** The last byte of the answer is wrong. */
-    DAMAGED
+    DAMAGED,
+    /** Of two versions in a list, the older is called the latest. */
+    OLDER_IS_LATEST
   }
 
   private static final ByteString END_OF_HEAD = ByteString.encodeUtf8("\r\n\r\n");
   private static final ByteString LAST_CHUNK = ByteString.encodeUtf8("\r\n0\r\n\r\n");
+  private static final Pattern IS_LATEST = Pattern.compile("<IsLatest>(\\w+)");
   private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^Content-Length: (\\d+)");
 
   private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
@@ -120,6 +123,11 @@ final class ReadingProxy implements AutoCloseable {
         int start = Bytes.indexOf(whole, new byte[] {'\r', '\n', '\r', '\n'}) + 4;
         yield Arrays.copyOf(whole, (start + whole.length) / 2);
       }
+      case OLDER_IS_LATEST ->
+          IS_LATEST
+              .matcher(new String(forward(head), StandardCharsets.ISO_8859_1))
+              .replaceAll(it -> "<IsLatest>" + it.group(1).equals("false"))
+              .getBytes(StandardCharsets.ISO_8859_1);
       case DAMAGED -> {
         byte[] whole = forward(head);
         whole[whole.length - 1] ^= 1;
