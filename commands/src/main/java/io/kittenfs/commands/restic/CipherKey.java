@@ -47,11 +47,18 @@ record CipherKey(MacKey mac, byte[] encrypt) {
    * @param random must be unpredictable
    */
   void seal(ByteSource plain, OutputStream out, RandomGenerator random) throws IOException {
+    seal(plain, out, random, newCipher());
+  }
+
+  /** The same with a cipher from {@link #newCipher}, which no other thread uses meanwhile. */
+  void seal(ByteSource plain, OutputStream out, RandomGenerator random, Cipher cipher)
+      throws IOException {
     byte[] nonce = new byte[BLOCK_BYTES];
     random.nextBytes(nonce);
     out.write(nonce);
     Poly1305 tag = newTag(nonce);
     applyCipher(
+        cipher,
         nonce,
         plain,
         (bytes, length) -> {
@@ -78,7 +85,10 @@ record CipherKey(MacKey mac, byte[] encrypt) {
       return false;
     }
     applyCipher(
-        nonceOf(sealed), ciphertextOf(sealed), (bytes, length) -> out.write(bytes, 0, length));
+        newCipher(),
+        nonceOf(sealed),
+        ciphertextOf(sealed),
+        (bytes, length) -> out.write(bytes, 0, length));
     return true;
   }
 
@@ -104,9 +114,10 @@ record CipherKey(MacKey mac, byte[] encrypt) {
   }
 
   /** In counter mode, encrypting and decrypting are the same. */
-  private void applyCipher(byte[] nonce, ByteSource source, Step results) throws IOException {
+  private void applyCipher(Cipher cipher, byte[] nonce, ByteSource source, Step results)
+      throws IOException {
     byte[] result = new byte[Math.clamp(source.size(), 1, STEP_BYTES)];
-    Cipher cipher = newCipher(nonce);
+    begin(cipher, nonce);
     inSteps(
         source,
         (bytes, length) -> {
@@ -118,14 +129,20 @@ record CipherKey(MacKey mac, byte[] encrypt) {
         });
   }
 
-  private Cipher newCipher(byte[] nonce) {
+  static Cipher newCipher() {
     try {
-      Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding", "SunJCE");
-      cipher.init(
-          Cipher.ENCRYPT_MODE, new SecretKeySpec(encrypt, "AES"), new IvParameterSpec(nonce));
-      return cipher;
+      return Cipher.getInstance("AES/CTR/NoPadding", "SunJCE");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Every Java has AES in counter mode.", e);
+    }
+  }
+
+  private void begin(Cipher cipher, byte[] nonce) {
+    try {
+      cipher.init(
+          Cipher.ENCRYPT_MODE, new SecretKeySpec(encrypt, "AES"), new IvParameterSpec(nonce));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("The key and the nonce have their sizes.", e);
     }
   }
 

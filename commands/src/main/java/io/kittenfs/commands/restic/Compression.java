@@ -1,6 +1,7 @@
 package io.kittenfs.commands.restic;
 
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import com.github.luben.zstd.util.Native;
@@ -35,9 +36,20 @@ final class Compression {
     }
   }
 
+  /** The caller closes it. A {@link Compression} must exist, since that loads the library. */
+  static ZstdCompressCtx newCompressor() {
+    return new ZstdCompressCtx().setLevel(LEVEL);
+  }
+
   Buffer compress(ByteSource plain) throws IOException {
+    try (ZstdCompressCtx compressor = newCompressor()) {
+      return compress(plain, compressor);
+    }
+  }
+
+  Buffer compress(ByteSource plain, ZstdCompressCtx compressor) throws IOException {
     if (plain.size() <= Buffer.MAX_BYTES_IN_MEMORY) {
-      return Buffer.of(Zstd.compress(plain.read(), LEVEL), tempFiles);
+      return Buffer.of(compressor.compress(plain.read()), tempFiles);
     }
     return Buffer.filledBy(
         tempFiles,

@@ -43,6 +43,7 @@ public final class PackWriter implements Closeable {
   private final Repository repository;
   private final Index index;
   private final Scheduler scheduler;
+  private final BlobPacker packer;
   private final Map<Blob.Type, OpenPack> openPacks = new EnumMap<>(Blob.Type.class);
   private final Deque<CompletableFuture<Void>> uploads = new ArrayDeque<>();
   private long addedBytes;
@@ -62,6 +63,7 @@ public final class PackWriter implements Closeable {
   PackWriter(Repository repository, Index index) {
     this.repository = repository;
     this.index = index;
+    this.packer = new BlobPacker(repository);
     this.scheduler = repository.around().scheduler();
   }
 
@@ -98,14 +100,7 @@ public final class PackWriter implements Closeable {
 
   private void append(OpenPack pack, HashCode id, Blob.Type type, ByteSource plain)
       throws IOException {
-    try (Buffer packed = repository.compression().compress(plain)) {
-      boolean isCompressed = repository.allowsCompression() && packed.size() < plain.size();
-      ByteSource bytes = isCompressed ? packed.bytes() : plain;
-      repository.key().seal(bytes, pack.out(), repository.around().random());
-      int length = Math.toIntExact(bytes.size() + CipherKey.OVERHEAD);
-      int plainLength = isCompressed ? Math.toIntExact(plain.size()) : 0;
-      pack.blobs().put(id, new Blob(id, type, pack.size(), length, plainLength));
-    }
+    pack.blobs().put(id, packer.write(id, type, plain, pack.out(), pack.size()));
   }
 
   private OpenPack openPack(Blob.Type type) throws IOException {
@@ -191,6 +186,7 @@ public final class PackWriter implements Closeable {
       var _ = scheduler.awaitUninterruptibly(upload, Scheduler.FOREVER);
     }
     try (Closer closer = Closer.create()) {
+      closer.register(packer);
       for (OpenPack pack : openPacks.values()) {
         closer.register(() -> Files.delete(pack.file()));
         closer.register(pack.out());
