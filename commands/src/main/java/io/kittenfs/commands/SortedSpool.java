@@ -1,6 +1,10 @@
 package io.kittenfs.commands;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import com.google.common.collect.AbstractIterator;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
@@ -16,6 +20,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -31,7 +36,14 @@ import java.util.function.ToIntFunction;
  */
 public final class SortedSpool<T extends Record> implements Sequence<T>, Closeable {
 
-  private static final ObjectMapper JSON = ApiJson.builder().build();
+  private static final ObjectMapper JSON =
+      ApiJson.builder()
+          .addModule(
+              new SimpleModule("times-as-numbers")
+                  .addSerializer(Instant.class, new StdDelegatingSerializer(new TimeToNumbers()))
+                  .addDeserializer(
+                      Instant.class, new StdDelegatingDeserializer<>(new NumbersToTime())))
+          .build();
   private static final int DEFAULT_MAX_IN_MEMORY = 5_000;
 
   private final Class<T> type;
@@ -167,6 +179,21 @@ public final class SortedSpool<T extends Record> implements Sequence<T>, Closeab
             return element;
           }
         });
+  }
+
+  /** Parsing a time as text takes as long as the rest of a record. */
+  private static final class TimeToNumbers extends StdConverter<Instant, long[]> {
+    @Override
+    public long[] convert(Instant time) {
+      return new long[] {time.getEpochSecond(), time.getNano()};
+    }
+  }
+
+  private static final class NumbersToTime extends StdConverter<long[], Instant> {
+    @Override
+    public Instant convert(long[] numbers) {
+      return Instant.ofEpochSecond(numbers[0], numbers[1]);
+    }
   }
 
   private record SortedRun<T>(int number, PeekingIterator<T> rest) {}
