@@ -107,7 +107,7 @@ class GeneratedMovesIT {
     theirs.facts().putAll(RightProbes.ofAnybody(oracle));
     ours.facts().putAll(RightProbes.ofAnybody(move.store()));
     ImportDifferences all = new ImportDifferences(theirs.facts(), ours.facts(), causes, output);
-    assertThat(all.unnamed()).as(output).isEmpty();
+    assertThat(all.unnamedOverTheNetwork()).as(output).isEmpty();
     assertThat(all.unexplainedOverTheNetwork()).as(output).isEmpty();
   }
 }

@@ -131,9 +131,7 @@ record ImportDifferences(
                     && isNamed(LossCauses.NOTE, "bucket " + it.name() + ": keeps its versioning")),
         new Allowed(
             "MinIO does not list a key below an object, so the import cannot find it.",
-            it ->
-                it.name().endsWith("/" + ObjectOptions.BELOW_AN_OBJECT)
-                    && !minio.containsKey(new Fact(it.name(), "list of versions #0"))));
+            it -> isHiddenFromLists(it.name())));
   }
 
   private boolean hasOnlyCopiedLocks(String bucket) {
@@ -168,7 +166,22 @@ record ImportDifferences(
 
   /** The causes of losses that the import has not named. */
   List<String> unnamed() {
+    return unnamed(_ -> true);
+  }
+
+  /** The same after an import of the running MinIO. */
+  List<String> unnamedOverTheNetwork() {
+    return unnamed(name -> !isHiddenFromLists(name));
+  }
+
+  private boolean isHiddenFromLists(String name) {
+    return name.endsWith("/" + ObjectOptions.BELOW_AN_OBJECT)
+        && !minio.containsKey(new Fact(name, "list of versions #0"));
+  }
+
+  private List<String> unnamed(Predicate<String> canBeFound) {
     return causes.names().entries().stream()
+        .filter(it -> canBeFound.test(it.getValue()))
         // A write that was never acknowledged is no loss.
         .filter(it -> !it.getValue().contains(MinioEvents.INTERRUPTED))
         .filter(it -> !isNamed(it.getKey(), it.getValue()))
