@@ -6,7 +6,7 @@
 
   <groupId>io.kittenfs</groupId>
   <artifactId>kittenfs</artifactId>
-  <version>1.3.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>KittenFS</name>
   <description>A self-hosted object store with an S3 API, a plain HTTP API and a web console.</description>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.kittenfs</groupId>
     <artifactId>kittenfs</artifactId>
-    <version>1.3.0</version>
+    <version>2.0.0</version>
   </parent>
 
   <artifactId>kittenfs-api</artifactId>

@@ -1,4 +1,4 @@
-# Publishes the release of a tag such as v1.3.0, with nothing but the repository's own token.
+# Publishes the release of a tag such as v2.0.0, with nothing but the repository's own token.
 # Each extra runs if its secret exists:
 # - SIGNING_KEY, an armored GPG key without a passphrase, signs the checksums.
 # - REGISTRY_PASSWORD also pushes the images to the variable IMAGE (registry host and name), as REGISTRY_USER.

@@ -4,7 +4,7 @@
   <!-- Only the class path of bench/junit.sh. -->
   <groupId>io.kittenfs</groupId>
   <artifactId>kittenfs-bench-junit</artifactId>
-  <version>1.3.0</version>
+  <version>2.0.0</version>
 
   <dependencies>
     <dependency>

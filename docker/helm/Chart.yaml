@@ -1,5 +1,5 @@
 apiVersion: v2
 name: kittenfs
 description: An object store with an S3 API, on one machine or three.
-version: 1.3.0
-appVersion: 1.3.0
+version: 2.0.0
+appVersion: 2.0.0

@@ -6,7 +6,7 @@
   <version>1</version>
 
   <properties>
-    <kittenfs.version>1.3.0</kittenfs.version>
+    <kittenfs.version>2.0.0</kittenfs.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

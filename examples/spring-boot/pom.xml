@@ -13,7 +13,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <kittenfs.version>1.3.0</kittenfs.version>
+    <kittenfs.version>2.0.0</kittenfs.version>
   </properties>
 
   <dependencies>
