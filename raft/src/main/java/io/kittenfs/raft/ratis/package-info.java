@@ -67,6 +67,9 @@
  *   <li>Ratis, in {@code SegmentFiles}, {@code SegmentScan}, {@code TornTail}, {@code VoteFile}:
  *       names and formats of its files. Check {@code TornTailIT}, {@code LogCompactionTest}, {@code
  *       VoteAfterPowerLossIT}, {@code LostDirectoryChangesIT}.
+ *   <li>Ratis, in {@code RatisGroup}: that a log without a list of members takes the one that it is
+ *       opened with. From 3.3.1 on, Ratis insists on the first, unless {@code raft-meta.bootstrap}
+ *       is deleted. Check {@code OpenAndCloseIT}.
  *   <li>Ratis, in {@code MembersOnly}, {@code PeerNames}, {@code SilentPeers}, {@code
  *       EndedLeaders}: its shaded gRPC: interceptors, resolvers of names, reconnects. Check {@code
  *       MembersOnlyIT}, {@code MemberThatWasAwayIT}, {@code EndedLeadersIT}.

@@ -81,6 +81,18 @@ class OpenAndCloseIT {
   }
 
   @Test
+  void aMemberWithoutEntriesOpensAgainWithOtherMembers() throws IOException {
+    List<PeerId> earlier = List.of(Members.peer(0), Members.peer(1), Members.peer(7));
+    members.open(Group.replicated(FIRST.id(), FIRST.uuid(), earlier, 0), 0, true);
+    members.close(FIRST, 0);
+
+    members.create(FIRST);
+    members.commit(FIRST, "one");
+
+    assertThat(members.part(FIRST, 0).copy().entries()).containsExactly("one");
+  }
+
+  @Test
   void aGroupIsClosedAndOpenedWhileAnotherGoesOn() throws IOException {
     members.create(FIRST);
     members.create(SECOND);
