@@ -2,6 +2,7 @@ package io.kittenfs.store.keys;
 
 import static io.kittenfs.error.KittenException.invalid;
 
+import com.google.common.base.Suppliers;
 import com.google.common.hash.HashCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.keys.DigestClaims;
@@ -40,6 +41,8 @@ final class DigestCheck implements AutoCloseable {
   /** Computes the MD5; null unless the request wants one that is not known already. */
   private ParallelDigest md5;
 
+  private final Supplier<byte[]> md5OfValue = Suppliers.memoize(() -> md5.digest());
+
   /**
    * @param sha256 returns the SHA-256 of the value, after its last byte
    * @param knownMd5 the MD5 of the value, if the source of the body checks it
@@ -66,11 +69,19 @@ final class DigestCheck implements AutoCloseable {
     return watched;
   }
 
-  /** Wraps the destination of a body that is itself the value, to compute the body's digests. */
+  /**
+   * Wraps the destination of a body that is itself the value, to compute the body's digests.
+   *
+   * @param value from {@link #digestingValue}
+   */
   OutputStream digestingBody(OutputStream value) {
     OutputStream watched = value;
     for (DigestClaims.Claim claim : claims.ofBody()) {
-      watched = new DigestOutputStream(watched, startDigest(claim));
+      if (claim.algorithm().equals("MD5") && md5 != null) {
+        digests.put(claim, md5OfValue);
+      } else {
+        watched = new DigestOutputStream(watched, startDigest(claim));
+      }
     }
     return watched;
   }
@@ -121,7 +132,7 @@ final class DigestCheck implements AutoCloseable {
     });
     RepresentationFields all =
         wantsMd5
-            ? fields.withMd5(knownMd5.orElseGet(() -> HashCode.fromBytes(md5.digest())))
+            ? fields.withMd5(knownMd5.orElseGet(() -> HashCode.fromBytes(md5OfValue.get())))
             : fields;
     return checksum.map(sum -> all.withChecksum(sum.result().get())).orElse(all);
   }
