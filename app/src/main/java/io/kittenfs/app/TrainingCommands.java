@@ -14,8 +14,8 @@ import java.util.Map;
 import picocli.CommandLine;
 
 /**
- * Runs everyday commands in this process, which trains the AOT cache of the commands. Those that
- * run for long are left out, because each class in the cache delays every start.
+ * Runs everyday commands in this process, which trains the AOT cache of the commands. Rare ones are
+ * left out, because each class in the cache delays every start.
  *
  * @param directory an empty one, for the files of the commands
  */
@@ -48,6 +48,10 @@ record TrainingCommands(Path directory) {
           "token ls",
           "--help");
 
+  /** These lines read the S3 bucket that is named in place of the placeholder. */
+  private static final List<String> LINES_OF_A_MOVE =
+      List.of("import %s", "import %s", "import --final %s", "diff %s kv:training/");
+
   /** Creates the files, and runs all commands on a store. Returns the lines that have failed. */
   @CanIgnoreReturnValue
   List<String> run(Map<String, String> variables) throws IOException {
@@ -59,15 +63,26 @@ record TrainingCommands(Path directory) {
     Files.write(files.resolve("large"), new byte[LARGE_BYTES]);
     Map<String, String> withPassword = new HashMap<>(variables);
     withPassword.put(Target.PASSWORD_VARIABLE, "only for the training");
+    return run(LINES, withPassword);
+  }
+
+  /** Imports the bucket {@code training} of an S3 server. Returns the lines that have failed. */
+  @CanIgnoreReturnValue
+  List<String> moveIn(String serverUrl, Map<String, String> variables) {
+    String source = "s3:" + serverUrl + "/training";
+    return run(LINES_OF_A_MOVE.stream().map(line -> line.formatted(source)).toList(), variables);
+  }
+
+  private List<String> run(List<String> lines, Map<String, String> variables) {
     List<String> failed = new ArrayList<>();
-    for (String line : LINES) {
+    for (String line : lines) {
       String[] words =
           Splitter.on(' ')
               .splitToStream(line)
               .map(word ->
                   word.startsWith("./") ? directory.resolve(word.substring(2)).toString() : word)
               .toArray(String[]::new);
-      if (Main.commandLine(CommandContext.ofProcess(withPassword), words[0]).execute(words)
+      if (Main.commandLine(CommandContext.ofProcess(variables), words[0]).execute(words)
           != CommandLine.ExitCode.OK) {
         failed.add(line);
       }

@@ -72,9 +72,7 @@ final class TrainingRun {
   static void runIfRequested() {
     try {
       if ("commands".equals(System.getProperty("kittenfs.rehearsal"))) {
-        new TrainingCommands(Files.createTempDirectory("rehearsal")).run(System.getenv());
-        new TrainingCommands(Files.createTempDirectory("rehearsal"))
-            .run(WireJson.read(Files.readAllBytes(variablesFile()), Variables.class).values());
+        trainCommands(WireJson.read(Files.readAllBytes(variablesFile()), Variables.class).values());
       }
       int seconds = Integer.getInteger(SECONDS_PROPERTY, 0);
       if (seconds > 0) {
@@ -84,6 +82,20 @@ final class TrainingRun {
       System.err.println("The training failed: " + e);
       System.exit(1);
     }
+  }
+
+  /** Runs commands on the store of this process's variables, and on the three machines. */
+  private static void trainCommands(Map<String, String> machines) throws IOException {
+    new TrainingCommands(Files.createTempDirectory("rehearsal")).run(System.getenv());
+    TrainingCommands commands = new TrainingCommands(Files.createTempDirectory("rehearsal"));
+    commands.run(machines);
+    commands.moveIn(
+        machines.get("KITTEN_URL"),
+        Map.of(
+            "KITTEN_URL", System.getenv("KITTEN_URL"),
+            "AWS_ACCESS_KEY_ID", S3_USER,
+            "AWS_SECRET_ACCESS_KEY", machines.get("KITTEN_TOKEN"),
+            "AWS_CA_BUNDLE", machines.get("KITTEN_TLS_CA")));
   }
 
   /** The variables with which a command reaches the machines of the training, over TLS. */

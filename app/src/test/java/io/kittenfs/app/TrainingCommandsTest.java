@@ -21,4 +21,25 @@ class TrainingCommandsTest {
       assertThat(new TrainingCommands(files).run(variables)).isEmpty();
     }
   }
+
+  @Test
+  void theMoveSucceeds(@TempDir Path old, @TempDir Path data, @TempDir Path files)
+      throws IOException {
+    Map<String, String> root =
+        Map.of("KITTEN_ROOT_USER", "training", "KITTEN_ROOT_PASSWORD", GuardedRoutes.SECRET);
+    try (OneMachine source = new OneMachine(old, Optional.of(GuardedRoutes.SECRET), root);
+        OneMachine machine = new OneMachine(data)) {
+      source.put("training/cat", "meow");
+      Map<String, String> variables =
+          Map.of(
+              "KITTEN_URL",
+              CommandRun.url(machine),
+              "AWS_ACCESS_KEY_ID",
+              "training",
+              "AWS_SECRET_ACCESS_KEY",
+              GuardedRoutes.SECRET);
+
+      assertThat(new TrainingCommands(files).moveIn(CommandRun.url(source), variables)).isEmpty();
+    }
+  }
 }
