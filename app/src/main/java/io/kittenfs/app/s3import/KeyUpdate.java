@@ -18,6 +18,7 @@ import io.kittenfs.commands.foreign.ForeignS3;
 import io.kittenfs.commands.foreign.ListedVersion;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.targets.S3Address;
+import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.ObjectLock;
 import io.kittenfs.model.RepresentationFields;
 import io.kittenfs.model.VersionId;
@@ -247,15 +248,7 @@ final class KeyUpdate {
               : source.fields(source.open(), shared.locks.isPresent(), shared.losses);
       shared.survey.noteLock(ObjectLock.of(fields));
       String author = Mark.of(shared.server.address(), source.listed(), fields).author();
-      Proof proof =
-          version.put(
-              shared.keys,
-              fields.withoutLock(),
-              Optional.of(
-                  bucket.hasVersions
-                      ? version.placeWithAuthor(author)
-                      : GivenVersion.ofObject(author)),
-              version.place().ended().isPresent() ? Map.of() : conditionForNewest());
+      Proof proof = put(version, fields.withoutLock(), author);
       if (shared.locks.isPresent() && !source.isMarker()) {
         addLock(version, version.place().id().text(), fields, ObjectLock.NONE);
       }
@@ -265,6 +258,26 @@ final class KeyUpdate {
       throw e.kind() == ForeignFailure.Kind.GONE && shared.locks.isEmpty()
           ? new ImportRun.ChangedException()
           : e;
+    }
+  }
+
+  private Proof put(ImportedVersion<S3Version> version, RepresentationFields fields, String author)
+      throws IOException {
+    S3Version source = version.source();
+    Map<String, String> conditions =
+        new HashMap<>(source.isMarker() ? Map.of() : source.leaveProofToStore());
+    if (version.place().ended().isEmpty()) {
+      conditions.putAll(conditionForNewest());
+    }
+    GivenVersion place =
+        bucket.hasVersions ? version.placeWithAuthor(author) : GivenVersion.ofObject(author);
+    try {
+      return version.put(shared.keys, fields, Optional.of(place), conditions);
+    } catch (CommandFailure e) {
+      if (e.hasStatusOf(ErrorCode.INVALID_REQUEST)) {
+        source.checkRefusedBytes();
+      }
+      throw e;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.kittenfs.app.s3import;
 
 import com.google.common.collect.Maps;
+import com.google.common.io.BaseEncoding;
 import io.kittenfs.app.imports.Findings;
 import io.kittenfs.app.imports.Loss;
 import io.kittenfs.app.imports.ObjectHeaders;
@@ -47,6 +48,8 @@ final class S3Version implements SourceVersion, Closeable {
 
   /** The answer from which the headers were read, until its bytes are read, too. */
   private Optional<ForeignBytes> opened = Optional.empty();
+
+  private boolean isProvedByStore;
 
   private S3Version(ForeignS3 server, ListedVersion listed, long nanos, boolean mayHaveRandomEtag) {
     this.server = server;
@@ -158,6 +161,29 @@ final class S3Version implements SourceVersion, Closeable {
         .orElse("");
   }
 
+  /**
+   * Leaves the proof of the opened bytes to the store if the MD5 alone decides, because the store
+   * computes that anyway. Returns the headers that make it do so.
+   */
+  Map<String, String> leaveProofToStore() {
+    Map<String, String> headers = opened.orElseThrow().headers();
+    Optional<RecordedDigest> md5 =
+        md5(headers)
+            .filter(it -> it.parts() == 0 && !mayHaveRandomEtag && checksum(headers).isEmpty());
+    isProvedByStore = md5.isPresent() && size() > 0;
+    return isProvedByStore
+        ? Map.of("Content-MD5", BaseEncoding.base64().encode(md5.get().value().asBytes()))
+        : Map.of();
+  }
+
+  /** After the store has refused the bytes, reads them again. Throws if they are damaged. */
+  void checkRefusedBytes() throws IOException {
+    if (isProvedByStore) {
+      isProvedByStore = false;
+      copyTo(OutputStream.nullOutputStream());
+    }
+  }
+
   @Override
   public Proof copyTo(OutputStream out) throws IOException {
     if (size() == 0) {
@@ -166,7 +192,8 @@ final class S3Version implements SourceVersion, Closeable {
     Map<String, String> headers = opened.isPresent() ? opened.get().headers() : open();
     try (ForeignBytes bytes = opened.orElseThrow()) {
       opened = Optional.empty();
-      List<RecordedDigest.Comparison> comparisons = comparisons(headers);
+      List<RecordedDigest.Comparison> comparisons =
+          isProvedByStore ? List.of() : comparisons(headers);
       OutputStream compared = RecordedDigest.streamInto(comparisons);
       byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, size())];
       int count = 0;
@@ -182,18 +209,20 @@ final class S3Version implements SourceVersion, Closeable {
         throw Loss.DAMAGED.because("its bytes do not match the ETag or checksum in the source.");
       }
       out.write(buffer, 0, count);
-      return matches ? Proof.DIGEST : Proof.NONE;
+      return matches || isProvedByStore ? Proof.DIGEST : Proof.NONE;
     }
   }
 
   /** With a key from a KMS, the ETag only looks like an MD5. */
+  private Optional<RecordedDigest> md5(Map<String, String> headers) {
+    return RecordedDigest.ofEtag(listed.etag())
+        .filter(_ -> !headers.getOrDefault(ENCRYPTION, "").startsWith("aws:kms"));
+  }
+
   private List<RecordedDigest.Comparison> comparisons(Map<String, String> headers)
       throws ForeignFailure {
     List<RecordedDigest> digests =
-        Stream.concat(
-                RecordedDigest.ofEtag(listed.etag()).stream()
-                    .filter(_ -> !headers.getOrDefault(ENCRYPTION, "").startsWith("aws:kms")),
-                RecordedDigest.ofChecksum(checksum(headers)).stream())
+        Stream.concat(md5(headers).stream(), RecordedDigest.ofChecksum(checksum(headers)).stream())
             .toList();
     List<Long> parts = partSizes(digests.stream().mapToInt(RecordedDigest::parts).max().orElse(0));
     return digests.stream()
