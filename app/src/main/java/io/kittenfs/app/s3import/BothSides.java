@@ -36,6 +36,10 @@ final class BothSides implements Closeable {
           mark.isEmpty() && entry.kind() == VersionEntry.Kind.VERSION);
     }
 
+    boolean isImported() {
+      return !listing.isEmpty();
+    }
+
     /**
      * Whether it is the copy of a version.
      *

@@ -33,6 +33,11 @@ public final class Import extends ClientCommand {
   private boolean isFinal;
 
   @Option(
+      names = VanishedKeys.FLAG,
+      description = "Follow the server even if it has deleted most of a bucket.")
+  private boolean isForced;
+
+  @Option(
       names = Loss.FLAG,
       split = ",",
       paramLabel = "KIND",
@@ -64,6 +69,7 @@ public final class Import extends ClientCommand {
               server,
               keys,
               isFinal,
+              isForced,
               new Losses(accepted, messages(), ""),
               messages(),
               context().clock())

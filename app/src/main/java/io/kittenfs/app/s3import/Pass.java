@@ -61,12 +61,14 @@ final class Pass {
   private final ForeignS3 server;
   private final RemoteKeys keys;
   private final boolean isFinal;
+  private final boolean isForced;
   private final Losses losses;
   private final PrintWriter messages;
   private final InstantSource clock;
   private final MoveNotes notes;
   private final LongAdder removals = new LongAdder();
   private final BucketClashes clashes = new BucketClashes();
+  private final VanishedKeys vanished = new VanishedKeys();
 
   /** The settings of the buckets that this pass moves, as the source has them. */
   private final Map<String, BucketSettings> inSource = new TreeMap<>();
@@ -78,12 +80,14 @@ final class Pass {
       ForeignS3 server,
       RemoteKeys keys,
       boolean isFinal,
+      boolean isForced,
       Losses losses,
       PrintWriter messages,
       InstantSource clock) {
     this.server = server;
     this.keys = keys;
     this.isFinal = isFinal;
+    this.isForced = isForced;
     this.losses = losses;
     this.messages = messages;
     this.clock = clock;
@@ -147,6 +151,9 @@ final class Pass {
       throw new CommandFailure(
           "The source's bucket %s was deleted and created again since the last pass. Nothing was written. To import the new one, first move or delete the copy here."
               .formatted(bucket));
+    }
+    if (!isForced) {
+      vanished.check(bucket);
     }
     if (isFinal) {
       clashes.checkLastPass(bucket, inSource.get(bucket), losses);
@@ -250,6 +257,9 @@ final class Pass {
       if (here.stream().anyMatch(BothSides.Stored::isOwn)) {
         clashes.addOwnKey(bucketOf(key), key);
       }
+      if (here.stream().anyMatch(BothSides.Stored::isImported)) {
+        vanished.addImportedKey(bucketOf(key), !listed.isEmpty());
+      }
       List<ImportedVersion<S3Version>> wanted = survey.addKey(bucketOf(key), key, versions(listed));
       if (needsUpdate(wanted, here)) {
         hasWork.set(true);
@@ -266,7 +276,7 @@ final class Pass {
 
   private boolean needsUpdate(
       List<ImportedVersion<S3Version>> wanted, List<BothSides.Stored> here) {
-    List<BothSides.Stored> imported = here.stream().filter(it -> !it.listing().isEmpty()).toList();
+    List<BothSides.Stored> imported = here.stream().filter(BothSides.Stored::isImported).toList();
     return (isFinal && !wanted.isEmpty())
         || imported.size() != wanted.size()
         || IntStream.range(0, wanted.size())

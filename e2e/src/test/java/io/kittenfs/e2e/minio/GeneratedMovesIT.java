@@ -54,7 +54,8 @@ class GeneratedMovesIT {
             history.record("== a pass begins");
             passes =
                 CompletableFuture.supplyAsync(
-                    () -> earlier + move.run(ANY_LOSS).output(), Thread::startVirtualThread);
+                    () -> earlier + move.run(ANY_LOSS, "--force").output(),
+                    Thread::startVirtualThread);
           }
         });
         try (ServerProcess oracle = minio.oracle()) {
@@ -100,8 +101,8 @@ class GeneratedMovesIT {
     causes.keepThoseOverTheNetwork();
     String output =
         causes.kinds().isEmpty()
-            ? end(move, "--final")
-            : end(move, "--final", "--leave-behind=" + causes.kinds());
+            ? end(move, "--final", "--force")
+            : end(move, "--final", "--force", "--leave-behind=" + causes.kinds());
     StoreFacts ours = new StoreFacts(move.store());
     ours.readObjects(names);
     theirs.facts().putAll(RightProbes.ofAnybody(oracle));

@@ -246,6 +246,29 @@ class PassesOfAMoveIT {
     assertThat(here("/a")).isEqualTo("first");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSourceThatIsClearedOutDeletesNothing(boolean hasVersions) {
+    if (hasVersions) {
+      send(old, "PUT", "?versioning", VERSIONS_ON);
+    }
+    List<String> versions =
+        Stream.of("/a", "/b", "/c")
+            .map(key -> {
+              Reply stored = send(old, "PUT", key, "only copy");
+              return key + (hasVersions ? "?versionId=" + stored.header("x-amz-version-id") : "");
+            })
+            .toList();
+    move.succeed();
+    versions.subList(0, 2).forEach(version -> send(old, "DELETE", version, ""));
+
+    assertThat(move.fail("--final")).contains("no longer has 2 of the 3 objects", "--force");
+    assertThat(versions).allMatch(version -> here(version).equals("only copy"));
+
+    move.succeed("--final", "--force");
+    assertThat(versions.stream().map(this::here)).containsExactly("404", "404", "only copy");
+  }
+
   @Test
   void aWriteDuringTheLastPassKeepsTheMoveOpen() {
     send(old, "PUT", "/a", "first");
@@ -296,6 +319,7 @@ class PassesOfAMoveIT {
   @Test
   void anObjectThatAListOmitsStays() {
     send(old, "PUT", "/a/b", "hidden");
+    send(old, "PUT", "/listed", "listed");
     move.succeed();
     // MinIO does not list a key below an object.
     send(old, "PUT", "/a", "above");
