@@ -50,6 +50,9 @@ class MisleadingSelectionsTest {
         "rm -y --forever --exclude kv:e/keep/ kv:e/ | below the folder",
         "rm -y --forever --exclude e/keep/ kv:e/ | --exclude /keep",
         "rm -y --forever --exclude keep kv:e/keep/ kv:e/e2/ | Do not name the folder",
+        "rm -y --forever --exclude kep/ kv:e/ | matches no object",
+        "rm -y --forever -r --exclude keep/ --exclude *.JPG kv:e | *.JPG",
+        "rm -y --forever --exclude b.txt kv:e/a.txt | --force",
         "mirror -y --delete --exclude /work/e/keep kv:other/ e | --exclude /keep",
         "cp --exclude e/keep e kv:pub/ | --exclude /keep",
         "backup kv:e/ me@nas:m.tar | ./",
@@ -69,6 +72,20 @@ class MisleadingSelectionsTest {
     succeeds("rm -y --forever --exclude *.[jJ]pg kv:e/");
 
     assertThat(keys()).containsExactly("e/e2/b.Jpg", "e/keep/a.jpg");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rm -y --forever --exclude a.txt kv:e/e2/ kv:e/, e/a.txt",
+    "rm -y --forever -r --exclude /keep kv:e, e/keep/a.jpg",
+    "rm --forever --exclude *.txt kv:e/keep/a.jpg kv:e/a.txt, e/a.txt;e/e2/b.Jpg",
+    "rm --force --forever --exclude none kv:e/, ''",
+    "rm -y --exclude none kv:e/, ''"
+  })
+  void aPatternMustMatchOnlyOnceAndOnlyBeforeAFinalDeletion(String line, String remaining) {
+    succeeds(line);
+
+    assertThat(String.join(";", keys())).isEqualTo(remaining);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.commands.CommandContext;
+import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
 import java.io.ByteArrayInputStream;
@@ -165,9 +166,15 @@ class OnePlanIT {
         owner.commands.run(
             (Object[]) (command + " --yes kv:" + buckets.get(0) + "/").split(" ", -1));
     boolean takesFilter = !command.endsWith("--held") && !command.endsWith("--old-versions");
+    boolean needsForce = command.contains("--forever");
     owner.run(
-        exitCode,
-        command + (takesFilter ? " --exclude *.tmp" : "") + " --yes kv:" + buckets.get(1) + "/");
+        needsForce && exitCode == CommandFailure.NOT_FOUND ? 0 : exitCode,
+        "%s%s %s kv:%s/"
+            .formatted(
+                command,
+                takesFilter ? " --exclude *.tmp" : "",
+                needsForce ? "--force" : "--yes",
+                buckets.get(1)));
     String _ = confirm(exitCode, command + " kv:" + buckets.get(2) + "/", () -> {});
 
     List<String> after = history(buckets.get(0));
@@ -274,7 +281,7 @@ class OnePlanIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"vault1, --yes", "vault2, --yes --exclude *.tmp"})
+  @CsvSource({"vault1, --yes", "vault2, --force --exclude *.tmp"})
   void whatALockForbidsIsRefusedBeforeTheFirstStep(String bucket, String flags) {
     owner.machine.put(bucket + "/a", "free");
     owner.run("bucket set " + bucket + " --lock 30d --only-new");

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -57,7 +58,8 @@ public final class Rm extends ClientCommand {
 
   @Option(
       names = {"-f", "--force"},
-      description = "Do not ask for confirmation, and succeed even if there is nothing to delete.")
+      description =
+          "Do not ask for confirmation, and succeed even if there is nothing to delete or to exclude.")
   private boolean isForced;
 
   @Option(
@@ -112,8 +114,7 @@ public final class Rm extends ClientCommand {
     if (isOnlyHeld && selection.excludesAny()) {
       throw usageError("--held works on whole folders, not with --exclude.");
     }
-    new PatternCheck(this, keys, selection)
-        .requireRelativePatterns(wanted.stream().map(key -> "kv:" + key).toList());
+    requireUsefulPatterns(keys, wanted);
     requireConsentIfUndoHasNoRoom(keys, wanted);
     if (wanted.size() == 1) {
       remove(keys, wanted.get(0));
@@ -128,6 +129,15 @@ public final class Rm extends ClientCommand {
       }
     }
     return failures.exitCode();
+  }
+
+  private void requireUsefulPatterns(RemoteKeys keys, List<String> wanted) throws IOException {
+    PatternCheck check = new PatternCheck(this, keys, selection);
+    check.requireRelativePatterns(wanted.stream().map(key -> "kv:" + key).toList());
+    if (isForever && !isForced) {
+      Stream<String> folders = wanted.stream().filter(_ -> isRecursive).map(RemoteKeys::folder);
+      check.requireEachPatternMatches(Stream.concat(wanted.stream(), folders).distinct().toList());
+    }
   }
 
   /** Asks once for all keys. A folder has a question of its own, which follows the message. */

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.ParameterException;
 
 /**
  * Refuses {@code --exclude} patterns that begin with the name or path of the source folder itself,
  * as they would for tar or rsync. Here, patterns are matched against paths relative to that folder,
- * so such a pattern would exclude nothing.
+ * so such a pattern would exclude nothing. Before a permanent deletion, it refuses any pattern that
+ * excludes nothing.
  */
 public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection selection) {
   /**
@@ -53,6 +55,35 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
         }
       }
     }
+  }
+
+  /**
+   * Refuses a pattern that matches no object and no former version, since it may be misspelled.
+   *
+   * @param keysOrFolders what the command will delete permanently; a folder has its slash
+   */
+  public void requireEachPatternMatches(List<String> keysOrFolders) throws IOException {
+    for (ExcludePattern pattern : selection.excludePatterns()) {
+      if (!matchesInAny(pattern, keysOrFolders)) {
+        throw command.usageError(
+            ClientCommand.printable(
+                "--exclude %s matches no object, so nothing was deleted. Correct the pattern, or add --force."
+                    .formatted(ClientCommand.quoted(pattern.text()))));
+      }
+    }
+  }
+
+  private boolean matchesInAny(ExcludePattern pattern, List<String> keysOrFolders)
+      throws IOException {
+    for (String place : keysOrFolders) {
+      Predicate<String> isMatch = key -> pattern.matches(Selection.relativeName(key, place));
+      if (place.endsWith("/")
+          ? new KeyVersions(keys).hasAny(place, entry -> isMatch.test(entry.key()))
+          : isMatch.test(place)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private ParameterException refusal(

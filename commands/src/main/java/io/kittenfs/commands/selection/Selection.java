@@ -51,9 +51,13 @@ public final class Selection {
    * segment.
    */
   public boolean excludes(String key, String sourceKeyOrFolder) {
+    return excludes(relativeName(key, sourceKeyOrFolder));
+  }
+
+  /** The part of a key that patterns are matched against. */
+  static String relativeName(String key, String sourceKeyOrFolder) {
     String folder = RemoteKeys.folder(sourceKeyOrFolder);
-    return excludes(
-        key.substring(key.startsWith(folder) ? folder.length() : key.lastIndexOf('/') + 1));
+    return key.substring(key.startsWith(folder) ? folder.length() : key.lastIndexOf('/') + 1);
   }
 
   /** Prints the line of a dry run, such as "would copy cat.jpg". */
