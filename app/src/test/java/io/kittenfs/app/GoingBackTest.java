@@ -151,6 +151,17 @@ class GoingBackTest {
     assertThat(owner.run("ls -l kv:vault/")).doesNotContain("expires", "vault/new");
   }
 
+  @Test
+  void theQuestionBeforeAFinalDeletionNamesHeldVersions() {
+    owner.machine.put("attacked/a", "original");
+    owner.machine.put("attacked/b", "original");
+    owner.send(owner.token("attacker", "safe_write"), "PUT", "/kv/attacked/a", "junk");
+
+    assertThat(owner.run(1, "rm --forever kv:attacked/"))
+        .containsSubsequence("held versions of 1 object", "Delete 2 objects");
+    assertThat(owner.run(1, "rm --forever --exclude a kv:attacked/")).doesNotContain("held");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"kv:held/k", "kv:held/", "kv:held/ --exclude=x"})
   void anUndoThatPassesOverAHeldValueSaysSo(String place) {

@@ -295,6 +295,7 @@ public final class Rm extends ClientCommand {
       }
       requireNoLocks(folder, work.count(Note.LOCKED));
       if (needsConfirmation()) {
+        warnOfHeldVersions(keys, folder, start);
         confirm(keys, folder, found.getCount(), found.getSum());
       }
       FolderWork.Result done =
@@ -329,6 +330,26 @@ public final class Rm extends ClientCommand {
               .formatted(
                   printable(folder),
                   Display.count(lockedObjectCount, "object has", "objects have")));
+    }
+  }
+
+  /** A held version may be the only good copy of an object that an attacker has replaced. */
+  private void warnOfHeldVersions(RemoteKeys keys, String folder, Instant start)
+      throws IOException {
+    if (!isForever || isOnlyHeld) {
+      return;
+    }
+    try (FolderWork held = new FolderWork(this, selection, folder)) {
+      held.addAll(
+          new FolderPlans(new RemoteLists(keys, folder))
+              .destroy(true, start, context().clock().instant()));
+      long count = held.sizes(FolderStep::changesKey).getCount();
+      if (count > 0) {
+        messages()
+            .printf(
+                "--forever also destroys the held versions of %s. `kittenfs ls -r --versions %s` lists them.%n",
+                Display.count(count, "object"), printable(quoted("kv:" + folder)));
+      }
     }
   }
 
