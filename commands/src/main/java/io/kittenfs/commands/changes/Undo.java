@@ -2,15 +2,14 @@ package io.kittenfs.commands.changes;
 
 import com.google.common.collect.Comparators;
 import io.kittenfs.client.internal.Call;
-import io.kittenfs.client.internal.Transport;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
 import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
+import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.TimeOption;
-import io.kittenfs.commands.legacy.OldMoves;
 import io.kittenfs.commands.selection.FolderHints;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
@@ -19,17 +18,17 @@ import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.folders.FolderPlans;
+import io.kittenfs.keys.folders.FolderStep;
 import io.kittenfs.keys.folders.FolderStep.Note;
 import io.kittenfs.keys.folders.LastDeletion;
-import io.kittenfs.keys.folders.Readers;
 import io.kittenfs.model.history.Gap;
 import io.kittenfs.wire.FolderTotals;
 import io.kittenfs.wire.FolderUndo;
-import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,11 +153,13 @@ public final class Undo extends ClientCommand {
   }
 
   private int undo(RemoteKeys keys, String key) throws IOException {
-    announceReaders(keys, key);
+    ReadersWarning readers = new ReadersWarning(this, keys, selection, isSure);
+    readers.checkName(key);
     if (restoreTime != null) {
-      return new UndoToTime(this, keys, selection, restoreTime).run(key, isSure);
+      return new UndoToTime(this, keys, selection, restoreTime).run(key, isSure, readers);
     }
     if (key.endsWith("/")) {
+      readers.checkPlan(key, preview(keys, key));
       return restoreFolder(keys, key);
     }
     if (!selection.excludes(key, key)) {
@@ -275,35 +276,6 @@ public final class Undo extends ClientCommand {
     return ExitCode.OK;
   }
 
-  /** Warns before the first change if others can read the key or the whole folder. */
-  private void announceReaders(RemoteKeys keys, String keyOrFolder) throws IOException {
-    String name = printable("kv:" + keyOrFolder);
-    Readers readers;
-    try {
-      readers =
-          keys.askWithRetries(
-              Transport.post(KvProtocol.MOVE_ROUTE, new Readers.Request(List.of(keyOrFolder)))
-                  .with("dry_run", true),
-              Readers.class);
-    } catch (CommandFailure e) {
-      // Getting data back must not depend on this question.
-      if (!OldMoves.lacksRoute(e) && !e.concernsAllKeys()) {
-        messages().printf("It is unknown who else can read %s. %s%n", name, e.getMessage());
-      }
-      return;
-    }
-    if (!readers.open().isEmpty()) {
-      messages().printf("%s is public, so anybody can read what comes back.%n", name);
-    } else if (!readers.shared().isEmpty()) {
-      messages().printf("Anybody with the link to %s can read what comes back.%n", name);
-    } else {
-      return;
-    }
-    if (!isSure && !selection.isDryRun()) {
-      confirmAtTerminal();
-    }
-  }
-
   /** False if the options say what to bring back. */
   private boolean isOnlyLastDeletion() {
     return since == null && !includesReplacedVersions;
@@ -382,15 +354,36 @@ public final class Undo extends ClientCommand {
         Optional.ofNullable(totals.earlier()));
   }
 
+  private FolderUndo folderUndo() {
+    return new FolderUndo(
+        Optional.ofNullable(since).map(it -> it.time(context().clock())), includesReplacedVersions);
+  }
+
+  private static Iterator<FolderStep> plan(
+      FolderUndo undo, RemoteLists lists, Optional<LastDeletion> last) {
+    return new FolderPlans(last.map(it -> it.restrict(lists)).orElse(lists)).undo(undo);
+  }
+
+  /**
+   * The steps for a folder, which are listed only when they are read. The undo itself does not use
+   * them, because a token may be allowed to undo but not to list former versions.
+   */
+  private Sequence<FolderStep> preview(RemoteKeys keys, String folder) {
+    return visitor -> {
+      RemoteLists lists = new RemoteLists(keys, folder);
+      try (FolderWork work = new FolderWork(this, selection, folder)) {
+        work.addAll(plan(folderUndo(), lists, lastDeletion(lists)));
+        work.steps().forEach(visitor);
+      }
+    };
+  }
+
   private Totals restoreKeyByKey(RemoteKeys keys, String folder) throws IOException {
-    FolderUndo undo =
-        new FolderUndo(
-            Optional.ofNullable(since).map(it -> it.time(context().clock())),
-            includesReplacedVersions);
+    FolderUndo undo = folderUndo();
     RemoteLists lists = new RemoteLists(keys, folder);
     Optional<LastDeletion> last = lastDeletion(lists);
     try (FolderWork work = new FolderWork(this, selection, folder)) {
-      work.addAll(new FolderPlans(last.map(it -> it.restrict(lists)).orElse(lists)).undo(undo));
+      work.addAll(plan(undo, lists, last));
       FolderWork.Result done = work.run(keys, false);
       return new Totals(
           done.restored(),

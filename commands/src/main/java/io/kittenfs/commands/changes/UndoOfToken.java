@@ -110,6 +110,7 @@ final class UndoOfToken {
       if (tokensWithSameName.size() > 1) {
         reportTokensWithSameName();
       }
+      new ReadersWarning(command, keys, selection, isSure).checkPlan(folder, steps.steps());
       if (!isSure && !selection.isDryRun()) {
         confirm();
       }

@@ -37,7 +37,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
   private record Totals(long restored, long deleted, long lost, long overtaken, List<Gap> gaps) {}
 
   /** Puts the key or folder back, and returns the exit code. */
-  int run(String keyOrFolder, boolean isSure) throws IOException {
+  int run(String keyOrFolder, boolean isSure, ReadersWarning readers) throws IOException {
     KeyVersions versions = new KeyVersions(keys);
     // Compute the time now, since the user may take long to confirm.
     Instant time = at.time(command.context().clock());
@@ -56,6 +56,9 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
       Iterator<FolderStep> plan = new FolderPlans(lists).restoreTo(time, lists::isInGap);
       if (asks || selection.needsKeyListing() || !keyOrFolder.endsWith("/")) {
         work.addAll(plan);
+        if (keyOrFolder.endsWith("/")) {
+          readers.checkPlan(keyOrFolder, work.steps());
+        }
         if (asks) {
           confirm(keyOrFolder, work, isFinal);
         }
