@@ -78,6 +78,19 @@ class CompleteBackupsTest {
   }
 
   @Test
+  void aBackupOfAnotherStoreIsNotContinued() {
+    store.put("photos/a", "x");
+    succeeds(store, "backup", file("full.tar"));
+    succeeds(other, "restore", file("full.tar"));
+
+    succeeds(other, "backup", "--since", file("full.tar"), file("other.tar"));
+
+    assertThat(other.messages()).contains("another store", "1 object saved");
+    assertThat(other.run("restore", "--check", file("full.tar"), file("other.tar"))).isOne();
+    succeeds(other, "restore", "--check", file("other.tar"));
+  }
+
+  @Test
   void aChainHasEveryChangeThatLeavesTheBytesAlone() {
     Random random = new Random(Effort.seed());
     succeeds(store, "bucket", "create", "versioned", "--versions");

@@ -91,7 +91,12 @@ public final class Backup extends ClientCommand {
           id -> before != null && before.manifest().filter(it -> it.isOfStore(id)).isPresent());
       requireUsefulPatterns(source.keys(), folder);
       BackupRun run =
-          new BackupRun(source, selection, Optional.ofNullable(before), failures, Spool::create);
+          new BackupRun(
+              source,
+              selection,
+              Optional.ofNullable(before).filter(it -> canContinue(it, source.keys())),
+              failures,
+              Spool::create);
       if (selection.isDryRun()) {
         run.preview(key -> Selection.printDryRunLine(this, "save", "kv:" + key));
         printSummary(run);
@@ -108,6 +113,22 @@ public final class Backup extends ClientCommand {
       }
     }
     return failures.exitCode();
+  }
+
+  /**
+   * Warns and returns false if the earlier backup is of another store. A refusal would leave a
+   * store that was just restored without its nightly backups.
+   */
+  private boolean canContinue(Archive earlier, RemoteKeys keys) {
+    if (earlier.manifest().filter(it -> it.isOfOtherStoreThan(keys.storeId())).isEmpty()) {
+      return true;
+    }
+    messages()
+        .println(
+            printable(
+                "Warning: %s is of another store, so this is a full backup. Restore it alone."
+                    .formatted(earlier)));
+    return false;
   }
 
   private void printSummary(BackupRun run) {

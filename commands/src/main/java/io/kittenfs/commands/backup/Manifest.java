@@ -105,6 +105,11 @@ record Manifest(
     return !cluster.isEmpty() && cluster.equals(id);
   }
 
+  /** Whether this backup is known to be of another store. An empty id is unknown. */
+  boolean isOfOtherStoreThan(String id) {
+    return !cluster.isEmpty() && !id.isEmpty() && !cluster.equals(id);
+  }
+
   /** Whether this backup is known to be of another cluster or folder than an earlier one. */
   boolean isUnrelatedTo(Manifest earlier) {
     return !continues
