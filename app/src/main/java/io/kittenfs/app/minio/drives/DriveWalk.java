@@ -237,18 +237,11 @@ public record DriveWalk(List<Drive> drives, Visitor visitor, Findings findings) 
     }
   }
 
-  /**
-   * The quorum for one key. A drive that is still being healed counts as unknown if it lacks the
-   * key.
-   */
   private Quorum quorum(List<String> erasureSet, Set<Drive> failed, List<DrivePath> pathsFound) {
-    long known =
-        drives.stream()
-            .filter(drive -> drive.set().equals(erasureSet) && !failed.contains(drive))
-            .filter(drive ->
-                !drive.isHealing() || pathsFound.stream().anyMatch(it -> it.drive().equals(drive)))
-            .count();
-    return new Quorum(erasureSet.size(), erasureSet.size() - (int) known);
+    return Quorum.forData(
+        erasureSet,
+        drives.stream().filter(drive -> !failed.contains(drive)).toList(),
+        pathsFound.stream().map(DrivePath::drive).toList());
   }
 
   /** Reports a key for which so many drives have failed that it may have unknown versions. */

@@ -155,7 +155,7 @@ public final class MinioDrives {
    */
   private void requireHalfOfEachErasureSet() throws CommandFailure {
     for (List<String> set : erasureSets) {
-      if (quorumOf(set).mayHideKeys()) {
+      if (Quorum.of(set, drives).mayHideKeys()) {
         throw new CommandFailure(
             "This MinIO has %s, of which %s named and can be read. Like MinIO, the import needs at least half of each erasure set.%s"
                 .formatted(
@@ -167,13 +167,6 @@ public final class MinioDrives {
                         .orElse("")));
       }
     }
-  }
-
-  private Quorum quorumOf(List<String> erasureSet) {
-    return new Quorum(
-        erasureSet.size(),
-        erasureSet.size()
-            - (int) drives.stream().filter(it -> it.set().equals(erasureSet)).count());
   }
 
   private void requireAllPools() throws IOException {
@@ -265,13 +258,11 @@ public final class MinioDrives {
 
   /** Whether a bucket was deleted while the drives that still have it were away. */
   public boolean isRemnant(String bucket) {
-    Map<List<String>, Collection<Drive>> having =
-        Multimaps.index(
-                drives.stream().filter(it -> mayBeDirectory(it.path().resolve(bucket))).toList(),
-                Drive::set)
-            .asMap();
-    return having.entrySet().stream()
-        .allMatch(set -> quorumOf(set.getKey()).isRemnant(set.getValue().size()));
+    List<Drive> having =
+        drives.stream().filter(it -> mayBeDirectory(it.path().resolve(bucket))).toList();
+    return Multimaps.index(having, Drive::set).asMap().entrySet().stream()
+        .allMatch(
+            set -> Quorum.forData(set.getKey(), drives, having).isRemnant(set.getValue().size()));
   }
 
   /**

@@ -21,6 +21,22 @@ import java.util.function.Function;
  * @param unknown how many of them cannot say whether they have a key
  */
 record Quorum(int drives, int unknown) {
+  /** The quorum of a set in which all drives but these are unknown. */
+  static Quorum of(List<String> erasureSet, List<Drive> known) {
+    long count = known.stream().filter(it -> it.set().equals(erasureSet)).count();
+    return new Quorum(erasureSet.size(), erasureSet.size() - (int) count);
+  }
+
+  /**
+   * The quorum for one key or bucket. A drive that is still being healed counts as unknown if it
+   * lacks that data.
+   */
+  static Quorum forData(List<String> erasureSet, List<Drive> readable, List<Drive> having) {
+    return of(
+        erasureSet,
+        readable.stream().filter(it -> !it.isHealing() || having.contains(it)).toList());
+  }
+
   /**
    * Whether data that only {@code copies} drives have is a remnant: it was deleted, or its write
    * was never acknowledged.
