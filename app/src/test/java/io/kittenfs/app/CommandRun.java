@@ -28,7 +28,11 @@ final class CommandRun {
   String messages = "";
 
   CommandRun(OneMachine cluster) {
-    environment.put("KITTEN_URL", url(cluster));
+    this(url(cluster));
+  }
+
+  CommandRun(String url) {
+    environment.put("KITTEN_URL", url);
   }
 
   static String url(OneMachine cluster) {

@@ -145,6 +145,11 @@ public final class ClusterCommands {
     @Parameters(paramLabel = "N", description = "1, or 3 with at least three disks.")
     private int copies;
 
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask for confirmation.")
+    private boolean isSure;
+
     Copies(CommandContext context) {
       super(context);
     }
@@ -155,7 +160,16 @@ public final class ClusterCommands {
       if (copies != 1 && copies != 3) {
         throw usageError("A store keeps 1 copy, or 3.");
       }
-      new ClusterWork(keys, messages()).setCopies(copies);
+      ClusterWork work = new ClusterWork(keys, messages());
+      if (copies < work.copies()) {
+        messages()
+            .println(
+                "This deletes two of the three copies of each object. Afterwards, a lost disk loses its share of every bucket.");
+        if (!isSure) {
+          confirmAtTerminal();
+        }
+      }
+      work.setCopies(copies);
       messages().println("Each object has " + (copies == 1 ? "one copy." : "three copies."));
       return ExitCode.OK;
     }

@@ -177,11 +177,16 @@ record ClusterWork(RemoteKeys cluster, PrintWriter messages) {
     }
   }
 
+  /** The number of copies that the store is set to keep. */
+  int copies() throws IOException {
+    return Objects.requireNonNullElse(read("/", ClusterStatus.class).replicas(), 1);
+  }
+
   /** Gives every slot this number of copies. */
   void setCopies(int copies) throws IOException {
     cluster.ask(Call.of("PUT", "/replicas").with("n", copies));
     await(rebalance -> {
-      if (!Objects.equals(read("/", ClusterStatus.class).replicas(), copies)) {
+      if (copies() != copies) {
         throw new CommandFailure("Somebody has set another number of copies.");
       }
       return !isRunning(rebalance)
