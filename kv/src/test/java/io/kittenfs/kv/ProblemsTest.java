@@ -81,6 +81,17 @@ class ProblemsTest {
     assertThat(reply.text()).doesNotContain("<", "Exception", "jetty", "javalin");
   }
 
+  @Test
+  void mavenGetsAMissingKeyAsPlainJson() {
+    String maven = "User-Agent: Apache-Maven/3.10.3 (Java 25; Linux 6.1)";
+
+    Reply missing = client.send("GET", "/kv/maven/maven-metadata.xml", maven);
+
+    assertThat(missing.status()).isEqualTo(404);
+    assertThat(missing.header("Content-Type")).isEqualTo("application/json");
+    assertProblem(client.send("GET", "/fail/FORBIDDEN", maven), 403);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "INVALID_REQUEST, 400",

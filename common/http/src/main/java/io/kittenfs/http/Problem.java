@@ -132,7 +132,17 @@ public record Problem(
       // The console has a login page; for Basic, the browser would open its password box.
       exchange.header("WWW-Authenticate", "Bearer realm=\"KittenFS\"");
     }
-    Json.write(exchange, status, CONTENT_TYPE, document(exchange.requestId()));
+    Json.write(exchange, status, contentTypeFor(exchange), document(exchange.requestId()));
+  }
+
+  /**
+   * Maven 3.10 treats every problem document as a failed transfer. It recognises a missing file,
+   * such as the metadata before a first deployment, only by a 404 of another type.
+   */
+  private String contentTypeFor(Exchange exchange) {
+    return status == 404 && exchange.header("User-Agent").orElse("").startsWith("Apache-Maven/")
+        ? "application/json"
+        : CONTENT_TYPE;
   }
 
   /** Notes this problem for the access log. */
