@@ -125,6 +125,19 @@ class LinkedCopiesTest {
     await().until(() -> files().equals(List.of(file)));
   }
 
+  /** A follower may then copy the bytes of another disk, and never read its own file. */
+  @Test
+  void theCheckBeforeALinkReportsDamage() throws IOException {
+    BitRot.flip(file);
+    reopen(Duration.ofHours(2));
+    Copied copied = (Copied) source().source().orElseThrow();
+    assertThat(store.damagedValues()).isZero();
+
+    assertThat(store.blobs().linkableFiles(copied).orElseThrow().isIntact()).isFalse();
+
+    assertThat(store.damagedValues()).isOne();
+  }
+
   @Test
   void aNewFileThatIsKnownToBeDamagedIsNotLinked() throws IOException {
     FileTime written = Files.getLastModifiedTime(file);

@@ -285,7 +285,12 @@ public final class BlobKeeper implements AutoCloseable {
     }
     try {
       return LinkableFiles.ofRange(
-          record.metadata(), files.filesOf(record.blob().get()), offset, length, clock.instant());
+          record.metadata(),
+          files.filesOf(record.blob().get()),
+          offset,
+          length,
+          clock.instant(),
+          () -> handleDamagedFile(record));
     } catch (IOException e) {
       // The caller reads the value instead, which repairs or reports it.
       return Optional.empty();

@@ -25,8 +25,11 @@ public final class LinkableFiles {
   private final Metadata source;
   private final List<PartFile> files;
   private final Instant trustedSince;
+  private final Runnable damaged;
 
-  private LinkableFiles(Metadata source, List<PartFile> files, Instant trustedSince) {
+  private LinkableFiles(
+      Metadata source, List<PartFile> files, Instant trustedSince, Runnable damaged) {
+    this.damaged = damaged;
     this.source = source;
     this.files = List.copyOf(files);
     this.trustedSince = trustedSince;
@@ -36,9 +39,15 @@ public final class LinkableFiles {
    * Chooses the files of a range; empty if it begins or ends inside a file.
    *
    * @param all the files of the source, in their order
+   * @param damaged called when reading a file shows damage
    */
   static Optional<LinkableFiles> ofRange(
-      Metadata source, List<PartFile> all, long offset, long length, Instant now) {
+      Metadata source,
+      List<PartFile> all,
+      long offset,
+      long length,
+      Instant now,
+      Runnable damaged) {
     List<PartFile> inside = new ArrayList<>();
     long start = 0;
     for (PartFile file : all) {
@@ -47,7 +56,7 @@ public final class LinkableFiles {
       }
       start += file.size();
     }
-    LinkableFiles range = new LinkableFiles(source, inside, now.minus(TRUSTED_AGE));
+    LinkableFiles range = new LinkableFiles(source, inside, now.minus(TRUSTED_AGE), damaged);
     return start == source.size() && range.size() == length ? Optional.of(range) : Optional.empty();
   }
 
@@ -75,9 +84,7 @@ public final class LinkableFiles {
         Instant changed = Files.getLastModifiedTime(part.path()).toInstant();
         if (changed.isBefore(trustedSince)
             || changed.toEpochMilli() > source.stored().toEpochMilli()) {
-          try (BlobFile file = PartFile.open(part.path(), part.id())) {
-            file.verify();
-          }
+          read(part, BlobFile::verify);
         }
       }
       return true;
@@ -89,13 +96,29 @@ public final class LinkableFiles {
   /**
    * Writes all bytes, and so checks all files.
    *
+   * @param out must not fail, which would count as damage
    * @throws IOException when a file is damaged or gone
    */
   public void writeTo(OutputStream out) throws IOException {
     for (PartFile part : files) {
-      try (BlobFile file = PartFile.open(part.path(), part.id())) {
-        file.stream().transferTo(out);
+      read(part, file -> file.stream().transferTo(out));
+    }
+  }
+
+  private interface Reading {
+    void of(BlobFile file) throws IOException;
+  }
+
+  /** Reports damage itself, because the caller may then read the value from another disk. */
+  private void read(PartFile part, Reading reading) throws IOException {
+    BlobFile file = PartFile.open(part.path(), part.id());
+    try (file) {
+      reading.of(file);
+    } catch (IOException e) {
+      if (BlobReader.isDamage(e)) {
+        damaged.run();
       }
+      throw e;
     }
   }
 }

@@ -64,7 +64,7 @@ record LinkedCopies(
           .stageLinks(source, files, digest.get())
           .map(value -> StoreKeys.request(value, fields, options, Optional.empty()));
     } catch (IOException e) {
-      // The source is damaged or gone. An ordinary read of it repairs or reports that.
+      // The source is damaged or gone. The caller reads it instead, perhaps from another copy.
       return Optional.empty();
     }
   }
