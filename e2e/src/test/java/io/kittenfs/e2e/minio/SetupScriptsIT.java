@@ -183,6 +183,26 @@ class SetupScriptsIT {
   }
 
   @Test
+  void theInfoCountsTheVersionsOfBucketsThatKeepThem() throws Exception {
+    try (ServerProcess server = start()) {
+      server.run(
+          directory,
+          "curl",
+          """
+          admin() { curl -fsS -u "$KITTEN_TOKEN" "$@"; }
+          admin -X POST "$URL/kv:buckets/kept?versioning=enabled"
+          admin -X POST $URL/kv:buckets/plain
+          for key in kept/a kept/a kept/a plain/a plain/a; do admin -X PUT -d x $URL/kv/$key; done
+          """);
+
+      var info = new AdminClient(server.root()).get("info").json();
+
+      assertThat(info.at("/objects/count").asInt()).isEqualTo(2);
+      assertThat(info.at("/versions/count").asInt()).isEqualTo(3);
+    }
+  }
+
+  @Test
   void aBackupHasUsersWithTheirPoliciesAndChildren() throws Exception {
     try (ServerProcess server = start()) {
       server.run(

@@ -4,6 +4,7 @@ import io.kittenfs.keys.BucketDirectory;
 import io.kittenfs.model.BucketName;
 import io.kittenfs.model.bucket.SettingsChange;
 import io.kittenfs.model.bucket.Usage;
+import io.kittenfs.model.bucket.Versioning;
 import io.kittenfs.model.event.EventRule;
 import io.kittenfs.s3.protocol.S3Error;
 import io.kittenfs.s3.rules.MinioQuota;
@@ -39,12 +40,22 @@ record AdminBuckets(
         bytes == null ? Map.of() : Map.of("quota", bytes, "size", bytes, "quotatype", "hard"));
   }
 
+  /** As in MinIO, the present objects of a bucket with versions count, too. */
+  private long versionsIn(UsagePage page) {
+    return page.buckets().entrySet().stream()
+        .filter(bucket -> buckets.settings(bucket.getKey()).versioning() != Versioning.OFF)
+        .mapToLong(bucket -> bucket.getValue().objects())
+        .sum();
+  }
+
   /** Describes the store as one server. Fails while any keys are unavailable. */
   void info(AdminCall call) throws IOException {
     Usage total = Usage.ZERO;
+    long versions = 0;
     for (String from = ""; from != null; ) {
       UsagePage page = buckets.keys().usage(from, UsagePage.MAX_BUCKETS).requireAllSlots();
       total = page.buckets().values().stream().reduce(total, Usage::plus);
+      versions += versionsIn(page);
       from = page.next();
     }
     call.answer(
@@ -59,6 +70,8 @@ record AdminBuckets(
             Map.of("count", buckets.list(List.of(), "", "", 10_000).size()),
             "objects",
             Map.of("count", total.objects() - total.versions()),
+            "versions",
+            Map.of("count", versions),
             "usage",
             Map.of("size", total.bytes()),
             "servers",
