@@ -1,7 +1,6 @@
 package io.kittenfs.app.disks;
 
 import io.kittenfs.error.KittenException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -65,6 +64,7 @@ record DiskChoice(
         unknown.add(disk);
       }
     }
+    leaveOutMistyped(unknown, missing, found, warnings);
     List<DiskList.Entry> replaced = new ArrayList<>(missing);
     addNewDisks(unknown, used, missing, newId);
     replaced.removeAll(missing);
@@ -75,10 +75,7 @@ record DiskChoice(
     used.sort(Comparator.comparingInt(DiskList.Entry::number));
     List<DiskList.Entry> writable =
         used.stream()
-            .filter(entry ->
-                found.stream()
-                    .anyMatch(
-                        disk -> disk.isWritable() && disk.path().equals(Path.of(entry.path()))))
+            .filter(entry -> found.stream().anyMatch(disk -> disk.isWritable() && disk.isAt(entry)))
             .toList();
     Optional<DiskList.Entry> home =
         writable.stream()
@@ -116,6 +113,30 @@ record DiskChoice(
   }
 
   /**
+   * Leaves out the new directories that do not exist, if a disk with data is not named. Such a name
+   * is probably mistyped, and the disk's objects would be copied to the system's disk.
+   */
+  private static void leaveOutMistyped(
+      List<FoundDisk> unlistedDisks,
+      List<DiskList.Entry> missingDisks,
+      List<FoundDisk> found,
+      List<String> warnings) {
+    Optional<DiskList.Entry> unnamed =
+        missingDisks.stream()
+            .filter(
+                entry -> entry.worker() != null && found.stream().noneMatch(it -> it.isAt(entry)))
+            .findFirst();
+    for (FoundDisk disk : List.copyOf(unlistedDisks)) {
+      if (unnamed.isPresent() && !disk.exists() && missingDisks.stream().noneMatch(disk::isAt)) {
+        unlistedDisks.remove(disk);
+        warnings.add(
+            "%s does not exist, and is not created while the disk %s is missing. Correct the name, or create the directory to add it as a new disk."
+                .formatted(disk.path(), unnamed.get().path()));
+      }
+    }
+  }
+
+  /**
    * Adds the directories that the list of disks lacks. An empty directory in the place of a missing
    * disk is used only if it was declared new.
    */
@@ -132,9 +153,7 @@ record DiskChoice(
             .thenComparing(disk -> !disk.hasSecret()));
     for (FoundDisk disk : unlistedDisks) {
       Optional<DiskList.Entry> former =
-          missingDisks.stream()
-              .filter(entry -> disk.isEmpty() && Path.of(entry.path()).equals(disk.path()))
-              .findAny();
+          missingDisks.stream().filter(entry -> disk.isEmpty() && disk.isAt(entry)).findAny();
       if (former.isEmpty()) {
         usedDisks.add(entry(newId.get(), freeDiskNumber(usedDisks, missingDisks), disk));
       } else if (disk.isReplacement()) {

@@ -15,6 +15,7 @@ import java.util.UUID;
  * The contents of one data directory of {@code kittenfs serve}, as found when the server starts.
  *
  * @param path absolute
+ * @param exists whether the directory is there
  * @param hasMaster whether it has the data of a master
  * @param isRemoved whether its worker knows that it was removed from the cluster
  * @param isReplacement whether {@code kittenfs replace-disk} has marked it as the replacement of a
@@ -25,6 +26,7 @@ import java.util.UUID;
 @RecordBuilder
 record FoundDisk(
     Path path,
+    boolean exists,
     Optional<DiskList> list,
     Optional<WorkerIdentity.SavedIndexAndView> worker,
     boolean hasMaster,
@@ -43,6 +45,7 @@ record FoundDisk(
     }
     return new FoundDisk(
         path,
+        Files.exists(path),
         DiskList.read(path),
         WorkerIdentity.readSaved(worker),
         Files.exists(path.resolve("master")),
@@ -65,6 +68,11 @@ record FoundDisk(
     return id().isPresent()
         ? id().get().equals(entry.id())
         : workerIndex().isPresent() && workerIndex().get().equals(entry.worker());
+  }
+
+  /** Whether this directory has the path of an entry, whichever disk is mounted there. */
+  boolean isAt(DiskList.Entry entry) {
+    return path.equals(Path.of(entry.path()));
   }
 
   /** The path, or the nearest directory above it that exists. */

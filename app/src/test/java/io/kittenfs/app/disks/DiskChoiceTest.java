@@ -28,7 +28,16 @@ class DiskChoiceTest {
 
   private static FoundDisk empty(Path path, boolean isReplacement) {
     return new FoundDisk(
-        path, Optional.empty(), Optional.empty(), false, false, false, isReplacement, true, "");
+        path,
+        true,
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        false,
+        false,
+        isReplacement,
+        true,
+        "");
   }
 
   private static FoundDisk withData(Path path, DiskList list, UUID cluster, int index) {
@@ -36,7 +45,16 @@ class DiskChoiceTest {
         new WorkerIdentity.SavedIndexAndView(
             index, new ClusterView(cluster, 1, index + 1, List.of()));
     return new FoundDisk(
-        path, Optional.ofNullable(list), Optional.of(worker), true, true, false, false, true, "");
+        path,
+        true,
+        Optional.ofNullable(list),
+        Optional.of(worker),
+        true,
+        true,
+        false,
+        false,
+        true,
+        "");
   }
 
   @Test
@@ -130,6 +148,27 @@ class DiskChoiceTest {
             Path.of(entry.path()), withData(Path.of(entry.path()), list, CLUSTER, entry.worker()));
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a typo, false, a", "a typo, true, a typo", "a b new, false, a new", "a b, false, a"})
+  void aMissingDirectoryIsNotCreatedInPlaceOfADisk(String names, boolean exists, String used) {
+    DiskList.Entry a = new DiskList.Entry(new UUID(1, 0), 0, "a", 0, null);
+    DiskList.Entry b = new DiskList.Entry(new UUID(1, 1), 1, "b", 1, null);
+    DiskList list = new DiskList(new UUID(2, 0), a.id(), 1, a.id(), List.of(a, b));
+    List<FoundDisk> found =
+        Stream.of(names.split(" ", -1))
+            .map(name ->
+                name.equals("a")
+                    ? withData(Path.of(name), list, CLUSTER, 0)
+                    : empty(Path.of(name), false).withExists(exists))
+            .toList();
+
+    DiskChoice choice = DiskChoice.of(found, UUID::randomUUID);
+
+    assertThat(choice.used()).map(DiskList.Entry::path).containsExactly(used.split(" ", -1));
+    assertThat(choice.missing()).containsExactly(b);
+    assertThat(choice.warnings()).hasSize(names.equals("a typo") && !exists ? 1 : 0);
   }
 
   @ParameterizedTest
