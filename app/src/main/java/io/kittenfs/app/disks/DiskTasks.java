@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Works on several disks at the start of a server, so that one that hangs only delays it. */
+/**
+ * Works on several disks at the start of a server, so that one that hangs delays it only once. Used
+ * by one thread.
+ */
 public final class DiskTasks {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final Scheduler scheduler;
   private final Consumer<String> warnings;
+  private final List<Path> hanging = new ArrayList<>();
 
   /** The work for one disk. */
   public interface DiskTask<T> {
@@ -35,13 +40,13 @@ public final class DiskTasks {
 
   /**
    * Runs a task for all directories at once, and warns of each directory for which it fails or
-   * hangs.
+   * hangs. Directories on a disk that has hung before are left out.
    */
   public <T> Map<Path, T> runOnEach(
       List<Path> directories, String effectOfFailure, DiskTask<T> task) {
     Map<Path, CompletableFuture<T>> running =
         Maps.toMap(
-            directories,
+            directories.stream().filter(directory -> !hasHung(directory)).toList(),
             directory ->
                 CompletableFuture.supplyAsync(
                     () -> run(task, directory), scheduler.threads("disk")));
@@ -55,6 +60,7 @@ public final class DiskTasks {
         if (result.isDone()) {
           results.put(directory, result.join());
         } else {
+          hanging.add(directory.toAbsolutePath().normalize());
           warnings.accept(directory + " " + effectOfFailure + ": its disk does not answer.");
         }
       } catch (CompletionException e) {
@@ -67,6 +73,10 @@ public final class DiskTasks {
       }
     });
     return results;
+  }
+
+  private boolean hasHung(Path directory) {
+    return hanging.stream().anyMatch(directory.toAbsolutePath().normalize()::startsWith);
   }
 
   private static String describeFailure(IOException failure) {

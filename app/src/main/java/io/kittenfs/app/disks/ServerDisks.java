@@ -65,12 +65,16 @@ public final class ServerDisks {
    * @throws IOException if none takes writes
    */
   public ServerDisks(
-      List<Path> given, Supplier<UUID> newId, Scheduler scheduler, Consumer<String> warnings)
+      List<Path> given,
+      Supplier<UUID> newId,
+      DiskTasks tasks,
+      Scheduler scheduler,
+      Consumer<String> warnings)
       throws IOException {
     this.newId = newId;
     this.scheduler = scheduler;
     this.warnings = warnings;
-    this.tasks = new DiskTasks(scheduler, warnings);
+    this.tasks = tasks;
     List<Path> paths = given.stream().map(path -> path.toAbsolutePath().normalize()).toList();
     if (paths.size() == 1 && !Files.exists(paths.get(0).resolve(DiskList.FILE))) {
       this.choice = Optional.empty();

@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.backups.BackupOptions;
 import io.kittenfs.app.backups.BackupSettings;
 import io.kittenfs.app.backups.ServerBackups;
+import io.kittenfs.app.disks.DiskTasks;
 import io.kittenfs.app.disks.RememberedStore;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.home.CertificateRenewal;
@@ -452,9 +453,10 @@ public final class Serve implements Callable<Integer> {
     List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
     List<Path> volumes = replacesMinio ? Ellipses.expandAll(typed) : typed;
     SystemScheduler scheduler = new SystemScheduler();
-    List<Path> given = StoreDirectories.chooseOn(volumes, replacesMinio, scheduler, this::warn);
+    DiskTasks tasks = new DiskTasks(scheduler, this::warn);
+    List<Path> given = StoreDirectories.chooseOn(volumes, replacesMinio, tasks, this::warn);
     Capacities limits = Capacities.parse(capacities, given);
-    ServerDisks disks = new ServerDisks(given, UUID::randomUUID, scheduler, this::warn);
+    ServerDisks disks = new ServerDisks(given, UUID::randomUUID, tasks, scheduler, this::warn);
     Path directory = disks.home();
     Optional<ImportAtStart> importing = planImport(disks, volumes, given);
     Optional<RememberedStore> remembered =

@@ -6,7 +6,6 @@ import io.kittenfs.app.disks.DiskTasks;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.commands.NodeDirectories;
-import io.kittenfs.tasks.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,12 +50,10 @@ final class StoreDirectories {
    * @throws IOException if a volume hangs, and no other one shows what the store has there
    */
   static List<Path> chooseOn(
-      List<Path> volumes, boolean replacesMinio, Scheduler scheduler, Consumer<String> warnings)
+      List<Path> volumes, boolean replacesMinio, DiskTasks tasks, Consumer<String> warnings)
       throws IOException {
-    // ServerDisks warns of a disk that hangs.
     Map<Path, Volume> found =
-        new DiskTasks(scheduler, _ -> {})
-            .runOnEach(volumes, "is not used", volume -> examine(volume, replacesMinio));
+        tasks.runOnEach(volumes, "is not used", volume -> examine(volume, replacesMinio));
     Set<Path> listed =
         found.values().stream()
             .flatMap(it -> it.listedDisks().stream())

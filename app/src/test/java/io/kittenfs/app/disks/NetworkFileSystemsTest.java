@@ -33,7 +33,9 @@ class NetworkFileSystemsTest {
   }
 
   private void check(String typeOfShare, Path... directories) throws IOException {
-    new ServerDisks(List.of(directories), UUID::randomUUID, new SystemScheduler(), warnings::add)
+    SystemScheduler scheduler = new SystemScheduler();
+    DiskTasks tasks = new DiskTasks(scheduler, warnings::add);
+    new ServerDisks(List.of(directories), UUID::randomUUID, tasks, scheduler, warnings::add)
         .checkFileSystems(
             path -> Optional.of(new Mount(path.startsWith(share) ? typeOfShare : "ext4", "any")));
   }

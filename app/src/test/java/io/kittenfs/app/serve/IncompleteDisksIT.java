@@ -8,6 +8,7 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.kittenfs.app.disks.DiskTasks;
 import io.kittenfs.fixture.Effort;
 import io.kittenfs.fixture.LeasedPorts;
 import io.kittenfs.http.RawClient;
@@ -79,13 +80,14 @@ class IncompleteDisksIT {
       await().until(this::readsAll);
       await().until(this::problems, it -> it.contains(list.getParent().toString()));
     }
+    DiskTasks tasks = new DiskTasks(new SystemScheduler(), warning -> {});
     assertThatThrownBy(() ->
             StoreDirectories.chooseOn(
-                List.of(directory.resolve("new"), list.getParent()),
-                false,
-                new SystemScheduler(),
-                warning -> {}))
+                List.of(directory.resolve("new"), list.getParent()), false, tasks, warning -> {}))
         .hasMessageContaining(list.getParent() + " does not answer, so nothing was started");
+    assertThat(tasks.runOnEach(List.of(disk(), list.getParent()), "is not used", _ -> true))
+        .as("the disks that later steps wait for")
+        .containsOnlyKeys(disk());
   }
 
   private void fill(int count) throws Exception {
