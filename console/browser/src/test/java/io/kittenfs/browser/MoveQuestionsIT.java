@@ -166,4 +166,19 @@ class MoveQuestionsIT extends OwnStore {
     assertThat(store.master().send("GET", "/kv/copies/b", WithAndWithoutSecret.ADMIN).text())
         .isEqualTo("copies/b");
   }
+
+  @Test
+  void theUndoOfACopyAsksBeforeItPublishesTheOldContent() {
+    put("opened/a", "opened/b");
+    begin("opened/", "a", "Copy");
+    enter("opened/b");
+    page.press("Replace");
+    page.awaitText("Copied 1 object.");
+    send("PUT", "/kv:public?prefix=opened/", "");
+
+    page.press("Undo");
+    cancel("Will be public");
+
+    assertThat(store.master().send("GET", "/kv/opened/b").text()).isEqualTo("opened/a");
+  }
 }

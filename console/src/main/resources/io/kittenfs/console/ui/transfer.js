@@ -4,7 +4,7 @@ import { h, byId } from './dom.js';
 import { button, confirm, notice, showFailure } from './controls.js';
 import { counted, reason, size, visible } from './format.js';
 import { ask, hasStatus, valueOf } from './api.js';
-import { Change, askAndRun, deleting, restoring, runAtOnce, updateExpiries } from './change.js';
+import { Change, askAndRun, deleting, restoring, runAtOnce, undoer, updateExpiries } from './change.js';
 import { MAY_BE_FINAL, undoLimits } from './deletion.js';
 import { createBucket, deleteEmptied, findBucket } from './directory.js';
 import { lookUp, nameOf } from './folder.js';
@@ -136,11 +136,12 @@ const copier = (step, mayUndo) => {
   return async () => {
     const { etag } = await ask('PUT', valueOf(to), undefined, { headers });
     const back = new Change([{ ...(line.replace ? restoring : deleting)(to, etag), regains: step.expires_at }]);
-    const undo = async () => {
-      await back.run().finally(changed);
-      if (back.left.length) showFailure(`Not undone: ${visible(to)} has changed, or its old content is gone.`);
-      else notice(`${line.replace ? 'Brought back the old content of' : 'Removed the copy'} ${visible(to)}.`);
-    };
+    const text = `${line.replace ? 'Brought back the old content of' : 'Removed the copy'} ${visible(to)}.`;
+    const undo = undoer(
+      () => back.run(),
+      () => (back.left.length ? '' : text),
+      line.replace ? [to] : [],
+    );
     await changed().catch(() => {});
     notice(`Copied 1 object. The copy is ${visible(to)}.`, mayUndo ? undo : undefined);
   };
