@@ -42,6 +42,7 @@ class BucketsOfATokenIT {
     page.awaitNames("own-limited", "parted");
     page.press("New bucket");
     assertThat(page.texts("dialog label > span")).containsExactly("Name");
+    page.awaitText("Your rights allow only: own-…");
     page.find("dialog[open] input").sendKeys("own-new", Keys.ENTER);
     page.awaitNames("own-limited", "own-new", "parted");
 

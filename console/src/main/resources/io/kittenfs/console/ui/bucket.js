@@ -19,15 +19,20 @@ import { askIfEndangered, freeSpace, lockExisting, mayFreeSpace, versionFields }
 const change = (request, success) =>
   request.then((result) => notice(success(result))).finally(() => void changed().catch(() => {}));
 
-/** @param {Caller} caller */
-export function newBucket(caller) {
+/**
+ * @param {Caller} caller
+ * @param {string[]} prefixes of the buckets that the caller may create
+ */
+export function newBucket(caller, prefixes) {
+  const names = prefixes.map((prefix) => (prefix.endsWith('/') ? prefix.slice(0, -1) : `${prefix}…`));
+  const limit = prefixes.includes('') ? '' : ` Your rights allow only: ${names.join(', ')}`;
   const rule = '3 to 63 lower-case letters, digits, dots and hyphens';
   const name = h('input', { required: true, pattern: BUCKET_NAME, title: rule, autocapitalize: 'none' });
   const [fields, limits] = quotaFields();
   const [ofVersions, versions] = versionFields();
   confirm({
     title: 'New bucket',
-    content: [field('Name', name, `${rule}.`), may(caller, 'admin') && [fields, ofVersions]],
+    content: [field('Name', name, `${rule}.${limit}`), may(caller, 'admin') && [fields, ofVersions]],
     label: 'Create',
     action: async () =>
       change(

@@ -82,15 +82,16 @@ const lifecycle = (rules) =>
     h('p.quiet', {}, rules.length === 0 && 'These buckets have none. ', 'Change them in the settings of a bucket.'),
   );
 
-/** @type {(caller: Caller, existing: Bucket[]) => boolean} whether its token is for all of a bucket that is not there yet */
-const mayCreate = (caller, existing) =>
-  may(caller, 's3:CreateBucket', '') ||
-  caller.prefixes.some(
-    (prefix) =>
-      /^[a-z0-9.-]+\/?$/.test(prefix) &&
-      may(caller, 's3:CreateBucket', prefix) &&
-      !existing.some(({ name }) => prefix === `${name}/`),
-  );
+/** @type {(caller: Caller, existing: Bucket[]) => string[]} the prefixes of the buckets that it may create; '' for all */
+const creatable = (caller, existing) =>
+  may(caller, 's3:CreateBucket', '')
+    ? ['']
+    : caller.prefixes.filter(
+        (prefix) =>
+          /^[a-z0-9.-]+\/?$/.test(prefix) &&
+          may(caller, 's3:CreateBucket', prefix) &&
+          !existing.some(({ name }) => prefix === `${name}/`),
+      );
 
 /** @param {Caller} caller */
 export const mayPublish = (caller) => may(caller, 'admin') && caller.kind !== 'anybody';
@@ -136,12 +137,13 @@ export async function buckets({ page, caller, left }) {
     if (own !== draws) return;
     pages = wanted;
     isCounting = all.some((bucket) => bucket.counting);
+    const prefixes = creatable(caller, all);
     show(
       page,
       heading(
         'Buckets',
-        mayCreate(caller, all) &&
-          button([icon('plus'), 'New bucket'], () => newBucket(caller), { className: 'primary' }),
+        prefixes.length > 0 &&
+          button([icon('plus'), 'New bucket'], () => newBucket(caller, prefixes), { className: 'primary' }),
       ),
       card(
         'S3 endpoint',
