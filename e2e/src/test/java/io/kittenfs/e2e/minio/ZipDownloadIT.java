@@ -83,23 +83,31 @@ class ZipDownloadIT {
         """);
   }
 
+  /**
+   * The server closes an idle reader after 30 seconds, so all must begin within that time. Small
+   * segments keep their sockets' buffers small, which would otherwise take gigabytes to fill.
+   */
   @Test
   void readersOfAPublicFolderLeaveAPlaceForOthers() throws Exception {
     run(
         """
         head -c 30M /dev/urandom | admin -T - $URL/kv/busy/large
         admin -X PUT "$URL/kv:public?prefix=busy/&list=true"
-        readers=()
-        until [[ ${answer:-} = *503* ]]; do
-          [ ${#readers[@]} -le 768 ]
-          exec {reader}<>/dev/tcp/127.0.0.1/$PORT
-          readers+=($reader)
-          printf 'GET /kv:zip?prefix=busy/ HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n' >&$reader
-          read -r answer <&$reader
-        done
-        [ ${#readers[@]} -gt 100 ]
-        [ $(status -u "$KITTEN_TOKEN" "$URL/kv:zip?prefix=busy/") = 200 ]
-        for reader in "${readers[@]}"; do exec {reader}>&-; done
+        python3 - <<'END'
+        import os, socket, subprocess
+        readers, status = [], b'200'
+        while status == b'200' and len(readers) <= 768:
+            reader = socket.socket()
+            reader.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
+            reader.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1024)
+            reader.connect(('127.0.0.1', int(os.environ['PORT'])))
+            reader.sendall(b'GET /kv:zip?prefix=busy/ HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n')
+            status = reader.recv(12, socket.MSG_WAITALL)[9:]
+            readers.append(reader)
+        assert status == b'503' and len(readers) > 100, (status, len(readers))
+        url = os.environ['URL'] + '/kv:zip?prefix=busy/'
+        subprocess.run(['curl', '-fsS', '-o', os.devnull, '-u', os.environ['KITTEN_TOKEN'], url], check=True)
+        END
         until [ $(status "$URL/kv:zip?prefix=busy/") = 200 ]; do :; done
         """);
   }
