@@ -28,8 +28,6 @@ run_pages() { # PAGE...
     command -v "$program" >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
   done
   build_if_needed "$(find_java)"
-  # The recipe for Maven has no network.
-  [[ " $* " != *" recipes "* ]] || (cd / && mvn -B -q deploy:help >/dev/null)
   [[ " $* " != *" applications "* ]] ||
     mvn -B -q -f "$ROOT/tests/hadoop.xml" dependency:build-classpath -Dmdep.outputFile="$ROOT/target/hadoop.classpath"
   printf '%s\n' "$@" | xargs -P 2 -n 1 timeout -s KILL 600 unshare --net --mount --pid --fork --kill-child --mount-proc "$self"
