@@ -6,7 +6,6 @@ import io.kittenfs.error.ErrorCode;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.Key;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -25,7 +24,7 @@ public record VersionsOfKey(
   /** Parses the history in an entry of a page. */
   public static VersionsOfKey of(ListedKey listed) {
     try {
-      return WireJson.read(listed.json().getBytes(StandardCharsets.UTF_8), VersionsOfKey.class);
+      return WireJson.readWithIdsAsNames(listed.json(), VersionsOfKey.class);
     } catch (IOException e) {
       throw new KittenException(
           ErrorCode.BAD_GATEWAY, "A disk sent a malformed list of versions.", e);

@@ -1,5 +1,6 @@
 package io.kittenfs.wire;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -39,6 +41,12 @@ public final class WireJson {
           .addModule(new SimpleModule().addDeserializer(ListedKey.class, new ListedKeyReader()))
           .build();
 
+  private static final ObjectReader WITHOUT_TABLE_OF_NAMES =
+      MAPPER
+          .reader()
+          .with(
+              JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build());
+
   private WireJson() {}
 
   /** Writes a record as UTF-8. */
@@ -61,11 +69,23 @@ public final class WireJson {
    * @throws IOException when the bytes are not JSON, or not a record of this type
    */
   public static <T> T read(byte[] json, Class<T> type) throws IOException {
-    T value =
+    return requireRecord(
         MAPPER
             .readerFor(type)
             .withAttribute(ListedKeyReader.SOURCE_BYTES_ATTRIBUTE, json)
-            .readValue(json);
+            .readValue(json),
+        type);
+  }
+
+  /**
+   * Reads a small record in which ids are the names of members. For each such record, {@link #read}
+   * would copy its table of all names that it has met.
+   */
+  static <T> T readWithIdsAsNames(String json, Class<T> type) throws IOException {
+    return requireRecord(WITHOUT_TABLE_OF_NAMES.readValue(json, type), type);
+  }
+
+  private static <T> T requireRecord(T value, Class<T> type) throws IOException {
     if (value == null) {
       throw new IOException("null instead of a " + type.getSimpleName());
     }
@@ -91,16 +111,13 @@ public final class WireJson {
     if (!Utf8.isWellFormed(json)) {
       throw new CharacterCodingException();
     }
-    T value =
+    return requireRecord(
         MAPPER
             .readerFor(type)
             .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .readValue(json);
-    if (value == null) {
-      throw new IOException("null instead of a " + type.getSimpleName());
-    }
-    return value;
+            .readValue(json),
+        type);
   }
 
   /**
