@@ -154,7 +154,7 @@ compare() { # TITLE MILLISECONDS MEGABITS FUNCTION CASE ARGUMENT...
       await_quiet
     done
   done
-  echo "| $1 | $(summary "$5-kittenfs" 1 1 %.2f) | $(summary "$5-garage" 1 1 %.2f) | $(ratio "$5-kittenfs" "$5-garage") |"
+  echo "| $1 | $(summary "$5-kittenfs" 1 1 %.2f) | $(summary "$5-garage" 1 1 %.2f) | $(ratio "$5-garage" "$5-kittenfs") |"
 }
 
 [ $# -gt 0 ] || set -- near far slow backup
@@ -203,4 +203,4 @@ done
 # shellcheck disable=SC2086
 kill $kittenfs_pids
 idle garage
-echo "| bytes a second between idle machines | $(cat "$scratch/result.idle-kittenfs") | $(cat "$scratch/result.idle-garage") | $(ratio idle-kittenfs idle-garage | cut -d' ' -f1) |"
+echo "| bytes a second between idle machines | $(cat "$scratch/result.idle-kittenfs") | $(cat "$scratch/result.idle-garage") | $(ratio idle-garage idle-kittenfs | cut -d' ' -f1) |"
