@@ -9,6 +9,7 @@ import io.kittenfs.error.KittenException;
 import io.kittenfs.tls.NodeTls;
 import io.kittenfs.tls.TlsFiles;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,15 +94,9 @@ public record S3Clients(Map<String, String> environment, IntConsumer pace) {
   /** Words the failure of a request, with its remedy. */
   public static IOException failure(S3Address address, SdkException cause) {
     if (!(cause instanceof S3Exception refusal) || refusal.awsErrorDetails() == null) {
-      boolean isUntrusted =
-          Throwables.getCausalChain(cause).stream()
-              .anyMatch(SSLHandshakeException.class::isInstance);
       return new IOException(
           "No answer from %s (%s).%s"
-              .formatted(
-                  address,
-                  Throwables.getRootCause(cause),
-                  isUntrusted ? " If it has its own authority, name that in AWS_CA_BUNDLE." : ""),
+              .formatted(address, Throwables.getRootCause(cause), hintAtTls(address, cause)),
           cause);
     }
     String code = Strings.nullToEmpty(refusal.awsErrorDetails().errorCode());
@@ -125,6 +120,17 @@ public record S3Clients(Map<String, String> environment, IntConsumer pace) {
           default -> "";
         };
     return new IOException("%s answers %s.%s".formatted(address, answer, hint), cause);
+  }
+
+  private static String hintAtTls(S3Address address, SdkException failure) {
+    List<Throwable> causes = Throwables.getCausalChain(failure);
+    if (causes.stream().anyMatch(SSLHandshakeException.class::isInstance)) {
+      return " If it has its own authority, name that in AWS_CA_BUNDLE.";
+    }
+    // A server with TLS closes the connection. The subclasses mean that there was none.
+    return !address.endpoint().isHttps() && causes.getLast().getClass() == SocketException.class
+        ? " If it uses TLS, write https://."
+        : "";
   }
 
   private Optional<String> variable(String name) {
