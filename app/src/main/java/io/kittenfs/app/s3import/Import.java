@@ -33,7 +33,7 @@ public final class Import extends ClientCommand {
   private boolean isFinal;
 
   @Option(
-      names = VanishedKeys.FLAG,
+      names = VanishedVersions.FLAG,
       description = "Follow the server even if it has deleted most of a bucket.")
   private boolean isForced;
 

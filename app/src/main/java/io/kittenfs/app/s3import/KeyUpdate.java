@@ -25,6 +25,7 @@ import io.kittenfs.model.VersionId;
 import io.kittenfs.model.history.GivenVersion;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +49,8 @@ final class KeyUpdate {
       Survey survey,
       Losses losses,
       Optional<PendingLocks> locks,
-      LongAdder removals) {}
+      LongAdder removals,
+      Instant now) {}
 
   /**
    * @param sourceHasLock whether the bucket has object lock in the source
@@ -63,6 +65,14 @@ final class KeyUpdate {
 
     boolean isPresentValue() {
       return listed.latest() && listed.kind() == VersionEntry.Kind.VERSION;
+    }
+
+    ObjectLock lock() {
+      return ObjectLock.parse(fields.getOrDefault(RepresentationFields.LOCK, ""));
+    }
+
+    boolean isLocked(Instant now) {
+      return lock().isHeld() || lock().periodAt(now).isPresent();
     }
 
     boolean isAsImported() {
@@ -119,11 +129,10 @@ final class KeyUpdate {
       findCopyOf(version, candidates).ifPresent(entry -> copies.put(version.source(), entry));
     }
     List<Entry> outdated = outdated(Set.copyOf(copies.values()));
-    if ((!outdated.isEmpty() || copies.size() < wanted.size()) && wasChangedHere()) {
-      shared.losses.reportLoss(
-          key,
-          Loss.CONFLICTS.because(
-              "it was written or deleted here, and stays as it is. To follow the source instead, copy it to another name, remove it with kittenfs rm --forever, and repeat the pass."));
+    Optional<String> conflict =
+        outdated.isEmpty() && copies.size() == wanted.size() ? Optional.empty() : conflict();
+    if (conflict.isPresent()) {
+      shared.losses.reportLoss(key, Loss.CONFLICTS.because(conflict.get()));
       return;
     }
     remove(outdated);
@@ -167,11 +176,7 @@ final class KeyUpdate {
     if (!Mark.of(address, listed, fields).equals(copy.get().mark.orElseThrow())) {
       return Optional.empty();
     }
-    addLock(
-        version,
-        copy.get().listed.version(),
-        fields,
-        ObjectLock.parse(copy.get().fields.getOrDefault(RepresentationFields.LOCK, "")));
+    addLock(version, copy.get().listed.version(), fields, copy.get().lock());
     return copy;
   }
 
@@ -202,6 +207,18 @@ final class KeyUpdate {
       }
     }
     return outdated;
+  }
+
+  /** Why the key must not follow a change in the source. */
+  private Optional<String> conflict() {
+    if (history.stream().anyMatch(it -> it.isLocked(shared.now))) {
+      return Optional.of(
+          "it is locked here already, so it cannot follow the source. Copy its newer content with an S3 client after the move.");
+    }
+    return wasChangedHere()
+        ? Optional.of(
+            "it was written or deleted here, and stays as it is. To follow the source instead, copy it to another name, remove it with kittenfs rm --forever, and repeat the pass.")
+        : Optional.empty();
   }
 
   /** In a bucket without versions, only a value that is kept for undo shows a deletion. */
@@ -252,7 +269,16 @@ final class KeyUpdate {
       if (shared.locks.isPresent() && !source.isMarker()) {
         addLock(version, version.place().id().text(), fields, ObjectLock.NONE);
       }
+      if (source.hasWrongEtag()) {
+        shared.losses.noteGrouped(
+            version.name(), "imported although the bytes do not match the ETag.");
+      }
       return proof;
+    } catch (Loss.LossException e) {
+      if (!bucket.hasVersions && history.stream().anyMatch(Entry::isPresentValue)) {
+        shared.losses.note(key, "keeps the older content that an earlier pass has imported.");
+      }
+      throw e;
     } catch (ForeignFailure e) {
       stopIfUnreachable(e);
       throw e.kind() == ForeignFailure.Kind.GONE && shared.locks.isEmpty()

@@ -68,7 +68,7 @@ final class Pass {
   private final MoveNotes notes;
   private final LongAdder removals = new LongAdder();
   private final BucketClashes clashes = new BucketClashes();
-  private final VanishedKeys vanished = new VanishedKeys();
+  private final VanishedVersions vanished = new VanishedVersions();
 
   /** The settings of the buckets that this pass moves, as the source has them. */
   private final Map<String, BucketSettings> inSource = new TreeMap<>();
@@ -117,6 +117,9 @@ final class Pass {
       messages.println("The source has " + survey.describe());
       for (String bucket : inSource.keySet()) {
         check(bucket, Optional.ofNullable(earlier.get(bucket)));
+        if (isFinal) {
+          survey.addBucket(bucket, clashes.safeSettings(bucket, inSource.get(bucket), losses));
+        }
       }
       target.sendSettings(keys, Pass::withoutVersioning, null, true);
       if (hasWork) {
@@ -134,7 +137,10 @@ final class Pass {
         run.requireComplete(ImportRun.NOT_COMPLETE);
         if (isFinal) {
           requireUnchanged(buckets, fingerprint);
-          end(target, run, locks);
+          if (setLocks(target, run, locks)) {
+            requireUnchanged(buckets, fingerprint);
+          }
+          end(target);
         }
       }
       messages.println(result(run) + (isFinal ? "" : survey.adviceOnLongLocks()));
@@ -154,9 +160,6 @@ final class Pass {
     }
     if (!isForced) {
       vanished.check(bucket);
-    }
-    if (isFinal) {
-      clashes.checkLastPass(bucket, inSource.get(bucket), losses);
     }
   }
 
@@ -255,11 +258,9 @@ final class Pass {
     AtomicBoolean hasWork = new AtomicBoolean();
     lists.forEach((key, listed, here) -> {
       if (here.stream().anyMatch(BothSides.Stored::isOwn)) {
-        clashes.addOwnKey(bucketOf(key), key);
+        clashes.addOwnKey(bucketOf(key), key, inSource.get(bucketOf(key)));
       }
-      if (here.stream().anyMatch(BothSides.Stored::isImported)) {
-        vanished.addImportedKey(bucketOf(key), !listed.isEmpty());
-      }
+      vanished.addKey(bucketOf(key), hasVersionsHere(bucketOf(key)), listed, here);
       List<ImportedVersion<S3Version>> wanted = survey.addKey(bucketOf(key), key, versions(listed));
       if (needsUpdate(wanted, here)) {
         hasWork.set(true);
@@ -281,6 +282,10 @@ final class Pass {
         || imported.size() != wanted.size()
         || IntStream.range(0, wanted.size())
             .anyMatch(i -> !imported.get(i).isCopyOf(wanted.get(i), wanted.size() == 1));
+  }
+
+  private boolean hasVersionsHere(String bucket) {
+    return versioningHere.getOrDefault(bucket, Versioning.OFF) != Versioning.OFF;
   }
 
   private static String bucketOf(String key) {
@@ -321,7 +326,7 @@ final class Pass {
       BothSides lists, ImportRun run, Survey survey, Instant now, Optional<PendingLocks> locks)
       throws IOException {
     KeyUpdate.Shared shared =
-        new KeyUpdate.Shared(server, keys, run, survey, losses, locks, removals);
+        new KeyUpdate.Shared(server, keys, run, survey, losses, locks, removals, now);
     try (KeyTasks tasks = new KeyTasks()) {
       lists.forEach((key, listed, here) -> {
         run.beginKey();
@@ -336,7 +341,7 @@ final class Pass {
             new KeyUpdate.Bucket(
                 theirs.versioning() != Versioning.OFF,
                 theirs.lock().enabled(),
-                versioningHere.get(bucketOf(key)) != Versioning.OFF);
+                hasVersionsHere(bucketOf(key)));
         tasks.run(versions, () -> new KeyUpdate(shared, bucket, key, wanted).run(!here.isEmpty()));
       });
     }
@@ -350,11 +355,17 @@ final class Pass {
     }
   }
 
-  private void end(ImportTarget target, ImportRun run, PendingLocks locks) throws IOException {
+  /** Returns whether it has locked any version, which may take long. */
+  private boolean setLocks(ImportTarget target, ImportRun run, PendingLocks locks)
+      throws IOException {
     target.sendSettings(
         keys, all -> BucketSettings.NONE.with(Setting.LOCK, all.lock()), null, false);
     locks.apply(keys, run);
     run.requireComplete(ImportRun.NOT_COMPLETE);
+    return !locks.isEmpty();
+  }
+
+  private void end(ImportTarget target) throws IOException {
     target.sendSettings(keys, Pass::withoutVersioning, null, false);
     for (String bucket : inSource.keySet()) {
       notes.save(bucket, new MoveNotes.Note(versioningHere.get(bucket), true));
@@ -371,8 +382,8 @@ final class Pass {
             "match the source's MD5 or checksum.")
         + sentence(
             run.count(Proof.NONE),
-            "could not be proved, because the source shows no digest of it.",
-            "could not be proved, because the source shows no digest of them.")
+            "could not be proved by a digest in the source.",
+            "could not be proved by a digest in the source.")
         + sentence(
             removals.sum(), "outdated version was removed.", "outdated versions were removed.")
         + run.leftBehind()

@@ -22,6 +22,8 @@ final class PendingLocks implements Closeable {
   private final SortedSpool<Pending> all =
       new SortedSpool<>(Pending.class, Comparator.comparing(Pending::key));
 
+  private boolean isEmpty = true;
+
   PendingLocks(Survey survey) {
     this.survey = survey;
   }
@@ -44,8 +46,13 @@ final class PendingLocks implements Closeable {
               0);
       if (!change.isNone()) {
         all.add(new Pending(version.key(), id, change.text()));
+        isEmpty = false;
       }
     }
+  }
+
+  synchronized boolean isEmpty() {
+    return isEmpty;
   }
 
   void apply(RemoteKeys keys, ImportRun run) throws IOException {

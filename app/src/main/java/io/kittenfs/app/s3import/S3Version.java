@@ -50,6 +50,7 @@ final class S3Version implements SourceVersion, Closeable {
   private Optional<ForeignBytes> opened = Optional.empty();
 
   private boolean isProvedByStore;
+  private boolean hasWrongEtag;
 
   private S3Version(ForeignS3 server, ListedVersion listed, long nanos, boolean mayHaveRandomEtag) {
     this.server = server;
@@ -184,6 +185,11 @@ final class S3Version implements SourceVersion, Closeable {
     }
   }
 
+  /** Whether {@link #copyTo} has passed bytes on that do not match their ETag. */
+  boolean hasWrongEtag() {
+    return hasWrongEtag;
+  }
+
   @Override
   public Proof copyTo(OutputStream out) throws IOException {
     if (size() == 0) {
@@ -203,9 +209,8 @@ final class S3Version implements SourceVersion, Closeable {
         compared.write(buffer, 0, count);
       }
       boolean matches = comparisons.stream().anyMatch(RecordedDigest.Comparison::matches);
-      if (!matches
-          && !comparisons.isEmpty()
-          && !(mayHaveRandomEtag && checksum(headers).isEmpty())) {
+      hasWrongEtag = !matches && !comparisons.isEmpty();
+      if (hasWrongEtag && !(mayHaveRandomEtag && checksum(headers).isEmpty())) {
         throw Loss.DAMAGED.because("its bytes do not match the ETag or checksum in the source.");
       }
       out.write(buffer, 0, count);

@@ -143,11 +143,7 @@ class PassesOfAMoveIT {
   void theLastPassBringsTagsLocksAndRulesAndEndsTheMove() {
     send(old, "DELETE", "", "");
     send(old, "PUT", "", "", "x-amz-bucket-object-lock-enabled: true");
-    send(
-        old,
-        "PUT",
-        "?lifecycle",
-        "<LifecycleConfiguration><Rule><ID>soon</ID><Status>Enabled</Status><Filter></Filter><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>");
+    send(old, "PUT", "?lifecycle", expiry(""));
     send(old, "PUT", "/a", "first", "x-amz-object-lock-legal-hold: ON");
     move.succeed();
     assertThat(here("?lifecycle")).isEqualTo("404");
@@ -208,26 +204,42 @@ class PassesOfAMoveIT {
     send(store, "PUT", "", "");
     send(store, "PUT", "?policy", publicPolicy());
 
-    assertThat(move.fail()).contains("it has public folders or lifecycle rules here");
+    assertThat(move.fail("--leave-behind=conflicts"))
+        .contains("has public folders or lifecycle rules here");
 
     assertThat(here("/a")).isEqualTo("404");
   }
 
-  @Test
-  void aPublicBucketInTheSourcePublishesNothingOfTheStore() {
+  @ParameterizedTest
+  @ValueSource(strings = {"other", "pub/ours", "tmp/ours"})
+  void theRulesOfTheSourceArriveUnlessTheyCoverAnObjectOfTheStore(String key) {
     send(old, "PUT", "?policy", publicPolicy());
+    send(old, "PUT", "?lifecycle", expiry("tmp/"));
     move.succeed();
-    send(store, "PUT", "/ours", "private");
+    send(store, "PUT", "/a-private", "private");
+    send(store, "PUT", "/" + key, "private");
 
-    assertThat(move.fail("--final")).contains("written here, such as " + bucket + "/ours");
+    if (key.equals("other")) {
+      move.succeed("--final");
+    } else {
+      assertThat(move.fail("--final", "--leave-behind=conflicts"))
+          .contains("written here, such as " + bucket + "/" + key);
+      move.succeed("--final", "--leave-behind=policies,settings");
+    }
 
-    assertThat(here("?policy")).isEqualTo("404");
+    assertThat(here("?policy").equals("404")).isEqualTo(key.startsWith("pub/"));
+    assertThat(here("?lifecycle").equals("404")).isEqualTo(key.startsWith("tmp/"));
+  }
+
+  private static String expiry(String prefix) {
+    return "<LifecycleConfiguration><Rule><ID>soon</ID><Status>Enabled</Status><Filter><Prefix>%s</Prefix></Filter><Expiration><Days>9</Days></Expiration></Rule></LifecycleConfiguration>"
+        .formatted(prefix);
   }
 
   private String publicPolicy() {
     return """
     {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
-      "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/*"}]}\
+      "Action": "s3:GetObject", "Resource": "arn:aws:s3:::%s/pub/*"}]}\
     """
         .formatted(bucket);
   }
@@ -262,11 +274,60 @@ class PassesOfAMoveIT {
     move.succeed();
     versions.subList(0, 2).forEach(version -> send(old, "DELETE", version, ""));
 
-    assertThat(move.fail("--final")).contains("no longer has 2 of the 3 objects", "--force");
+    assertThat(move.fail("--final")).contains("no longer has 2 of the 3 versions", "--force");
     assertThat(versions).allMatch(version -> here(version).equals("only copy"));
 
     move.succeed("--final", "--force");
     assertThat(versions.stream().map(this::here)).containsExactly("404", "404", "only copy");
+  }
+
+  @Test
+  void aSourceThatIsRefilledUnderTheSameNamesDestroysNoVersion() {
+    send(old, "PUT", "?versioning", VERSIONS_ON);
+    String id = send(old, "PUT", "/a", "only copy").header("x-amz-version-id");
+    move.succeed();
+    send(old, "DELETE", "/a?versionId=" + id, "");
+    send(old, "PUT", "/a", "");
+
+    assertThat(move.fail()).contains("--force");
+
+    assertThat(here("/a")).isEqualTo("only copy");
+  }
+
+  @Test
+  void aWriteWhileLocksAreSetKeepsTheMoveOpenAndIsNamed() {
+    send(old, "DELETE", "", "");
+    send(old, "PUT", "", "", "x-amz-bucket-object-lock-enabled: true");
+    send(old, "PUT", "/a", "first", "x-amz-object-lock-legal-hold: ON");
+    move.succeed();
+    proxy.disturb(_ -> {
+      if (here("/a?legal-hold").contains("ON")) {
+        send(old, "PUT", "/a", "late");
+        send(old, "PUT", "/late", "late");
+      }
+      return Fault.NONE;
+    });
+
+    assertThat(move.fail("--final")).contains("The source has changed during the last pass");
+
+    proxy.disturb(_ -> Fault.NONE);
+    assertThat(move.fail("--final")).contains("conflicts: " + bucket + "/a: it is locked here");
+    move.succeed("--final", "--leave-behind=conflicts");
+    assertThat(here("/late")).isEqualTo("late");
+  }
+
+  @Test
+  void olderContentThatStaysAndAnEtagThatIsIgnoredAreNamed() {
+    send(old, "PUT", "/a", "older");
+    move.succeed();
+    send(old, "PUT", "/a", "newer");
+    answer("GET .*/a .*", Fault.DAMAGED);
+
+    assertThat(move.succeed("--leave-behind=damaged")).contains("/a: keeps the older content");
+    assertThat(here("/a")).isEqualTo("older");
+
+    assertThat(move.succeed("--leave-behind=etags"))
+        .contains("/a: imported although the bytes do not match", "1 could not be proved");
   }
 
   @Test
