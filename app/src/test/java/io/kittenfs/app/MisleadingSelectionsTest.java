@@ -52,7 +52,8 @@ class MisleadingSelectionsTest {
         "rm -y --forever --exclude keep kv:e/keep/ kv:e/e2/ | Do not name the folder",
         "rm -y --forever --exclude kep/ kv:e/ | matches no object",
         "rm -y --forever -r --exclude keep/ --exclude *.JPG kv:e | *.JPG",
-        "rm -y --forever --exclude b.txt kv:e/a.txt | --force",
+        "rm -y --forever --exclude b.txt kv:e/a.txt | --ignore-unmatched",
+        "rm -rf --forever --exclude kep/ kv:e | matches no object",
         "mirror -y --delete --exclude /work/e/keep kv:other/ e | --exclude /keep",
         "cp --exclude e/keep e kv:pub/ | --exclude /keep",
         "backup kv:e/ me@nas:m.tar | ./",
@@ -79,7 +80,8 @@ class MisleadingSelectionsTest {
     "rm -y --forever --exclude a.txt kv:e/e2/ kv:e/, e/a.txt",
     "rm -y --forever -r --exclude /keep kv:e, e/keep/a.jpg",
     "rm --forever --exclude *.txt kv:e/keep/a.jpg kv:e/a.txt, e/a.txt;e/e2/b.Jpg",
-    "rm --force --forever --exclude none kv:e/, ''",
+    "rm -y --forever --ignore-unmatched --exclude none kv:e/, ''",
+    "rm -f --forever --exclude none kv:empty/, e/a.txt;e/e2/b.Jpg;e/keep/a.jpg",
     "rm -y --exclude none kv:e/, ''"
   })
   void aPatternMustMatchOnlyOnceAndOnlyBeforeAFinalDeletion(String line, String remaining) {

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kittenfs.commands.CommandContext;
-import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.VersionId;
 import java.io.ByteArrayInputStream;
@@ -166,14 +165,13 @@ class OnePlanIT {
         owner.commands.run(
             (Object[]) (command + " --yes kv:" + buckets.get(0) + "/").split(" ", -1));
     boolean takesFilter = !command.endsWith("--held") && !command.endsWith("--old-versions");
-    boolean needsForce = command.contains("--forever");
     owner.run(
-        needsForce && exitCode == CommandFailure.NOT_FOUND ? 0 : exitCode,
+        exitCode,
         "%s%s %s kv:%s/"
             .formatted(
                 command,
                 takesFilter ? " --exclude *.tmp" : "",
-                needsForce ? "--force" : "--yes",
+                command.contains("--forever") ? "--yes --ignore-unmatched" : "--yes",
                 buckets.get(1)));
     String _ = confirm(exitCode, command + " kv:" + buckets.get(2) + "/", () -> {});
 
@@ -281,7 +279,7 @@ class OnePlanIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"vault1, --yes", "vault2, --force --exclude *.tmp"})
+  @CsvSource({"vault1, --yes", "vault2, --yes --ignore-unmatched --exclude *.tmp"})
   void whatALockForbidsIsRefusedBeforeTheFirstStep(String bucket, String flags) {
     owner.machine.put(bucket + "/a", "free");
     owner.run("bucket set " + bucket + " --lock 30d --only-new");

@@ -478,7 +478,8 @@ final class CostedOperations {
     command("token", 1, "token ls");
     command("user", 1, "user ls");
     command("rm", elements, "rm --yes kv:%s");
-    command("rm --exclude", elements, "rm --force --forever --exclude *.tmp kv:%s");
+    command(
+        "rm --exclude", elements, "rm --yes --forever --ignore-unmatched --exclude *.tmp kv:%s");
     command("mv", elements, "mv kv:%s kv:box/crowded/1-moved/");
     command("cp", elements, "cp kv:%s kv:box/crowded/");
     command("cp to files", elements, "cp kv:%s " + files.resolve("down"));

@@ -58,9 +58,13 @@ public final class Rm extends ClientCommand {
 
   @Option(
       names = {"-f", "--force"},
-      description =
-          "Do not ask for confirmation, and succeed even if there is nothing to delete or to exclude.")
+      description = "Do not ask for confirmation, and succeed even if there is nothing to delete.")
   private boolean isForced;
+
+  @Option(
+      names = "--ignore-unmatched",
+      description = "With --forever, accept an --exclude that matches nothing.")
+  private boolean ignoresUnmatched;
 
   @Option(
       names = {"-r", "-R", "--recursive"},
@@ -134,7 +138,7 @@ public final class Rm extends ClientCommand {
   private void requireUsefulPatterns(RemoteKeys keys, List<String> wanted) throws IOException {
     PatternCheck check = new PatternCheck(this, keys, selection);
     check.requireRelativePatterns(wanted.stream().map(key -> "kv:" + key).toList());
-    if (isForever && !isForced) {
+    if (isForever && !ignoresUnmatched) {
       Stream<String> folders = wanted.stream().filter(_ -> isRecursive).map(RemoteKeys::folder);
       check.requireEachPatternMatches(Stream.concat(wanted.stream(), folders).distinct().toList());
     }

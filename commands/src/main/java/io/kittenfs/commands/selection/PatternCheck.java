@@ -59,24 +59,25 @@ public record PatternCheck(ClientCommand command, RemoteKeys keys, Selection sel
 
   /**
    * Refuses a pattern that matches no object and no former version, since it may be misspelled.
+   * Empty folders have nothing to lose, so any pattern will do for them.
    *
    * @param keysOrFolders what the command will delete permanently; a folder has its slash
    */
   public void requireEachPatternMatches(List<String> keysOrFolders) throws IOException {
     for (ExcludePattern pattern : selection.excludePatterns()) {
-      if (!matchesInAny(pattern, keysOrFolders)) {
+      if (!hasAny(keysOrFolders, pattern::matches) && hasAny(keysOrFolders, _ -> true)) {
         throw command.usageError(
             ClientCommand.printable(
-                "--exclude %s matches no object, so nothing was deleted. Correct the pattern, or add --force."
+                "--exclude %s matches no object, so nothing was deleted. Correct the pattern, or add --ignore-unmatched."
                     .formatted(ClientCommand.quoted(pattern.text()))));
       }
     }
   }
 
-  private boolean matchesInAny(ExcludePattern pattern, List<String> keysOrFolders)
+  private boolean hasAny(List<String> keysOrFolders, Predicate<String> relativeName)
       throws IOException {
     for (String place : keysOrFolders) {
-      Predicate<String> isMatch = key -> pattern.matches(Selection.relativeName(key, place));
+      Predicate<String> isMatch = key -> relativeName.test(Selection.relativeName(key, place));
       if (place.endsWith("/")
           ? new KeyVersions(keys).hasAny(place, entry -> isMatch.test(entry.key()))
           : isMatch.test(place)) {
