@@ -33,8 +33,7 @@ final class BucketClashes {
 
   void addOwnKey(String bucket, String key, BucketSettings inSource) {
     ownKeys.putIfAbsent(bucket, key);
-    // A pattern counts as the prefix before its first star.
-    if (inSource.publicPrefixes().all().anyMatch(it -> key.startsWith(it.split("\\*", -1)[0]))) {
+    if (inSource.publicPrefixes().mayCover(key)) {
       publishedKeys.putIfAbsent(bucket, key);
     }
     if (inSource.lifecycleRules().stream()

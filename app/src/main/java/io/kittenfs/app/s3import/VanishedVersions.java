@@ -30,7 +30,8 @@ final class VanishedVersions {
       boolean hasVersions,
       List<ListedVersion> inSource,
       List<BothSides.Stored> here) {
-    Set<String> listings = inSource.stream().map(Mark::listingOf).collect(Collectors.toSet());
+    Set<String> listings =
+        hasVersions ? inSource.stream().map(Mark::listingOf).collect(Collectors.toSet()) : Set.of();
     for (BothSides.Stored entry : here) {
       if (entry.isImported()) {
         imported.add(bucket);

@@ -152,8 +152,16 @@ public record PublicPrefixes(
    */
   public boolean hasPatternStartingAbove(String prefix) {
     return patterns().stream()
-        .anyMatch(
-            it -> !it.startsWith(prefix) && prefix.startsWith(it.substring(0, it.indexOf('*'))));
+        .anyMatch(it -> !it.startsWith(prefix) && prefix.startsWith(beforeFirstStar(it)));
+  }
+
+  /** Whether an entry of any kind may apply to a key. Of a pattern, only the start is compared. */
+  public boolean mayCover(String key) {
+    return all().anyMatch(it -> key.startsWith(beforeFirstStar(it)));
+  }
+
+  private static String beforeFirstStar(String entry) {
+    return entry.split("\\*", 2)[0];
   }
 
   /** Whether anybody may list all keys with a prefix. */
