@@ -27,6 +27,6 @@
  *       commands, so that all copies agree.
  * </ul>
  *
- * <p>{@code LogsOfThePastTest} replays logs of the earlier releases, and requires their rows.
+ * <p>{@code LogsOfThePastIT} replays logs of the earlier releases, and requires their rows.
  */
 package io.kittenfs.store.legacy;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that may run for long finish, wherever an outage of a minute or two meets them. */
-class OutagesOfLongCommandsTest {
+class OutagesOfLongCommandsIT {
   private static final String VALUE = "0123456789".repeat(10_000);
 
   /** More than other commands bear. */

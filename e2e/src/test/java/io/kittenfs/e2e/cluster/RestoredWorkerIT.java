@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores the directory of a worker, as docs/nodes.md describes it for one copy. */
-class RestoredWorkerTest {
+class RestoredWorkerIT {
   private static final int KEYS = 40;
 
   @TempDir private Path directory;

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>Users have such logs, so a failure is never a reason to change a file.
  */
-class LogsOfThePastTest {
+class LogsOfThePastIT {
   private static final String APPLIED = "APPLIED";
 
   @TempDir Path directory;
@@ -139,7 +139,7 @@ class LogsOfThePastTest {
         new DataInputStream(
             new BufferedInputStream(
                 new GZIPInputStream(
-                    LogsOfThePastTest.class.getResourceAsStream("/logs/" + log + ".log.gz"))))) {
+                    LogsOfThePastIT.class.getResourceAsStream("/logs/" + log + ".log.gz"))))) {
       List<Entry> entries = new ArrayList<>();
       for (int left = in.readInt(); left > 0; left--) {
         entries.add(
