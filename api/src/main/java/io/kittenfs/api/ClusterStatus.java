@@ -24,6 +24,8 @@ import java.util.UUID;
  * @param keepDeletedSeconds for how long deletions can be undone
  * @param fillsFirst the index of the worker whose disk limits the usable bytes; null while {@code
  *     usableBytes} is null
+ * @param undoRoomBytes about how many more bytes fit before a disk is nearly full, and may erase
+ *     what undo keeps; null while {@code usableBytes} is null
  */
 public record ClusterStatus(
     String node,
@@ -38,7 +40,8 @@ public record ClusterStatus(
     @JsonInclude(JsonInclude.Include.NON_NULL) Boolean takeover,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long usableBytes,
     @JsonInclude(JsonInclude.Include.NON_NULL) Long keepDeletedSeconds,
-    @JsonInclude(JsonInclude.Include.NON_NULL) Integer fillsFirst) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) Integer fillsFirst,
+    @JsonInclude(JsonInclude.Include.NON_NULL) Long undoRoomBytes) {
   /** An index that is reserved for the worker at an address. */
   public record Reservation(int index, String url) {}
 

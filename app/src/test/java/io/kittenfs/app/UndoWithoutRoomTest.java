@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kittenfs.commands.CommandFailure;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where a nearly full disk takes the room of undo, rm asks first, and undo names the loss. */
+/** Where a nearly full disk takes the room of undo, commands ask first, and undo names the loss. */
 class UndoWithoutRoomTest {
   private static final String MEGABYTE = "x".repeat(1_000_000);
 
@@ -84,6 +86,52 @@ class UndoWithoutRoomTest {
 
       owner.commands.input = "y\n";
       owner.run("rm kv:box/big/0");
+    }
+  }
+
+  /** The first line is a copy that makes the disk nearly full, the second one that fits. */
+  @ParameterizedTest
+  @CsvSource({"47MB, 1", "10MB, 0"})
+  void cpAsksIfItsFilesTakeTheRoomOfWhatTheyReplace(
+      String minFree, int exitCode, @TempDir Path files) throws IOException {
+    try (Owner owner =
+        new Owner(data, Map.of("KITTEN_CAPACITY", "100MB", "KITTEN_MIN_FREE", minFree))) {
+      owner.machine.put("box/a", "old");
+      Files.writeString(files.resolve("a"), "new");
+      Files.writeString(files.resolve("b"), MEGABYTE.repeat(7));
+      await().until(() -> owner.machine.send("GET", "/", "").json().has("undo_room_bytes"));
+
+      String output = owner.run(exitCode, "cp " + files + " kv:box");
+
+      assertThat(output.contains("nearly full")).isEqualTo(exitCode != 0);
+      assertThat(owner.machine.get("box/a")).isEqualTo(exitCode == 0 ? "new" : "old");
+      assertThat(owner.machine.get("box/b")).hasSize(7_000_000);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cp FILES/box kv:box",
+        "cp kv:other kv:box",
+        "mv kv:other kv:box",
+        "restore FILES/box.tar"
+      })
+  void noCommandReplacesUnnamedObjectsWithoutConsent(String line, @TempDir Path files)
+      throws IOException {
+    try (Owner owner = nearlyFull()) {
+      owner.machine.put("other/small/a", "new");
+      owner.run("cp kv:other " + files.resolve("box"));
+      owner.machine.put("box/small/a", "new");
+      owner.run("backup kv:box/small/ " + files.resolve("box.tar"));
+      owner.machine.put("box/small/a", "old");
+      String command = line.replace("FILES", files.toString());
+
+      assertThat(owner.run(CommandFailure.FAILED, command)).contains("nearly full", "--yes");
+      assertThat(owner.machine.get("box/small/a")).isEqualTo("old");
+
+      owner.run(command + " --yes");
+      assertThat(owner.machine.get("box/small/a")).isEqualTo("new");
     }
   }
 

@@ -6,4 +6,5 @@ package io.kittenfs.api.internal;
  * @param node {@code master} or {@code worker}
  * @param master the URL of a worker's master
  */
-public record NodeInfo(String node, String master, String cluster, Long keepDeletedSeconds) {}
+public record NodeInfo(
+    String node, String master, String cluster, Long keepDeletedSeconds, Long undoRoomBytes) {}

@@ -6,6 +6,7 @@ import io.kittenfs.client.internal.Call;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.UndoLimits;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.InternalKeys;
 import io.kittenfs.model.Key;
@@ -18,6 +19,7 @@ import java.io.OutputStream;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Stores saved values in a cluster, and loses nothing there without consent. Thread-safe. */
 final class RestoreTarget {
@@ -56,7 +58,9 @@ final class RestoreTarget {
   private volatile boolean clusterAcceptsAuthors = true;
 
   /** Empty until a node has reported whether undo is off. */
-  private Optional<Boolean> isUndoOff = Optional.empty();
+  private Optional<UndoLimits> undoLimits = Optional.empty();
+
+  private final AtomicLong replacingBytes = new AtomicLong();
 
   /**
    * @param isOnlyMissing whether keys that have another value are left as they are
@@ -231,7 +235,7 @@ final class RestoreTarget {
             "a proxy has removed its ETag. Set KITTEN_URL to the server itself.");
       }
       condition = Map.of("If-Match", present.etag());
-      loss = isSame ? lossByRepair(value.key()) : lossByReplacement(present);
+      loss = isSame ? lossByRepair(value.key()) : lossByReplacement(present, value.body().length());
     } catch (CommandFailure e) {
       if (e.hasStatusOf(ErrorCode.NOT_FOUND)) {
         return Optional.empty();
@@ -277,17 +281,28 @@ final class RestoreTarget {
   }
 
   /** Why undo could not bring back the present value of a key after it was replaced. */
-  private Optional<String> lossByReplacement(Value present) throws IOException {
-    return present.header(KvProtocol.VERSION_ID_HEADER).isEmpty() && isUndoOff()
-        ? Optional.of("the store keeps nothing for undo")
+  private Optional<String> lossByReplacement(Value present, long newSize) throws IOException {
+    long bytes = replacingBytes.addAndGet(newSize);
+    if (present.header(KvProtocol.VERSION_ID_HEADER).isPresent()) {
+      return Optional.empty();
+    }
+    if (isUndoOff()) {
+      return Optional.of("the store keeps nothing for undo");
+    }
+    return undoLimits().lacksRoomAfter(bytes)
+        ? Optional.of("a nearly full disk has no room for undo")
         : Optional.empty();
   }
 
-  private synchronized boolean isUndoOff() throws IOException {
-    if (isUndoOff.isEmpty()) {
-      isUndoOff = versions.isUndoOff();
+  private boolean isUndoOff() throws IOException {
+    return undoLimits().isOff().orElseThrow();
+  }
+
+  private synchronized UndoLimits undoLimits() throws IOException {
+    if (undoLimits.isEmpty()) {
+      undoLimits = Optional.of(UndoLimits.of(keys)).filter(it -> it.isOff().isPresent());
     }
-    return isUndoOff.orElseThrow(() ->
+    return undoLimits.orElseThrow(() ->
         CommandFailure.unavailable("the server does not tell now whether undo is on. Try again."));
   }
 

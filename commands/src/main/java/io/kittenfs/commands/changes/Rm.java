@@ -13,6 +13,7 @@ import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PatternCheck;
 import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.commands.selection.UndoLimits;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.keys.folders.FolderPlans;
 import io.kittenfs.keys.folders.FolderStep;
@@ -150,7 +151,7 @@ public final class Rm extends ClientCommand {
     if (isForever || isOnlyHeld || removesOnlyOldVersions) {
       return;
     }
-    List<String> endangered = new UndoLimits(keys).withoutRoom(wanted);
+    List<String> endangered = UndoLimits.of(keys).withoutRoom(wanted);
     if (endangered.isEmpty()) {
       return;
     }
@@ -359,7 +360,7 @@ public final class Rm extends ClientCommand {
 
   /** Asks for confirmation, with a warning if undo cannot bring the keys back. */
   private void confirm(RemoteKeys keys, String folder, long count, long bytes) throws IOException {
-    boolean isFinal = isForever || isOnlyHeld || new KeyVersions(keys).isUndoOff().orElse(false);
+    boolean isFinal = isForever || isOnlyHeld || UndoLimits.of(keys).isOff().orElse(false);
     String question =
         "Delete %s%s with %s below kv:%s?%s"
             .formatted(

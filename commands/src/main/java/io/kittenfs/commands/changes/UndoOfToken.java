@@ -14,6 +14,7 @@ import io.kittenfs.commands.changes.TokenTrace.Verdict;
 import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.commands.selection.UndoLimits;
 import io.kittenfs.http.RequestNotes;
 import io.kittenfs.keys.folders.FolderStep;
 import io.kittenfs.model.BucketName;
@@ -236,7 +237,7 @@ final class UndoOfToken {
    * final.
    */
   private void confirm() throws IOException {
-    boolean isFinal = new KeyVersions(keys).isUndoOff().orElse(false);
+    boolean isFinal = UndoLimits.of(keys).isOff().orElse(false);
     if (verdicts.contains(Verdict.DELETE)
         && (isFinal || command.context().isAtTerminal().getAsBoolean())
         && !command.isConfirmed(

@@ -11,6 +11,7 @@ import io.kittenfs.commands.selection.KeyVersions;
 import io.kittenfs.commands.selection.PastKeys;
 import io.kittenfs.commands.selection.RemoteLists;
 import io.kittenfs.commands.selection.Selection;
+import io.kittenfs.commands.selection.UndoLimits;
 import io.kittenfs.keys.folders.FolderPlans;
 import io.kittenfs.keys.folders.FolderStep;
 import io.kittenfs.keys.folders.FolderStep.Note;
@@ -42,7 +43,7 @@ record UndoToTime(ClientCommand command, RemoteKeys keys, Selection selection, T
     // Compute the time now, since the user may take long to confirm.
     Instant time = at.time(command.context().clock());
     boolean mayAsk = !isSure && !selection.isDryRun();
-    boolean isFinal = mayAsk && versions.isUndoOff().orElse(false);
+    boolean isFinal = mayAsk && UndoLimits.of(keys).isOff().orElse(false);
     // Scripts are asked only if the deletions would be final.
     boolean asks =
         isFinal

@@ -8,11 +8,13 @@ import io.kittenfs.commands.FailureLog;
 import io.kittenfs.commands.RemoteKeys;
 import io.kittenfs.commands.Sequence;
 import io.kittenfs.commands.selection.KeyVersions;
+import io.kittenfs.commands.selection.UndoLimits;
 import io.kittenfs.error.ErrorCode;
 import io.kittenfs.model.InternalKeys;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -91,8 +93,9 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     IrreversibleOverwrites losses = irreversibleOverwrites(transfers, targetKeyOf);
     if (losses.transferPositions.isEmpty()
         || command.isConfirmed(
-            "Overwrite %s that undo cannot bring back, such as kv:%s?"
+            "%sOverwrite %s that undo cannot bring back, such as kv:%s?"
                 .formatted(
+                    losses.lacksRoom ? "A disk is nearly full, or soon will be. " : "",
                     Display.count(losses.transferPositions.cardinality(), "object"),
                     ClientCommand.printable(losses.firstKey)))) {
       return transfers;
@@ -101,7 +104,8 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
         .forEach(transfer ->
             failures.add(
                 "kv:" + targetKeyOf.apply(transfer),
-                "not overwritten, because undo could not bring it back. Add --yes."));
+                "not overwritten, because undo could not bring it back%s. Add --yes."
+                    .formatted(losses.lacksRoom ? " on a nearly full disk" : "")));
     return atPositions(transfers, position -> !losses.transferPositions.get(position));
   }
 
@@ -112,6 +116,7 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
   private static final class IrreversibleOverwrites {
     private final BitSet transferPositions = new BitSet();
     private String firstKey = "";
+    private boolean lacksRoom;
   }
 
   private <T extends Transfers.Transfer> IrreversibleOverwrites irreversibleOverwrites(
@@ -128,8 +133,13 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     if (prefix.get() == null) {
       return losses;
     }
+    UndoLimits undo = UndoLimits.of(keys);
+    losses.lacksRoom = takesRoomOfUndo(transfers, undo);
+    if (!losses.lacksRoom && !undo.isOff().orElse(true)) {
+      return losses;
+    }
     KeyVersions.KeyPredicate isUnprotected =
-        new KeyVersions(keys).lacksUndoProtection(prefix.get());
+        new KeyVersions(keys).hasUnversionedValue(prefix.get());
     AtomicInteger next = new AtomicInteger();
     transfers.forEach(transfer -> {
       int position = next.getAndIncrement();
@@ -140,6 +150,23 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
       }
     });
     return losses;
+  }
+
+  /** Compares files with their targets only if all of them together would not fit. */
+  private static boolean takesRoomOfUndo(
+      Sequence<? extends Transfers.Transfer> transfers, UndoLimits undo) throws IOException {
+    AtomicLong all = new AtomicLong();
+    transfers.forEach(transfer -> all.addAndGet(transfer.size()));
+    if (!undo.lacksRoomAfter(all.get())) {
+      return false;
+    }
+    AtomicLong needed = new AtomicLong();
+    transfers.forEach(transfer -> {
+      if (!undo.lacksRoomAfter(needed.get()) && transfer.isNeeded()) {
+        needed.addAndGet(transfer.size());
+      }
+    });
+    return undo.lacksRoomAfter(needed.get());
   }
 
   private static <T> Sequence<T> atPositions(Sequence<T> all, IntPredicate positions) {

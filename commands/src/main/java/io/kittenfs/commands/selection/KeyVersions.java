@@ -11,7 +11,6 @@ import io.kittenfs.wire.HistoryPage;
 import io.kittenfs.wire.KvProtocol;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -173,18 +172,16 @@ public record KeyVersions(RemoteKeys keys) {
   }
 
   /**
-   * Tests whether a key has a value that undo would not keep. If it is unknown whether undo is on,
-   * it counts as off. For a token that may not list, the test is false.
+   * Tests whether a key has a value that no old version would keep after it is replaced. For a
+   * token that may not list, the test is false.
    */
-  public KeyPredicate lacksUndoProtection(String prefix) throws IOException {
+  public KeyPredicate hasUnversionedValue(String prefix) {
     KeyLookup present = lookUpPresent(prefix);
-    return isUndoOff().orElse(true)
-        ? key ->
-            present
-                .findIfAllowed(key)
-                .filter(value -> value.version() == null || value.nullVersion() != null)
-                .isPresent()
-        : key -> false;
+    return key ->
+        present
+            .findIfAllowed(key)
+            .filter(value -> value.version() == null || value.nullVersion() != null)
+            .isPresent();
   }
 
   /** The value that undo would bring back for one key. */
@@ -192,19 +189,5 @@ public record KeyVersions(RemoteKeys keys) {
     return keys.page(key, Optional.empty(), Map.of(DELETED, "all", "limit", "1")).keys().stream()
         .filter(first -> first.key().equals(key))
         .findAny();
-  }
-
-  /**
-   * Whether the cluster reports that undo keeps nothing. False if the node does not reveal that
-   * setting to this token. Empty if the node cannot answer at the moment.
-   */
-  public Optional<Boolean> isUndoOff() throws IOException {
-    try {
-      return Optional.of(Objects.equals(keys.nodeInfo().keepDeletedSeconds(), 0L));
-    } catch (CommandFailure e) {
-      return e.isTransient() || e.hasStatusOf(ErrorCode.INTERNAL)
-          ? Optional.empty()
-          : Optional.of(false);
-    }
   }
 }

@@ -81,7 +81,8 @@ class ForeignPagesIT {
         // Late heartbeats and free space are not the effect of a request.
         .map(text ->
             text.replaceAll(
-                "\"request_id\":\"\\w+\"|\"workers\":\\{[^}]*}|\"usable_bytes\":\\d+", ""))
+                "\"request_id\":\"\\w+\"|\"workers\":\\{[^}]*}|\"(usable|undo_room)_bytes\":\\d+",
+                ""))
         .toList();
   }
 

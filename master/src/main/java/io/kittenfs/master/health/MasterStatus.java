@@ -33,6 +33,7 @@ public final class MasterStatus {
           null,
           null,
           null,
+          null,
           null);
 
   private MasterStatus() {}
@@ -58,7 +59,8 @@ public final class MasterStatus {
             .orElse(null),
         room.map(UsableSpace.SpaceLimit::bytes).orElse(null),
         keepDeleted.toSeconds(),
-        room.map(UsableSpace.SpaceLimit::worker).orElse(null));
+        room.map(UsableSpace.SpaceLimit::worker).orElse(null),
+        UsableSpace.untilNearlyFull(facts).orElse(null));
   }
 
   private static Map<String, String> roles(Masters masters, Election election) {

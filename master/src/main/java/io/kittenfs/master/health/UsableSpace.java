@@ -7,6 +7,7 @@ import io.kittenfs.wire.cluster.DiskLoad;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +30,10 @@ final class UsableSpace {
     long room() {
       return worker.disk().full() ? 0 : Math.max(0, free - worker.disk().minFree());
     }
+
+    long roomUntilNearlyFull() {
+      return worker.disk().nearlyFull() ? 0 : Math.max(0, room() - worker.disk().minFree());
+    }
   }
 
   /**
@@ -41,13 +46,23 @@ final class UsableSpace {
    * the disk that fills first sets the limit. Empty if no worker with slots has reported its disk.
    */
   static Optional<SpaceLimit> of(ClusterFacts facts) {
+    return firstLimit(facts, WorkerFreeSpace::room);
+  }
+
+  /** As {@link #of}, but only until a disk begins to erase what it keeps for undo. */
+  static Optional<Long> untilNearlyFull(ClusterFacts facts) {
+    return firstLimit(facts, WorkerFreeSpace::roomUntilNearlyFull).map(SpaceLimit::bytes);
+  }
+
+  private static Optional<SpaceLimit> firstLimit(
+      ClusterFacts facts, ToLongFunction<WorkerFreeSpace> room) {
     return facts.members().values().stream()
         .filter(worker -> worker.disk() != null && facts.slotCountOn(worker.index()) > 0)
         .flatMap(UsableSpace::freeSpacesOf)
         .collect(Collectors.groupingBy(WorkerFreeSpace::disk))
         .values()
         .stream()
-        .map(shares -> limit(facts, shares))
+        .map(shares -> limit(facts, shares, room))
         .min(Comparator.comparingLong(SpaceLimit::bytes).thenComparingInt(SpaceLimit::worker));
   }
 
@@ -65,10 +80,11 @@ final class UsableSpace {
             .map(whole -> new WorkerFreeSpace(worker, new Disk(host, whole.name()), whole.free())));
   }
 
-  private static SpaceLimit limit(ClusterFacts facts, List<WorkerFreeSpace> shares) {
+  private static SpaceLimit limit(
+      ClusterFacts facts, List<WorkerFreeSpace> shares, ToLongFunction<WorkerFreeSpace> room) {
     int slots = shares.stream().mapToInt(share -> facts.slotCountOn(share.worker().index())).sum();
     return new SpaceLimit(
-        (long) ((double) usableBytesOnDisk(shares) * SlotTable.SLOTS / slots),
+        (long) ((double) usableBytesOnDisk(shares, room) * SlotTable.SLOTS / slots),
         shares.get(0).worker().index());
   }
 
@@ -76,7 +92,8 @@ final class UsableSpace {
    * The room on a disk. The space of values that are kept for undo is not counted as room, since
    * some of them may be held.
    */
-  private static long usableBytesOnDisk(List<WorkerFreeSpace> shares) {
-    return shares.stream().mapToLong(WorkerFreeSpace::room).min().orElseThrow();
+  private static long usableBytesOnDisk(
+      List<WorkerFreeSpace> shares, ToLongFunction<WorkerFreeSpace> room) {
+    return shares.stream().mapToLong(room).min().orElseThrow();
   }
 }
