@@ -59,11 +59,22 @@ final class ForeignData {
   static void refuseNewStoreInNodeData(ServerDisks disks) throws IOException {
     Optional<String> found =
         disks.usedDirectoriesByNumber().values().stream()
-            .flatMap(disk -> describeSingleNodeData(disk).stream())
+            .flatMap(
+                disk -> describeSingleNodeData(disk).or(() -> describeStoreAbove(disk)).stream())
             .findFirst();
     if (found.isPresent() && disks.areNew()) {
       throw KittenException.invalid(found.get() + " No store was created.");
     }
+  }
+
+  /** Finds the store of a user who runs {@code serve} in its directory instead of beside it. */
+  private static Optional<String> describeStoreAbove(Path directory) {
+    return Optional.of(directory.toAbsolutePath())
+        .filter(it -> it.endsWith(StoreDirectories.DEFAULT))
+        .map(Path::getParent)
+        .filter(above -> describeSingleNodeData(above.resolve("worker")).isPresent())
+        .map(above ->
+            above + " is the directory of a store. To start that, name it after kittenfs serve.");
   }
 
   static Optional<String> describeSingleNodeData(Path directory) {

@@ -450,7 +450,8 @@ public final class Serve implements Callable<Integer> {
       // Standard output has the access log, whose readers expect only JSON.
       command.commandLine().setOut(command.commandLine().getErr());
     }
-    List<Path> typed = directories.isEmpty() ? List.of(Path.of("kittenfs-data")) : directories;
+    List<Path> typed =
+        directories.isEmpty() ? List.of(Path.of(StoreDirectories.DEFAULT)) : directories;
     List<Path> volumes = replacesMinio ? Ellipses.expandAll(typed) : typed;
     SystemScheduler scheduler = new SystemScheduler();
     DiskTasks tasks = new DiskTasks(scheduler, this::warn);

@@ -27,6 +27,9 @@ final class StoreDirectories {
   /** The directory of the store on a drive of MinIO. No bucket can have this name. */
   static final String FOLDER = ".kittenfs-data";
 
+  /** The directory of the store if the command names none. */
+  static final String DEFAULT = "kittenfs-data";
+
   private StoreDirectories() {}
 
   /**

@@ -80,6 +80,16 @@ class MissingStoreTest {
   }
 
   @Test
+  void noStoreBeginsInTheDirectoryOfOneByDefault() {
+    variables.clear();
+
+    assertThatThrownBy(() -> isNew("disk/kittenfs-data"))
+        .hasMessageContainingAll(
+            root.resolve("disk") + " is the directory", "No store was created");
+    assertThat(root.resolve("disk/kittenfs-data")).doesNotExist();
+  }
+
+  @Test
   void oneDiskAtAnyPathIsEnough() throws Exception {
     Files.move(root.resolve("disk"), root.resolve("moved"));
 
