@@ -53,6 +53,7 @@ public final class KvResponses {
   /** The refusal of an undo without a value to bring back. */
   public static KittenException noKeptValueError() {
     return new KittenException(
-        ErrorCode.NOT_FOUND, "No deleted or replaced value is kept for this key.");
+        ErrorCode.NOT_FOUND,
+        "No deleted or replaced value is kept for this key. Undo keeps one only for a limited time, and while the disk has room.");
   }
 }

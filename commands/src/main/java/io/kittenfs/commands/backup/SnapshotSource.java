@@ -120,9 +120,10 @@ final class SnapshotSource implements Closeable {
         .newerThan(snapshot, history, clock)
         .ifPresent(newer ->
             messages.printf(
-                "The newer %s is %s. --snapshot %s takes it.%n",
+                "The newer %s has %s, and is %s. --snapshot %s takes it.%n",
                 newer,
-                newer.facts().isComplete() ? "of another store" : "incomplete",
+                Display.count(newer.facts().objects(), "object"),
+                newer.facts().isComplete() ? "not of the same store as that one" : "incomplete",
                 newer.name()));
     if (snapshot.stop().equals(Optional.of(Stop.DATA_LOST))) {
       messages.println("Earlier snapshots have more than twice as much. --list shows them.");

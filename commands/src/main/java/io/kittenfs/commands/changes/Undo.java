@@ -316,7 +316,8 @@ public final class Undo extends ClientCommand {
             "kv:" + prefix,
             ("some objects that were deleted or replaced until %s cannot come back, because"
                     + " the store has erased them to make room on a nearly full disk."
-                    + " `kittenfs restore --missing` gets deleted objects from a backup.")
+                    + " `kittenfs restore --missing` gets deleted objects from a backup;"
+                    + " without --missing, it also gets replaced ones.")
                 .formatted(Display.timeInSeconds(time))));
   }
 

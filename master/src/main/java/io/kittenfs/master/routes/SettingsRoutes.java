@@ -182,8 +182,9 @@ public record SettingsRoutes(
       failures.add(
           new Failure(
               "tokens",
-              "They are sealed with another secret than this store has. Restart it with the"
-                  + " secret of the time of the backup."));
+              "They are sealed with another secret than this store has. Give it the secret of"
+                  + " the time of the backup, in its file cluster-secret if it has one, and restart"
+                  + " it. Then repeat the restore with --settings."));
       return none;
     }
     return usable(WireJson.read(plain.get(), SavedTokens.class), failures);
