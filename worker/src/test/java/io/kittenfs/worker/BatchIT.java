@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A batch has requests for keys of the worker that receives it and of another one. */
-class BatchTest extends OnSharedWorkers {
+class BatchIT extends OnSharedWorkers {
   private static final String HERE = TwoWorkers.keyOfFirst(0);
   private static final String THERE = TwoWorkers.keyOfSecond(0);
 
@@ -41,7 +41,7 @@ class BatchTest extends OnSharedWorkers {
     Reply reply = send(lines);
     assertThat(reply.status()).as(reply.text()).isEqualTo(200);
     assertThat(reply.header("Content-Type")).isEqualTo("application/x-ndjson");
-    return reply.text().lines().map(BatchTest::json).toList();
+    return reply.text().lines().map(BatchIT::json).toList();
   }
 
   private static List<Integer> statuses(List<JsonNode> answers) {

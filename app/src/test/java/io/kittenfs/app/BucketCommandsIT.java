@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kittenfs bucket} manages buckets, whose settings outlive a master and are in backups. */
-class BucketCommandsTest {
+class BucketCommandsIT {
   private static final String S3 = "Authorization: AWS4-HMAC-SHA256 Credential=any";
 
   @Test

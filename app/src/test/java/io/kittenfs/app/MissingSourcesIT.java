@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command whose source does not exist fails, and changes nothing. */
-class MissingSourcesTest {
+class MissingSourcesIT {
   @AutoClose private static Owner owner;
   @TempDir private Path directory;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup and a restore exit with 0 only if nothing is missing. */
-class CompleteBackupsTest {
+class CompleteBackupsIT {
   private static final String S3 = "Authorization: AWS any";
 
   @TempDir private Path directory;

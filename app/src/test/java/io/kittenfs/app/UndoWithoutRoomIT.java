@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a nearly full disk takes the room of undo, commands ask first, and undo names the loss. */
-class UndoWithoutRoomTest {
+class UndoWithoutRoomIT {
   private static final String MEGABYTE = "x".repeat(1_000_000);
 
   @TempDir private Path data;
