@@ -14,11 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,8 +71,10 @@ class CostsIT {
         small);
   }
 
+  /** With three copies, this takes over ten minutes on a slow machine that runs other suites. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void elementsShareSyncsAndCalls(int copies) throws IOException {
     Predicate<String> isChecked =
         name -> !name.startsWith("job ") && !table.get(name).isExemptFrom("elements");
