@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Recognizes the files of nodes, running or not. No client command writes or deletes them. */
 public final class NodeDirectories {
+  /** The directory of a store if the command names none. */
+  public static final String DEFAULT = "kittenfs-data";
+
   /** The name of a directory in {@code data}: the role and the port of its node. */
   public static final Pattern NODE_DIRECTORY_NAME = Pattern.compile("(master|worker)-([0-9]{1,5})");
 

@@ -1,6 +1,7 @@
 package io.kittenfs.app.backups;
 
 import io.kittenfs.app.disks.WorkerFiles;
+import io.kittenfs.commands.NodeDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class ConfirmBackups implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "DIR",
-      defaultValue = "kittenfs-data",
+      defaultValue = NodeDirectories.DEFAULT,
       description = "The data directory that kittenfs status names; kittenfs-data by default.")
   private Path directory;
 

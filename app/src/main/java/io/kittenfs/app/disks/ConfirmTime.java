@@ -1,5 +1,6 @@
 package io.kittenfs.app.disks;
 
+import io.kittenfs.commands.NodeDirectories;
 import io.kittenfs.worker.registration.CautiousClock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class ConfirmTime implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "DIR",
-      defaultValue = "kittenfs-data",
+      defaultValue = NodeDirectories.DEFAULT,
       description =
           "A data directory of kittenfs serve or of kittenfs worker; kittenfs-data by default.")
   private Path directory;

@@ -4,6 +4,7 @@ import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandContext;
 import io.kittenfs.commands.CommandFailure;
 import io.kittenfs.commands.Display;
+import io.kittenfs.commands.NodeDirectories;
 import io.kittenfs.commands.TimeOption;
 import io.kittenfs.files.SyncedFile;
 import io.kittenfs.wire.WireJson;
@@ -50,7 +51,7 @@ public final class PurgeToken implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "DIR",
-      defaultValue = "kittenfs-data",
+      defaultValue = NodeDirectories.DEFAULT,
       description =
           "A data directory of kittenfs serve or of kittenfs worker; kittenfs-data by default.")
   private Path directory;

@@ -3,6 +3,7 @@ package io.kittenfs.app.serve;
 import io.kittenfs.app.disks.ServerDisks;
 import io.kittenfs.app.minio.drives.MinioDrives;
 import io.kittenfs.app.minio.drives.ObjectSearch;
+import io.kittenfs.commands.NodeDirectories;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.model.BucketName;
 import java.io.File;
@@ -70,7 +71,7 @@ final class ForeignData {
   /** Finds the store of a user who runs {@code serve} in its directory instead of beside it. */
   private static Optional<String> describeStoreAbove(Path directory) {
     return Optional.of(directory.toAbsolutePath())
-        .filter(it -> it.endsWith(StoreDirectories.DEFAULT))
+        .filter(it -> it.endsWith(NodeDirectories.DEFAULT))
         .map(Path::getParent)
         .filter(above -> describeSingleNodeData(above.resolve("worker")).isPresent())
         .map(above ->

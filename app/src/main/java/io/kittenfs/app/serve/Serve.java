@@ -19,6 +19,7 @@ import io.kittenfs.cli.NodeProtection;
 import io.kittenfs.cli.S3Options;
 import io.kittenfs.commands.ClientCommand;
 import io.kittenfs.commands.CommandFailure;
+import io.kittenfs.commands.NodeDirectories;
 import io.kittenfs.error.KittenException;
 import io.kittenfs.files.Mount;
 import io.kittenfs.http.server.AccessLogFile;
@@ -451,7 +452,7 @@ public final class Serve implements Callable<Integer> {
       command.commandLine().setOut(command.commandLine().getErr());
     }
     List<Path> typed =
-        directories.isEmpty() ? List.of(Path.of(StoreDirectories.DEFAULT)) : directories;
+        directories.isEmpty() ? List.of(Path.of(NodeDirectories.DEFAULT)) : directories;
     List<Path> volumes = replacesMinio ? Ellipses.expandAll(typed) : typed;
     SystemScheduler scheduler = new SystemScheduler();
     DiskTasks tasks = new DiskTasks(scheduler, this::warn);

@@ -27,9 +27,6 @@ final class StoreDirectories {
   /** The directory of the store on a drive of MinIO. No bucket can have this name. */
   static final String FOLDER = ".kittenfs-data";
 
-  /** The directory of the store if the command names none. */
-  static final String DEFAULT = "kittenfs-data";
-
   private StoreDirectories() {}
 
   /**
@@ -107,7 +104,7 @@ final class StoreDirectories {
     return store.endsWith(FOLDER) ? store.toAbsolutePath().getParent() : store;
   }
 
-  private static boolean hasStore(Path directory) {
+  static boolean hasStore(Path directory) {
     return Stream.of("worker/identity.json", "master/registry/CURRENT", "cluster-secret")
         .map(directory::resolve)
         .anyMatch(Files::isRegularFile);

@@ -125,16 +125,21 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     AtomicReference<String> prefix = new AtomicReference<>();
     // A key that the user has named itself is overwritten without a question.
     Predicate<String> isBelow = key -> !key.equals(to);
-    transfers
-        .map(targetKeyOf)
-        .filter(isBelow)
-        .forEach(key ->
-            prefix.set(prefix.get() == null ? key : Strings.commonPrefix(prefix.get(), key)));
+    AtomicLong bytes = new AtomicLong();
+    transfers.forEach(transfer -> {
+      String key = targetKeyOf.apply(transfer);
+      bytes.addAndGet(transfer.size());
+      if (isBelow.test(key)) {
+        prefix.set(prefix.get() == null ? key : Strings.commonPrefix(prefix.get(), key));
+      }
+    });
     if (prefix.get() == null) {
       return losses;
     }
     UndoLimits undo = UndoLimits.of(keys);
-    losses.lacksRoom = takesRoomOfUndo(transfers, undo);
+    // Files are compared with their targets only if all of them together would not fit.
+    losses.lacksRoom = undo.lacksRoomAfter(bytes.get()) && takesRoomOfUndo(transfers, undo);
+    // If the store cannot say whether undo is on, it counts as off.
     if (!losses.lacksRoom && !undo.isOff().orElse(true)) {
       return losses;
     }
@@ -152,14 +157,8 @@ record TargetKeys(ClientCommand command, RemoteKeys keys, String to, boolean isS
     return losses;
   }
 
-  /** Compares files with their targets only if all of them together would not fit. */
   private static boolean takesRoomOfUndo(
       Sequence<? extends Transfers.Transfer> transfers, UndoLimits undo) throws IOException {
-    AtomicLong all = new AtomicLong();
-    transfers.forEach(transfer -> all.addAndGet(transfer.size()));
-    if (!undo.lacksRoomAfter(all.get())) {
-      return false;
-    }
     AtomicLong needed = new AtomicLong();
     transfers.forEach(transfer -> {
       if (!undo.lacksRoomAfter(needed.get()) && transfer.isNeeded()) {
