@@ -38,6 +38,7 @@ public final class DiskLatency {
   private final Queue<Integer> longestWaitOfRecentRounds = EvictingQueue.create(REMEMBERED_ROUNDS);
 
   private volatile int longestWaitRounds;
+  private volatile int presentWaitRounds;
 
   /**
    * @param oldestPendingWriteByGroup by group, a number that identifies its oldest write that waits
@@ -56,13 +57,24 @@ public final class DiskLatency {
         Maps.toMap(
             oldestPendingWriteByGroup.get().entrySet(),
             write -> roundsWaitedByWrite.getOrDefault(write, -1) + 1);
-    longestWaitOfRecentRounds.add(roundsWaitedByWrite.values().stream().reduce(0, Math::max));
+    presentWaitRounds = roundsWaitedByWrite.values().stream().reduce(0, Math::max);
+    longestWaitOfRecentRounds.add(presentWaitRounds);
     longestWaitRounds = Collections.max(longestWaitOfRecentRounds);
   }
 
   /** Whether another member should lead this worker's groups. */
   boolean isSlow() {
-    return longestWaitRounds >= SLOW_ROUNDS || isFrozen.getAsBoolean();
+    return longestWaitRounds >= SLOW_ROUNDS || isFrozen();
+  }
+
+  /** Whether the disk is slow at this moment, and not only was so recently. */
+  boolean isStuck() {
+    return presentWaitRounds >= SLOW_ROUNDS || isFrozen();
+  }
+
+  /** Whether a check of the disk has been waiting for several seconds. */
+  boolean isFrozen() {
+    return isFrozen.getAsBoolean();
   }
 
   /** Whether a write has recently waited so long that its client may have got a timeout. */

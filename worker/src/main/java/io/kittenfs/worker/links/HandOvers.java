@@ -118,7 +118,9 @@ public final class HandOvers implements Closeable {
     }
     PendingHandOver doubt =
         pendingHandOvers.computeIfAbsent(group.id(), first -> new PendingHandOver());
-    if (++doubt.rounds >= ROUNDS_BEFORE_HAND_OVER && pauses.mayTry(group.id())) {
+    // It has taken several seconds to find a disk frozen, so that needs no further rounds.
+    boolean isDue = ++doubt.rounds >= ROUNDS_BEFORE_HAND_OVER || disk.isFrozen();
+    if (isDue && pauses.mayTry(group.id())) {
       int successor = better.get(doubt.attempts++ % better.size());
       LOGGER.warn(
           "Asking disk {} to answer for disk set {}, because {}",

@@ -20,9 +20,15 @@ import java.util.stream.Stream;
  * @param reports the recent reports, by worker
  * @param earlierApplied the index of the last log entry that the leader had applied a second or two
  *     ago, and so before the other members sent their latest reports
+ * @param isLeaderStuck whether the leader's disk holds up its writes at this moment. Then even a
+ *     member with a slow disk is better, since that may have been slow for a single write
  */
 record LeaderChoice(
-    Group group, int leader, Map<Integer, PeerReport> reports, long earlierApplied) {
+    Group group,
+    int leader,
+    Map<Integer, PeerReport> reports,
+    long earlierApplied,
+    boolean isLeaderStuck) {
   /** The other members, the best leader first. */
   List<Integer> otherMembersBestFirst() {
     return membersOtherThan(leader)
@@ -50,8 +56,8 @@ record LeaderChoice(
     }
     long needed = hasSlowDisk(leader) ? unbroken : unbroken + 1;
     return otherMembersBestFirst().stream()
-        .filter(
-            member -> mayLead(member) && !hasSlowDisk(member) && workingLinkCount(member) >= needed)
+        .filter(member -> mayLead(member) && workingLinkCount(member) >= needed)
+        .filter(member -> isLeaderStuck || !hasSlowDisk(member))
         .toList();
   }
 

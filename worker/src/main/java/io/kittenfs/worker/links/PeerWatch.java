@@ -184,7 +184,8 @@ public final class PeerWatch {
             group,
             own.worker(),
             reports,
-            progress.containsKey(group.id()) ? progress.get(group.id()).applied() : 0);
+            progress.containsKey(group.id()) ? progress.get(group.id()).applied() : 0,
+            disk.isStuck());
   }
 
   private Optional<PeerReport> report() {

@@ -29,6 +29,7 @@ class DiskLatencyTest {
   void aWriteThatWaitsMakesItSlowAndThenStalled() {
     poll(3, Map.of(7, 1L));
     assertThat(disk.isSlow()).isTrue();
+    assertThat(disk.isStuck()).isTrue();
     assertThat(disk.hasStalled()).isFalse();
 
     poll(3, Map.of(7, 1L));
@@ -41,12 +42,14 @@ class DiskLatencyTest {
     poll(1, Map.of());
 
     assertThat(disk.isSlow()).isTrue();
+    assertThat(disk.isStuck()).isTrue();
   }
 
   @Test
   void aStallIsRememberedForHalfAMinute() {
     poll(6, Map.of(7, 1L));
     poll(29, Map.of());
+    assertThat(disk.isStuck()).isFalse();
     assertThat(disk.hasStalled()).isTrue();
 
     poll(1, Map.of());
