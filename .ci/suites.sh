@@ -10,6 +10,7 @@
 #   needs: rclone            programs to install; programs.sh knows their packages
 #   releases: 163faeac       earlier commits to build
 #   seed: varies             its first seed comes from the hash of the product, so each change meets new cases
+#   alone: REASON            no other suite runs meanwhile
 #   apart: REASON            it does not run beside another suite that has this line
 #   waits: REASON            it needs little processor time, so it may run beside two other suites
 

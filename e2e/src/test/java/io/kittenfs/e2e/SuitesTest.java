@@ -109,7 +109,7 @@ class SuitesTest {
     assertThat(lines())
         .allMatch(line ->
             line.matches(
-                "# .+|(paths|inputs|needs|releases|seed|apart|waits|tests [1-9]|run): \\S.*"));
+                "# .+|(paths|inputs|needs|releases|seed|alone|apart|waits|tests [1-9]|run): \\S.*"));
   }
 
   @Test
