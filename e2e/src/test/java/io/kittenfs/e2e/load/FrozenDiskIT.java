@@ -1,5 +1,6 @@
 package io.kittenfs.e2e.load;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.io.Closer;
@@ -30,6 +31,14 @@ class FrozenDiskIT {
 
   @TempDir private Path directory;
 
+  /**
+   * Clients rest longer after a slow upload. At a fixed rate, they would overload a slow processor,
+   * and the store would refuse requests without any frozen disk.
+   */
+  private static long restNanos(long workedNanos) {
+    return Math.min(SECONDS.toNanos(4) + 50 * workedNanos, SECONDS.toNanos(30));
+  }
+
   /** Its failures do not matter: the test's own requests show whether the store serves. */
   private void upload(Server server, int client) {
     try {
@@ -53,7 +62,7 @@ class FrozenDiskIT {
       }
       try (ThreeCopies store =
               new ThreeCopies(layout, directory, disks.stream().map(Disk::data).toList());
-          Clients clients = new Clients(worked -> Duration.ofSeconds(4).toNanos())) {
+          Clients clients = new Clients(FrozenDiskIT::restNanos)) {
         store.launch();
         store.awaitHealth();
         for (int i = 0; i < 200; i++) {
@@ -61,6 +70,9 @@ class FrozenDiskIT {
           clients.repeat(
               "uploader " + i,
               () -> upload(store.servers().get(client % store.servers().size()), client));
+          if (client % 5 == 4) {
+            clients.until("the first uploads", GenerousWaits.TIMEOUT, () -> uploads.get() > client);
+          }
         }
         for (Disk disk : disks) {
           int before = uploads.get();
