@@ -36,7 +36,8 @@ class HealthSentenceIT {
 
   /**
    * The sentence about a problem of this type, once the master reports it and the command shows the
-   * same. Both are asked until they agree, because the cluster may change in between.
+   * same. Both are asked until they agree, because the cluster may change in between. The command
+   * leaves out the remedy of a problem that only follows from another.
    */
   private static String sentence(DevCluster cluster, String type) {
     // Before the wait: the first command builds the class archive, which takes long on a busy
@@ -46,14 +47,17 @@ class HealthSentenceIT {
     await(type)
         .untilAsserted(() -> {
           found.set(null);
+          String shown = "";
           for (JsonNode problem : cluster.master().send("GET", "/").json().path("problems")) {
             if (problem.path("type").asText().equals(type)) {
-              found.set(problem.path("text").asText() + " " + problem.path("remedy").asText());
+              String text = problem.path("text").asText();
+              found.set(text + " " + problem.path("remedy").asText());
+              shown = problem.path("secondary").asBoolean() ? text : found.get();
             }
           }
           assertThat(found.get()).isNotNull();
 
-          assertThat(EndedProcess.of(status).output()).contains(found.get());
+          assertThat(EndedProcess.of(status).output()).contains(shown);
         });
     return found.get();
   }
