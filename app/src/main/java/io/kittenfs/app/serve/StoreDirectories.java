@@ -104,7 +104,7 @@ final class StoreDirectories {
     return store.endsWith(FOLDER) ? store.toAbsolutePath().getParent() : store;
   }
 
-  static boolean hasStore(Path directory) {
+  private static boolean hasStore(Path directory) {
     return Stream.of("worker/identity.json", "master/registry/CURRENT", "cluster-secret")
         .map(directory::resolve)
         .anyMatch(Files::isRegularFile);
