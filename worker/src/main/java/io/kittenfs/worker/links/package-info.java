@@ -17,7 +17,8 @@
  *   <li><b>A leader with a slow disk hands over</b>, too, because it answers no write before its
  *       own log has it. A disk is slow while it is frozen, and for 30 seconds after a write has
  *       waited two seconds ({@code DiskLatency}). The successor must have as many working links. It
- *       may have a slow disk, too, only while the leader's write is still waiting.
+ *       may have a slow disk, too, only while the leader's disk is frozen or its write still waits.
+ *       A frozen disk needs no three rounds, because it took several seconds to find it frozen.
  *   <li><b>It refuses the master's order</b> to hand over across a broken link, or to a member with
  *       more broken links or a slow disk, unless it is unfit itself. So leadership does not
  *       alternate.
