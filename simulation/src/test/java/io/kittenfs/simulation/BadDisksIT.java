@@ -74,6 +74,29 @@ class BadDisksIT {
         });
   }
 
+  /** Finding a disk frozen takes up to six seconds, and the next round begins within one more. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 250, 500, 750})
+  void aFrozenLeaderHandsOverInTheNextRound(int delayMillis) throws IOException {
+    Scenario.play(
+        directory,
+        3,
+        3,
+        test -> {
+          test.awaitRest();
+          test.pause(Duration.ofMillis(delayMillis));
+          assertThat(test.roles(1)).contains("leader");
+
+          // Only its checks hang. No write waits in a log, as when all uploads are large.
+          test.worker(1).disk().cause(SimulatedDisk.Fault.FROZEN);
+          test.pause(Duration.ofMillis(7_200));
+
+          assertThat(test.roles(1)).containsExactly("follower");
+          test.worker(1).disk().repair();
+          test.await("health", () -> test.problems().isEmpty());
+        });
+  }
+
   private static void assertNoWordsForClusters(Scenario test) {
     for (String route : List.of("/problems", "/events")) {
       for (String field : List.of("text", "remedy")) {
