@@ -14,8 +14,7 @@ java=$(find_java)
 # All processes, addresses and mounts of a server end with its namespaces.
 if [ $$ -ne 1 ]; then
   if [ "$(id -u)" -ne 0 ] || ! type mkfs.ext4 mkfs.btrfs jq >/dev/null || ! unshare --net --mount true; then
-    say "These tests need root, namespaces of Linux, mkfs.ext4, mkfs.btrfs and jq." >&2
-    exit 77
+    cannot_run "These tests need root, namespaces of Linux, mkfs.ext4, mkfs.btrfs and jq."
   fi
   build_if_needed "$java"
   [ $# -gt 0 ] || set -- {ext4,btrfs,tmpfs}:{3,1}

@@ -14,8 +14,7 @@ java=$(find_java)
 # All processes, addresses and mounts of a case end with its namespaces.
 if [ $$ -ne 1 ]; then
   if [ "$(id -u)" -ne 0 ] || ! command -v mkfs.ext4 jq >/dev/null || ! unshare --net --mount true; then
-    say "These tests need root, namespaces of Linux, mkfs.ext4 and jq." >&2
-    exit 77
+    cannot_run "These tests need root, namespaces of Linux, mkfs.ext4 and jq."
   fi
   build_if_needed "$java"
   [ $# -gt 0 ] || set -- faults one-later six-later

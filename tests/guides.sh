@@ -21,11 +21,10 @@ run_pages() { # PAGE...
     promtool rclone openssl restic ruby s3fs tofu traefik"
   [ "$*" != README ] || programs="aws ip"
   if [ "$(id -u)" -ne 0 ] || ! unshare --net --mount true; then
-    say "The guides need root, and namespaces of Linux." >&2
-    exit 77
+    cannot_run "The guides need root, and namespaces of Linux."
   fi
   for program in $programs; do
-    command -v "$program" >/dev/null || { say "$program is missing. .ci/run installs what the guides need." >&2 && exit 77; }
+    command -v "$program" >/dev/null || cannot_run "$program is missing. .ci/run installs what the guides need."
   done
   build_if_needed "$(find_java)"
   [[ " $* " != *" applications "* ]] ||

@@ -4,6 +4,12 @@
 # shellcheck source=scripts/lib.sh
 . "${BASH_SOURCE[0]%/*}/../scripts/lib.sh"
 
+# Exits with the status that .ci/run shows as "NOT RUN".
+cannot_run() { # REASON
+  say "$1" >&2
+  exit 77
+}
+
 check_seed() {
   case $1 in '' | *[!0-9]* | ???????????????????*) usage_error "a seed is a whole number, not \"$1\"" ;; esac
 }

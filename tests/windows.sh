@@ -11,18 +11,12 @@ help_if_asked "$@"
 PATH=$PATH:/usr/sbin:/sbin
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/kittenfs/windows-jdk-25
 jdk=${WINDOWS_JDK:-$cache/Library/lib/jvm}
-
-cannot_run() {
-  echo "not run: $1" >&2
-  exit 77
-}
-
 # All processes of Wine end with these namespaces.
 if [ $$ -ne 1 ]; then
   namespaces=(unshare --net --mount --pid --fork --kill-child --mount-proc)
   [ "$(id -u)" -eq 0 ] || namespaces+=(--map-root-user)
-  command -v wine >/dev/null || cannot_run "Wine is missing"
-  "${namespaces[@]}" true || cannot_run "this user cannot make namespaces"
+  command -v wine >/dev/null || cannot_run "Wine is missing."
+  "${namespaces[@]}" true || cannot_run "This user cannot make namespaces."
   [ -f "$jdk/bin/java.exe" ] ||
     micromamba create -y -q --platform win-64 -p "$cache" --override-channels -c conda-forge openjdk=25 ||
     cannot_run "micromamba could not install a JDK 25 for Windows. Set WINDOWS_JDK to the directory of one."
