@@ -222,9 +222,12 @@ class UsageOfBucketsTest {
               }
             }
             isUpgraded.set(true);
-            while (!store.buckets().usage("", 1).counted()) {
+            // Unless one of the steps has begun a count, only the janitor would.
+            store.parts.submitter.submit(new CountCommand.Begin(false));
+            for (int i = 0; i < 100 && !store.parts.view.countProgress().isComplete(); i++) {
               store.parts.submitter.submit(new CountCommand.Step());
             }
+            assertThat(store.buckets().usage("", 1).counted()).isTrue();
             assertCounted(store);
           }
         });
