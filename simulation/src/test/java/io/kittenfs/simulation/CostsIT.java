@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * An operation costs what it returns or changes, not what the store holds. See {@code costs.txt}.
  */
+// A case can take over ten minutes on a slow machine that runs other suites.
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class CostsIT {
 
   private static final int FEW_UNRELATED = 100;
@@ -71,10 +73,8 @@ class CostsIT {
         small);
   }
 
-  /** With three copies, this takes over ten minutes on a slow machine that runs other suites. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void elementsShareSyncsAndCalls(int copies) throws IOException {
     Predicate<String> isChecked =
         name -> !name.startsWith("job ") && !table.get(name).isExemptFrom("elements");
