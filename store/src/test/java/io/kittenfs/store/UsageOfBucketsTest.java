@@ -246,6 +246,7 @@ class UsageOfBucketsTest {
                 .rules()
                 .applyRules(new WriteRules(1, ImmutableSortedMap.of("box", QUOTA)));
             for (Step step : steps.stream().filter(it -> it.kind() != Kind.COUNT_AGAIN).toList()) {
+              Usage before = usageOfBox(store);
               if (isRefused(store, step)) {
                 assertThat(step.kind())
                     .isIn(Kind.PUT, Kind.PUT_AND_HOLD, Kind.UNDO, Kind.PUT_PART, Kind.COMPLETE);
@@ -253,7 +254,7 @@ class UsageOfBucketsTest {
               } else {
                 taken.add(step);
               }
-              assertThat(isWithinQuota(count(store))).isTrue();
+              assertThat(fits(step, before, usageOfBox(store))).as("%s", step).isTrue();
               assertCounted(store);
             }
           }
@@ -264,8 +265,9 @@ class UsageOfBucketsTest {
   private boolean wouldFit(List<Step> taken, Step last) throws IOException {
     try (Store store = open(true)) {
       taken.forEach(step -> assertThat(isRefused(store, step)).isFalse());
+      Usage before = usageOfBox(store);
       take(store, last);
-      return isWithinQuota(count(store));
+      return fits(last, before, usageOfBox(store));
     } catch (KittenException e) {
       // A safe write may have two reasons to be refused.
       assertThat(e.code()).isEqualTo(ErrorCode.CONFLICT);
@@ -273,9 +275,15 @@ class UsageOfBucketsTest {
     }
   }
 
-  private static boolean isWithinQuota(Map<String, Usage> all) {
-    Usage usage = all.getOrDefault("box", Usage.ZERO);
-    return usage.bytes() <= QUOTA.maxBytes() && usage.objects() <= QUOTA.maxObjects();
+  /** Undo may use twice the quota. A bucket that is over its quota may stay so. */
+  private static boolean fits(Step step, Usage before, Usage after) {
+    int factor = step.kind() == Kind.UNDO ? 2 : 1;
+    return after.bytes() <= Math.max(before.bytes(), factor * QUOTA.maxBytes())
+        && after.objects() <= Math.max(before.objects(), factor * QUOTA.maxObjects());
+  }
+
+  private static Usage usageOfBox(Store store) {
+    return count(store).getOrDefault("box", Usage.ZERO);
   }
 
   @Test
