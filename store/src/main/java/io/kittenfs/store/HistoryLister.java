@@ -14,6 +14,7 @@ import io.kittenfs.store.record.NameEntry;
 import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.VersionDetails;
@@ -21,6 +22,7 @@ import io.kittenfs.wire.VersionsOfKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +36,6 @@ import java.util.stream.Stream;
  * of former ones. For a single page.
  */
 final class HistoryLister {
-  /** A page ends after reading this many keys, even if it shows none of them. */
-  private static final int MAX_KEYS_READ = 2_000;
-
   private final Cursor cursor;
   private final StoreView view;
   private final SlotStates states;
@@ -58,24 +57,22 @@ final class HistoryLister {
         scope.kind() == ListScope.Kind.VERSIONS ? KeyHistory.VERSION_LAYERS : KeyHistory.ALL_LAYERS;
   }
 
-  /**
-   * @param limit the most entries and prefixes; the last key may lack its older entries
-   * @param maxKeyBytes the most bytes that the keys of all entries take, unless there is only one
-   */
-  ListingPage page(Optional<Key> after, int limit, long maxKeyBytes) {
+  /** The last key may lack its older entries. A page that runs out of time may show no key. */
+  ListingPage page(Optional<Key> after, PageLimits limits, PageTimer timer) {
     List<ListedKey> page = new ArrayList<>();
-    int room = limit;
-    long bytesLeft = maxKeyBytes;
+    int room = limits.entries();
+    long bytesLeft = limits.keyBytes();
     Optional<Key> last = after;
     byte[] from = after.map(scope::positionAfter).orElseGet(() -> new byte[0]);
-    for (int read = 0; ; read++) {
+    int read = 0;
+    while (true) {
       Optional<Key> key = firstKeyFrom(from);
       if (key.isEmpty()) {
         return new ListingPage(page, null, states.owned());
       }
       // A page that ended within a folder that it has not shown would skip the rest of it.
       boolean mayEnd = last.isPresent() && Arrays.equals(from, scope.positionAfter(last.get()));
-      if (read > 0 && mayEnd && (room <= 0 || bytesLeft <= 0 || read >= MAX_KEYS_READ)) {
+      if (read > 0 && mayEnd && (room <= 0 || bytesLeft <= 0 || !timer.hasTimeAfter(read))) {
         return new ListingPage(page, last.orElseThrow().text(), states.owned());
       }
 
@@ -84,21 +81,26 @@ final class HistoryLister {
           folder.isPresent()
               ? 1
               : (int) Math.max(1, Math.min(room, bytesLeft / key.get().utf8().length));
-      List<DescribedEntry> entries =
-          entries(key.get()).limit(folder.isPresent() ? 1 : most + 1L).toList();
+      Iterator<DescribedEntry> unread = entries(key.get()).iterator();
+      List<DescribedEntry> entries = new ArrayList<>();
+      while (entries.size() < most
+          && (entries.isEmpty() || timer.hasTimeAfter(read + entries.size()))
+          && unread.hasNext()) {
+        entries.add(unread.next());
+      }
+      read += Math.max(1, entries.size());
       if (entries.isEmpty() && folder.isPresent()) {
         from = Bytes.concat(key.get().utf8(), new byte[1]);
         continue;
       }
       last = folder.or(() -> key);
       from = scope.positionAfter(last.orElseThrow());
-      int shown = Math.min(most, entries.size());
+      int shown = entries.size();
       if (shown > 0) {
         page.add(
             folder
                 .map(ListedKey::ofPrefix)
-                .orElseGet(
-                    () -> listed(key.get(), entries.subList(0, shown), entries.size() > shown)));
+                .orElseGet(() -> listed(key.get(), entries, unread.hasNext())));
       }
       room -= shown;
       bytesLeft -= (long) shown * last.orElseThrow().utf8().length;

@@ -20,6 +20,7 @@ import io.kittenfs.store.record.RowKeys;
 import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.PageTimer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,16 +56,14 @@ final class Lister {
   private final StoreView view;
   private final SlotStates states;
   private final ExpiryTime time;
-  private final long maxKeyBytes;
+  private final PageLimits limits;
+  private final PageTimer timer;
   private final Supplier<Boolean> hasIndexes;
   private long keyBytes;
 
-  /**
-   * @param maxKeyBytes the maximum size of all keys on a page, which may therefore have fewer keys
-   *     than its limit
-   */
-  Lister(Cursor cursor, SlotStates states, long nowMillis, long maxKeyBytes) {
-    this.maxKeyBytes = maxKeyBytes;
+  Lister(Cursor cursor, SlotStates states, long nowMillis, PageLimits limits, PageTimer timer) {
+    this.limits = limits;
+    this.timer = timer;
     this.cursor = cursor;
     this.view = new StoreView(cursor::get);
     this.states = states;
@@ -77,39 +76,46 @@ final class Lister {
    *
    * @throws KittenException CONFLICT for uploads, until their index is complete
    */
-  Listing list(ListScope scope, Optional<Key> after, int limit) {
+  Listing list(ListScope scope, Optional<Key> after) {
     if (scope.kind() == ListScope.Kind.UPLOADS && !hasIndexes.get()) {
       throw new KittenException(ErrorCode.CONFLICT, "The index of uploads is not complete yet.");
     }
-    List<Name> names = names(scope, after, limit);
-    boolean more = isTooLong(names, limit);
-    List<Name> page = more ? names.subList(0, names.size() - 1) : names;
-    Optional<Key> next = more ? Optional.of(page.get(page.size() - 1).key()) : Optional.empty();
-    List<Name> keys = page.stream().filter(name -> !name.isPrefix()).toList();
-    List<Key> prefixes = page.stream().filter(Name::isPrefix).map(Name::key).toList();
+    List<Name> names = names(scope, after);
+    List<Name> page = isTooLong(names) ? names.subList(0, names.size() - 1) : names;
     try {
-      List<VisibleEntry> entries = entries(scope, keys);
-      return new Listing(
-          Lists.transform(entries, VisibleEntry::metadata),
-          heldKeys(entries),
-          List.of(),
-          prefixes,
-          next,
-          states.owned());
+      List<VisibleEntry> entries = new ArrayList<>();
+      int read = 0;
+      // Each slice is as long as all before it, so the time is checked rarely but soon enough.
+      while (read < page.size() && timer.hasTimeAfter(read)) {
+        int end = Math.min(page.size(), Math.max(PageTimer.MIN_READS, 2 * read));
+        entries.addAll(entries(scope, withoutPrefixes(page.subList(read, end))));
+        read = end;
+      }
+      return listing(names, read, entries, List.of());
     } catch (KittenException e) {
       if (!scope.salvage() || e.code() != ErrorCode.INTERNAL) {
         throw e;
       }
       // A cursor reads nothing more after a damaged block, so return the keys without their
       // metadata.
-      return new Listing(
-          List.of(),
-          Set.of(),
-          keys.stream().map(Name::key).toList(),
-          prefixes,
-          next,
-          states.owned());
+      return listing(names, page.size(), List.of(), withoutPrefixes(page));
     }
+  }
+
+  /** The page of the first {@code count} names. */
+  private Listing listing(
+      List<Name> names, int count, List<VisibleEntry> entries, List<Name> unread) {
+    return new Listing(
+        Lists.transform(entries, VisibleEntry::metadata),
+        heldKeys(entries),
+        unread.stream().map(Name::key).toList(),
+        names.stream().limit(count).filter(Name::isPrefix).map(Name::key).toList(),
+        count < names.size() ? Optional.of(names.get(count - 1).key()) : Optional.empty(),
+        states.owned());
+  }
+
+  private static List<Name> withoutPrefixes(List<Name> names) {
+    return names.stream().filter(name -> !name.isPrefix()).toList();
   }
 
   private static Set<Key> heldKeys(List<VisibleEntry> entries) {
@@ -157,17 +163,19 @@ final class Lister {
             .orElse(null);
   }
 
-  private boolean isTooLong(List<Name> names, int limit) {
-    return names.size() > limit || (keyBytes > maxKeyBytes && names.size() > 1);
+  private boolean isTooLong(List<Name> names) {
+    return names.size() > limits.entries()
+        || (keyBytes > limits.keyBytes() && names.size() > 1)
+        || !timer.hasTimeAfter(names.size() - 1);
   }
 
   /** The names of a page, and one more if there are more. */
-  private List<Name> names(ListScope scope, Optional<Key> after, int limit) {
+  private List<Name> names(ListScope scope, Optional<Key> after) {
     byte[] within = indexRowKey(scope, scope.prefix().getBytes(StandardCharsets.UTF_8));
     List<Name> names = new ArrayList<>();
     byte[] from = after.map(key -> indexRowKey(scope, scope.positionAfter(key))).orElse(within);
     cursor.seek(ORDER.compare(from, within) < 0 ? within : from);
-    while (!isTooLong(names, limit) && cursor.nextWithin(within)) {
+    while (!isTooLong(names) && cursor.nextWithin(within)) {
       Key key = Key.ofUtf8(RowKeys.withoutFamily(cursor.key()));
       NameEntry entry = NameEntry.decode(cursor.value());
       int shown = states.get(entry.slot()).generation();

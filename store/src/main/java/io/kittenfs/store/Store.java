@@ -411,29 +411,26 @@ public final class Store implements Closeable {
    * @param limit the maximum number of keys, at least 1
    */
   public Listing list(String prefix, Optional<Key> after, int limit) {
-    return list(ListScope.of(prefix), after, limit, PAGE_BYTES);
+    return list(ListScope.of(prefix), after, new PageLimits(limit, PAGE_BYTES));
   }
 
   /**
-   * Lists keys like {@link #list(String, Optional, int)}, with a limit on their size, and
-   * optionally only one level of them.
+   * Lists keys like {@link #list(String, Optional, int)}, with further limits, and optionally only
+   * one level of them.
    *
    * @param after only keys after this one. If the list shows that key only by its common beginning,
    *     it continues after all keys with that beginning
-   * @param limit the maximum number of keys and prefixes together, at least 1
-   * @param maxKeyBytes the maximum size of all keys on the page, unless it has only one
    */
-  public Listing list(ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
-    return parts.reader.list(scope, after, limit, maxKeyBytes);
+  public Listing list(ListScope scope, Optional<Key> after, PageLimits limits) {
+    return parts.reader.list(scope, after, limits);
   }
 
   /**
-   * As {@link #list(ListScope, Optional, int, long)}, for a scope that {@linkplain
+   * As {@link #list(ListScope, Optional, PageLimits)}, for a scope that {@linkplain
    * ListScope#coversHistory lists histories}, in the form that nodes exchange.
    */
-  public ListingPage listHistory(
-      ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
-    return parts.reader.listHistory(scope, after, limit, maxKeyBytes);
+  public ListingPage listHistory(ListScope scope, Optional<Key> after, PageLimits limits) {
+    return parts.reader.listHistory(scope, after, limits);
   }
 
   /** Opens a consistent view of everything in a slot. The caller closes it. */

@@ -27,6 +27,7 @@ import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.ClockWatch;
+import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.value.InlineValue;
 import io.kittenfs.wire.ListingPage;
@@ -319,19 +320,20 @@ final class StoreReader {
     }
   }
 
-  /** As {@link Store#list(ListScope, Optional, int, long)}. */
-  Listing list(ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
+  /** As {@link Store#list(ListScope, Optional, PageLimits)}. */
+  Listing list(ListScope scope, Optional<Key> after, PageLimits limits) {
     return log.read(() -> {
       long now = clock.millisForExpiry();
       try (Cursor cursor = database.cursor()) {
-        return new Lister(cursor, slotStates.of(cursor), now, maxKeyBytes)
-            .list(scope, after, limit);
+        return new Lister(
+                cursor, slotStates.of(cursor), now, limits, new PageTimer(clock, limits.time()))
+            .list(scope, after);
       }
     });
   }
 
   /** As {@link Store#listHistory}. */
-  ListingPage listHistory(ListScope scope, Optional<Key> after, int limit, long maxKeyBytes) {
+  ListingPage listHistory(ListScope scope, Optional<Key> after, PageLimits limits) {
     return log.read(() -> {
       if (scope.isAtOneTime()) {
         watch.requireRightDates();
@@ -339,7 +341,7 @@ final class StoreReader {
       long now = clock.millisForExpiry();
       try (Cursor cursor = database.cursor()) {
         return new HistoryLister(cursor, slotStates.of(cursor), now, scope)
-            .page(after, limit, maxKeyBytes);
+            .page(after, limits, new PageTimer(clock, limits.time()));
       }
     });
   }

@@ -102,8 +102,7 @@ final class UploadDigests implements AutoCloseable {
                   .list(
                       ListScope.of(new PartKey(prefix, hashedPartCount + 1).prefix()),
                       Optional.empty(),
-                      1,
-                      1)
+                      new PageLimits(1, 1))
                   .entries();
           if (next.isEmpty()) {
             return;

@@ -99,7 +99,7 @@ class DeletedValuesTest {
 
   private List<String> deleted(String prefix) {
     return store
-        .list(ListScope.of(prefix).ofDeleted(), Optional.empty(), 10, 1000)
+        .list(ListScope.of(prefix).ofDeleted(), Optional.empty(), new PageLimits(10, 1000))
         .entries()
         .stream()
         .map(entry -> entry.key().text())

@@ -82,7 +82,10 @@ class DeletionsOfAStoreTest {
     isUpgraded.set(true);
     putAndRemove("box/later", removal);
 
-    assertThat(store.list(ListScope.of("box/").ofDeleted(), Optional.empty(), 10, 1000).entries())
+    assertThat(
+            store
+                .list(ListScope.of("box/").ofDeleted(), Optional.empty(), new PageLimits(10, 1000))
+                .entries())
         .map(entry -> entry.origin().deletion())
         .containsExactly(0L, -7L);
   }

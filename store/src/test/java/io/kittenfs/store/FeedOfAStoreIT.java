@@ -7,6 +7,7 @@ import io.kittenfs.leveldb.EngineChoice;
 import io.kittenfs.model.Key;
 import io.kittenfs.model.Precondition;
 import io.kittenfs.model.cluster.SlotTable;
+import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.store.runtime.StoreOptions;
 import io.kittenfs.wire.feed.FeedCursor;
 import io.kittenfs.wire.feed.FeedPage;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The feed of a store reports each changed key: from memory, or by its names and marks. */
@@ -38,6 +40,7 @@ class FeedOfAStoreIT {
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
   private Store store;
   private FeedCursor cursor = FeedCursor.of(FeedPosition.NOW);
+  private Duration pageTime = Duration.ofDays(1);
 
   @BeforeEach
   void open() {
@@ -57,7 +60,9 @@ class FeedOfAStoreIT {
   private FeedPage page(FeedCursor since) {
     return store
         .feed()
-        .page(new FeedRequest("a/", FeedCursor.parse(since.text()), true, 100, false, Map.of()));
+        .page(
+            new FeedRequest("a/", FeedCursor.parse(since.text()), true, 100, false, Map.of()),
+            pageTime);
   }
 
   private Map<String, String> readAll() {
@@ -65,7 +70,8 @@ class FeedOfAStoreIT {
     for (boolean hasMore = true; hasMore; ) {
       FeedPage page = page(cursor);
       assertThat(page.gone()).isFalse();
-      assertThat(page.changes()).hasSizeLessThanOrEqualTo(200);
+      assertThat(page.changes())
+          .hasSizeLessThanOrEqualTo(2 * (pageTime.isZero() ? PageTimer.MIN_READS : 100));
       page.changes().forEach(change -> changes.put(change.key().text(), change.json()));
       cursor = page.cursor();
       hasMore = page.more();
@@ -107,8 +113,9 @@ class FeedOfAStoreIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1_000})
-  void manyChangesAlsoIfTheyOverflowItsMemory(int padding) {
+  @CsvSource({"0, P1D", "1000, P1D", "0, PT0S", "1000, PT0S"})
+  void manyChangesAlsoIfTheyOverflowItsMemoryOrTheDiskIsSlow(int padding, Duration time) {
+    pageTime = time;
     assertThat(readAll()).isEmpty();
     List<String> keys =
         IntStream.range(0, 1_200).mapToObj(number -> "a/" + number + "x".repeat(padding)).toList();
@@ -117,6 +124,8 @@ class FeedOfAStoreIT {
     Map<String, String> changes = readAll();
     assertThat(changes.keySet()).isEqualTo(Set.copyOf(keys));
     assertThat(changes.values()).filteredOn(json -> json.contains("deleted")).hasSize(400);
+    cursor = FeedCursor.of(FeedPosition.START);
+    assertThat(readAll().keySet()).isEqualTo(Set.copyOf(keys.subList(400, keys.size())));
   }
 
   @Test

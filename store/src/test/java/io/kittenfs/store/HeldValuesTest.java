@@ -139,7 +139,10 @@ class HeldValuesTest {
     now.set(START.plusSeconds(60));
     deleteAsInFormat4();
     await().until(() -> blobs() == 1);
-    assertThat(store.list(ListScope.of("").ofDeleted(), Optional.empty(), 9, 999).entries())
+    assertThat(
+            store
+                .list(ListScope.of("").ofDeleted(), Optional.empty(), new PageLimits(9, 999))
+                .entries())
         .extracting(Metadata::written)
         .containsExactly(now.get());
     assertThat(sizeAfterUndo()).isEqualTo(LARGE);

@@ -334,7 +334,10 @@ class HistoryModelTest {
                   entry.latest(),
                   entry.value() == null ? -1 : entry.value().size()))
           .containsExactlyElementsOf(expected);
-      assertThat(store.list(ListScope.of("").ofDeleted(), Optional.empty(), 99, 9999).entries())
+      assertThat(
+              store
+                  .list(ListScope.of("").ofDeleted(), Optional.empty(), new PageLimits(99, 9999))
+                  .entries())
           .as(what)
           .map(Metadata::key)
           .containsExactlyElementsOf(
@@ -349,7 +352,8 @@ class HistoryModelTest {
 
     /** In pages of random sizes. */
     private List<VersionEntry> listed(ListScope scope, Optional<Key> after) {
-      ListingPage page = store.listHistory(scope, after, 1 + random.nextInt(30), 9999);
+      ListingPage page =
+          store.listHistory(scope, after, new PageLimits(1 + random.nextInt(30), 9999));
       List<VersionEntry> all = new ArrayList<>();
       for (ListedKey key : page.entries()) {
         VersionsOfKey history = VersionsOfKey.of(key);

@@ -67,7 +67,7 @@ class LevelsOfAListTest {
     List<String> listed = new ArrayList<>();
     Optional<Key> after = Optional.empty();
     do {
-      Listing page = store.list(scope, after, limit, 100_000);
+      Listing page = store.list(scope, after, new PageLimits(limit, 100_000));
       assertThat(page.entries().size() + page.prefixes().size()).isLessThanOrEqualTo(limit);
       TreeMap<Key, String> inOrder = new TreeMap<>();
       page.entries().stream().map(Metadata::key).forEach(key -> inOrder.put(key, key.text()));
@@ -104,7 +104,8 @@ class LevelsOfAListTest {
       for (String key : List.of("a/1", "a/3", "b")) {
         TestStores.put(store, key, "x");
       }
-      Listing page = store.list(new ListScope("", "/"), Optional.of(Key.of("a/2")), 9, 1000);
+      Listing page =
+          store.list(new ListScope("", "/"), Optional.of(Key.of("a/2")), new PageLimits(9, 1000));
       assertThat(page.prefixes()).isEmpty();
       assertThat(page.entries()).extracting(entry -> entry.key().text()).containsExactly("b");
     }

@@ -151,7 +151,7 @@ class ListIndexesTest {
   }
 
   private static List<Key> list(Store store, ListScope scope) {
-    return store.list(scope, Optional.empty(), 10_000, 1 << 20).entries().stream()
+    return store.list(scope, Optional.empty(), new PageLimits(10_000, 1 << 20)).entries().stream()
         .map(Metadata::key)
         .toList();
   }

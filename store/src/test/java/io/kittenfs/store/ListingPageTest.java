@@ -40,9 +40,12 @@ class ListingPageTest {
   void aPageIsBoundedByTheBytesOfItsKeysToo() throws IOException {
     try (Store store = TestStores.open(directory.resolve("store"))) {
       IntStream.range(1000, 1020).forEach(i -> TestStores.put(store, i + PADDING, "value"));
-      assertThat(store.list(ListScope.of(""), Optional.empty(), 1000, 4 * Key.MAX_BYTES).entries())
+      assertThat(
+              store
+                  .list(ListScope.of(""), Optional.empty(), new PageLimits(1000, 4 * Key.MAX_BYTES))
+                  .entries())
           .hasSize(4);
-      Listing one = store.list(ListScope.of(""), Optional.empty(), 1000, 1);
+      Listing one = store.list(ListScope.of(""), Optional.empty(), new PageLimits(1000, 1));
       assertThat(one.entries()).hasSize(1);
       assertThat(one.next()).isPresent();
     }

@@ -197,7 +197,10 @@ class StoreModelTest {
       assertThat(store.stats().keys()).isEqualTo(model.size());
       assertThat(store.stats().bytes()).isEqualTo(bytes);
       assertThat(listed("")).containsExactlyElementsOf(model.keySet());
-      assertThat(store.list(ListScope.of("").ofDeleted(), Optional.empty(), 100, 10_000).entries())
+      assertThat(
+              store
+                  .list(ListScope.of("").ofDeleted(), Optional.empty(), new PageLimits(100, 10_000))
+                  .entries())
           .extracting(Metadata::key)
           .containsExactlyInAnyOrderElementsOf(Sets.difference(kept.keySet(), model.keySet()));
       assertThat(listed("a"))

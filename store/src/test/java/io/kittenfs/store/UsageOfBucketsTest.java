@@ -133,7 +133,7 @@ class UsageOfBucketsTest {
   }
 
   private static List<Metadata> list(Store store, ListScope scope) {
-    return store.list(scope, Optional.empty(), 10_000, 1 << 20).entries();
+    return store.list(scope, Optional.empty(), new PageLimits(10_000, 1 << 20)).entries();
   }
 
   private static long deleteParts(Store store) {
@@ -172,7 +172,9 @@ class UsageOfBucketsTest {
     }
     store
         .listHistory(
-            ListScope.of("").withKind(ListScope.Kind.FORMER), Optional.empty(), 10_000, 1 << 20)
+            ListScope.of("").withKind(ListScope.Kind.FORMER),
+            Optional.empty(),
+            new PageLimits(10_000, 1 << 20))
         .entries()
         .stream()
         .flatMap(key -> VersionsOfKey.of(key).versions().stream())

@@ -117,7 +117,10 @@ class VersionsOfAStoreTest {
   }
 
   private List<VersionEntry> entries(ListScope scope) {
-    return store.listHistory(scope, Optional.empty(), 1000, 1 << 20).entries().stream()
+    return store
+        .listHistory(scope, Optional.empty(), new PageLimits(1000, 1 << 20))
+        .entries()
+        .stream()
         .flatMap(key -> VersionsOfKey.of(key).versions().stream())
         .toList();
   }

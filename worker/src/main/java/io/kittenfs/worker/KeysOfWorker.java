@@ -16,6 +16,7 @@ import io.kittenfs.model.ListScope;
 import io.kittenfs.model.Metadata;
 import io.kittenfs.model.ValueSource;
 import io.kittenfs.store.Listing;
+import io.kittenfs.store.PageLimits;
 import io.kittenfs.store.Store;
 import io.kittenfs.store.blob.OpenValue;
 import io.kittenfs.text.WireName;
@@ -39,6 +40,7 @@ import io.kittenfs.worker.registration.WorkerIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +64,12 @@ record KeysOfWorker(
     DiskLatency disk,
     LocalReceiver files)
     implements LocalWorker {
+  /**
+   * How long a page of a list or of the feed is read. The node that asks takes a late page for a
+   * silent disk, and waits as little as a second, so a slow disk must send shorter pages.
+   */
+  private static final Duration PAGE_TIME = Duration.ofMillis(250);
+
   @Override
   public boolean answersFor(int slot) {
     return replicas.anyAnswersFor(slot);
@@ -190,10 +198,11 @@ record KeysOfWorker(
   /** A page of the keys of a store, in the form that other nodes receive. */
   static ListingPage page(
       Store store, ListScope scope, Optional<Key> after, int limit, long maxBytes) {
+    PageLimits limits = new PageLimits(limit, maxBytes, PAGE_TIME);
     if (scope.coversHistory()) {
-      return store.listHistory(scope, after, limit, maxBytes);
+      return store.listHistory(scope, after, limits);
     }
-    Listing listing = store.list(scope, after, limit, maxBytes);
+    Listing listing = store.list(scope, after, limits);
     return new ListingPage(
         sortedListedKeys(store, listing, scope.listsKeptValues()),
         listing.next().map(Key::text).orElse(null),
@@ -232,7 +241,9 @@ record KeysOfWorker(
 
   @Override
   public FeedPage changes(int group, FeedRequest request) throws IOException {
-    return replicas.ofGroup(OptionalInt.of(group)).call(store -> store.feed().page(request));
+    return replicas
+        .ofGroup(OptionalInt.of(group))
+        .call(store -> store.feed().page(request, PAGE_TIME));
   }
 
   @Override

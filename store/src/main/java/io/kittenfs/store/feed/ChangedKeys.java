@@ -8,6 +8,7 @@ import io.kittenfs.store.record.ChangeMark;
 import io.kittenfs.store.record.Layer;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
+import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.feed.FeedRequest;
 import io.kittenfs.wire.feed.ObjectChange;
@@ -33,17 +34,20 @@ final class ChangedKeys {
   private final Map<Key, ListedKey> found = new LinkedHashMap<>();
   private final boolean reportsObjectChanges;
   private final Map<String, Instant> deletionsHiddenUntil;
+  private final PageTimer timer;
   private int remainingEntries;
+  private int reads;
   private boolean hasClosedDeletion;
 
-  ChangedKeys(FeedRequest request) {
+  ChangedKeys(FeedRequest request, PageTimer timer) {
+    this.timer = timer;
     this.remainingEntries = request.limit();
     this.reportsObjectChanges = request.objects();
     this.deletionsHiddenUntil = request.closedUntil();
   }
 
   boolean isFull() {
-    return remainingEntries <= 0;
+    return remainingEntries <= 0 || !timer.hasTimeAfter(reads);
   }
 
   /**
@@ -58,6 +62,7 @@ final class ChangedKeys {
    */
   void add(
       StoreView view, int generation, Key key, long afterVersion, boolean isKnownToHaveChanged) {
+    reads++;
     Optional<StoredRecord> value = view.record(key.slot(), generation, key.hash());
     Predicate<StoredRecord> isNew = record -> record.metadata().version() > afterVersion;
     if (value.filter(isNew).isPresent()) {

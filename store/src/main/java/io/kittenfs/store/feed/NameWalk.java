@@ -21,10 +21,7 @@ import java.util.function.UnaryOperator;
 record NameWalk(Cursor cursor, String prefix) {
   private static final int NAMES_IN_MEMORY = 250;
 
-  /**
-   * The most names that one step visits. A step must end well before the request of the node that
-   * waits for it times out.
-   */
+  /** The most names that one step visits, even if its visitor reads none of their records. */
   private static final int NAMES_PER_STEP = 5_000;
 
   /**

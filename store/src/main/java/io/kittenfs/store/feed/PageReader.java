@@ -11,6 +11,7 @@ import io.kittenfs.store.database.SlotStatesCache;
 import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.SlotStates;
 import io.kittenfs.store.record.StoreView;
+import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.feed.FeedCursor;
 import io.kittenfs.wire.feed.FeedPage;
@@ -41,6 +42,7 @@ final class PageReader {
   private final SlotStatesCache slotStates;
   private final RecentChanges recent;
   private final FeedRequest request;
+  private final PageTimer timer;
   private final FeedPosition[] positions;
   private final SlotState[] states = new SlotState[SlotTable.SLOTS];
   private final BitSet servedSlots = new BitSet();
@@ -48,11 +50,16 @@ final class PageReader {
   private boolean hasClosedDeletion;
 
   PageReader(
-      Database database, SlotStatesCache slotStates, RecentChanges recent, FeedRequest request) {
+      Database database,
+      SlotStatesCache slotStates,
+      RecentChanges recent,
+      FeedRequest request,
+      PageTimer timer) {
     this.slotStates = slotStates;
     this.database = database;
     this.recent = recent;
     this.request = request;
+    this.timer = timer;
     this.positions = request.cursor().slots().toArray(FeedPosition[]::new);
     // The newest version and the states of the slots must be from the same moment. If a slot
     // moves, its next owner only guarantees versions above the one at which the slot was released,
@@ -145,7 +152,7 @@ final class PageReader {
         .filter(RecentChanges.Entry::isArrival)
         .forEach(entry -> covered.clear(entry.slot()));
 
-    ChangedKeys changes = new ChangedKeys(request);
+    ChangedKeys changes = new ChangedKeys(request, timer);
     long reached =
         collect(
             unseen.stream()
@@ -202,7 +209,7 @@ final class PageReader {
   }
 
   private List<ListedKey> walk(BitSet slots, String afterKey) {
-    ChangedKeys changes = new ChangedKeys(request);
+    ChangedKeys changes = new ChangedKeys(request, timer);
     try (Cursor cursor = database.cursor()) {
       SlotStates then = slotStates.of(cursor);
       slots.stream().forEach(slot -> requireUnchanged(slot, then.get(slot)));

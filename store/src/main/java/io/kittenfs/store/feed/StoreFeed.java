@@ -5,11 +5,13 @@ import io.kittenfs.leveldb.Database;
 import io.kittenfs.log.CommandLog;
 import io.kittenfs.model.cluster.SlotTable;
 import io.kittenfs.store.database.SlotStatesCache;
+import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.tasks.Scheduler;
 import io.kittenfs.wire.feed.ChangeHints;
 import io.kittenfs.wire.feed.FeedPage;
 import io.kittenfs.wire.feed.FeedRequest;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -37,9 +39,10 @@ public final class StoreFeed {
   /**
    * Returns the next page of changes in the slots that this store owns.
    *
+   * @param time how long the page may be read
    * @throws KittenException UNAVAILABLE, among other cases if a slot moves away while it is read
    */
-  public FeedPage page(FeedRequest request) {
+  public FeedPage page(FeedRequest request, Duration time) {
     log.awaitReadable();
     if (request.durable()
         && IntStream.range(0, SlotTable.SLOTS)
@@ -49,7 +52,11 @@ public final class StoreFeed {
       horizons.setMissingHorizons();
     }
     horizons.invalidateCursorsAfterRecovery();
-    FeedPage page = log.read(() -> new PageReader(database, slotStates, recent, request).read());
+    FeedPage page =
+        log.read(() ->
+            new PageReader(
+                    database, slotStates, recent, request, new PageTimer(horizons.clock(), time))
+                .read());
     if (isOnlyCopy && request.durable() && !page.cursor().equals(request.cursor())) {
       // The log is synced before the cursor advances. Without --fsync=always, a power loss could
       // otherwise undo a change that a consumer has already seen.
