@@ -85,7 +85,7 @@ final class Lister {
     try {
       List<VisibleEntry> entries = new ArrayList<>();
       int read = 0;
-      // Each slice is as long as all before it, so the time is checked rarely but soon enough.
+      // Long slices are read faster. Doubling them lets the last one at most double the time.
       while (read < page.size() && timer.hasTimeAfter(read)) {
         int end = Math.min(page.size(), Math.max(PageTimer.MIN_READS, 2 * read));
         entries.addAll(entries(scope, withoutPrefixes(page.subList(read, end))));

@@ -1,7 +1,9 @@
 package io.kittenfs.store;
 
+import io.kittenfs.store.runtime.PageTimer;
+import io.kittenfs.store.runtime.StoreClock;
+import io.kittenfs.tasks.Scheduler;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 
 /**
  * What ends a page of a list.
@@ -13,6 +15,10 @@ import java.time.temporal.ChronoUnit;
 public record PageLimits(int entries, long keyBytes, Duration time) {
   /** Limits for a caller that waits for the page however long it takes. */
   public PageLimits(int entries, long keyBytes) {
-    this(entries, keyBytes, ChronoUnit.FOREVER.getDuration());
+    this(entries, keyBytes, Scheduler.FOREVER);
+  }
+
+  PageTimer startTimer(StoreClock clock) {
+    return new PageTimer(clock, time);
   }
 }

@@ -27,7 +27,6 @@ import io.kittenfs.store.record.SlotState;
 import io.kittenfs.store.record.StoreView;
 import io.kittenfs.store.record.StoredRecord;
 import io.kittenfs.store.runtime.ClockWatch;
-import io.kittenfs.store.runtime.PageTimer;
 import io.kittenfs.store.runtime.StoreClock;
 import io.kittenfs.store.value.InlineValue;
 import io.kittenfs.wire.ListingPage;
@@ -325,8 +324,7 @@ final class StoreReader {
     return log.read(() -> {
       long now = clock.millisForExpiry();
       try (Cursor cursor = database.cursor()) {
-        return new Lister(
-                cursor, slotStates.of(cursor), now, limits, new PageTimer(clock, limits.time()))
+        return new Lister(cursor, slotStates.of(cursor), now, limits, limits.startTimer(clock))
             .list(scope, after);
       }
     });
@@ -341,7 +339,7 @@ final class StoreReader {
       long now = clock.millisForExpiry();
       try (Cursor cursor = database.cursor()) {
         return new HistoryLister(cursor, slotStates.of(cursor), now, scope)
-            .page(after, limits, new PageTimer(clock, limits.time()));
+            .page(after, limits, limits.startTimer(clock));
       }
     });
   }
