@@ -19,9 +19,11 @@ import io.kittenfs.wire.ListedKey;
 import io.kittenfs.wire.ListingPage;
 import io.kittenfs.wire.VersionDetails;
 import io.kittenfs.wire.VersionsOfKey;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ import java.util.stream.Stream;
 final class HistoryLister {
   private final Cursor cursor;
   private final StoreView view;
+  private final StoreView rules;
   private final SlotStates states;
   private final ExpiryTime time;
   private final ListScope scope;
@@ -50,11 +53,20 @@ final class HistoryLister {
   HistoryLister(Cursor cursor, SlotStates states, long nowMillis, ListScope scope) {
     this.cursor = cursor;
     this.view = new StoreView(cursor::get);
+    this.rules = new StoreView(readingOnce(cursor));
     this.states = states;
     this.time = view.expiryTime(nowMillis);
     this.scope = scope;
     this.layers =
         scope.kind() == ListScope.Kind.VERSIONS ? KeyHistory.VERSION_LAYERS : KeyHistory.ALL_LAYERS;
+  }
+
+  /** For the few rows that all entries of a bucket need. */
+  private static UnaryOperator<byte[]> readingOnce(Cursor cursor) {
+    Map<ByteBuffer, Optional<byte[]>> rows = new HashMap<>();
+    return row ->
+        rows.computeIfAbsent(ByteBuffer.wrap(row), _ -> Optional.ofNullable(cursor.get(row)))
+            .orElse(null);
   }
 
   /** The last key may lack its older entries. A page that runs out of time may show no key. */
@@ -147,7 +159,7 @@ final class HistoryLister {
             states.get(name.slot()).generation(),
             key.hash());
     HistoryDescription description =
-        new HistoryDescription(history, time, () -> view.versioning(key));
+        new HistoryDescription(history, time, () -> rules.versioning(key));
     return scope.isAtOneTime()
         ? description.entryJustBefore(scope.before()).stream()
             .map(entry -> new DescribedEntry(entry, () -> VersionDetails.NONE))
